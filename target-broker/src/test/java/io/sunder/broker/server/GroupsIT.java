@@ -177,6 +177,8 @@ class GroupsIT {
             assertEquals(GroupState.STABLE, group.groupState());
             assertEquals(2, group.members().size());
             leaver.close();
+            // What it read before the rebalance it would rightly get again, since nothing is committed here.
+            pollUntil(Map.of(stayer, PARTITIONS), 0);
             List<String> values = write(0, 100);
             List<String> read = pollUntil(Map.of(stayer, PARTITIONS), 100);
             assertEquals(Set.copyOf(values), Set.copyOf(read));
