@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param key the partition, {@code topic-number}
  */
-public record CorruptFault(Selector nodes, String key, How how, Where where) implements Fault {
+public record CorruptFault(Selector nodes, String key, How how, Where where) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
                     "corrupt",
                     "SIGKILL, a bit flipped or a file cut short, then start again: node, partition, how, where",
@@ -96,11 +96,6 @@ public record CorruptFault(Selector nodes, String key, How how, Where where) imp
     @Override
     public Fault aimedAt(UnaryOperator<Selector> replacement) {
         return new CorruptFault(replacement.apply(nodes), key, how, where);
-    }
-
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.of(nodes);
     }
 
     @Override

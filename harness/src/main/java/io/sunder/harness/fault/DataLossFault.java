@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * SIGKILL of brokers, then damage to what they had on disk; the heal starts them again. Its witness: they were dead, and bytes
  * of records are gone from their disks. A disk that lost nothing is no fault; beside others that did, it is a problem.
  */
-public record DataLossFault(Loses loses, Selector nodes) implements Fault {
+public record DataLossFault(Loses loses, Selector nodes) implements NodeFault {
     private static final FaultKind WIPE = FaultKind.of(
                     "wipe",
                     "SIGKILL, everything on the broker's disk deleted, then start again with an empty one",
@@ -56,18 +56,8 @@ public record DataLossFault(Loses loses, Selector nodes) implements Fault {
     }
 
     @Override
-    public Object yaml() {
-        return nodes.yaml();
-    }
-
-    @Override
     public Fault aimedAt(UnaryOperator<Selector> replacement) {
         return new DataLossFault(loses, replacement.apply(nodes));
-    }
-
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.of(nodes);
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
  *
  * @param megabytes the size of the disk that each broker has from the beginning
  */
-public record DiskFullFault(Selector nodes, int megabytes) implements Fault {
+public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
                     "disk-full",
                     "brokers' disks filled to the last byte, then freed: nodes, megabytes",
@@ -62,11 +62,6 @@ public record DiskFullFault(Selector nodes, int megabytes) implements Fault {
     @Override
     public Fault aimedAt(UnaryOperator<Selector> replacement) {
         return new DiskFullFault(replacement.apply(nodes), megabytes);
-    }
-
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.of(nodes);
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /** SIGKILL of nodes; the heal starts them again with the data they had. Its witness: the processes are gone. */
-public record KillFault(Selector nodes) implements Fault {
+public record KillFault(Selector nodes) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
                     "kill",
                     "SIGKILL, then start again",
@@ -22,18 +22,8 @@ public record KillFault(Selector nodes) implements Fault {
     }
 
     @Override
-    public Object yaml() {
-        return nodes.yaml();
-    }
-
-    @Override
     public Fault aimedAt(UnaryOperator<Selector> replacement) {
         return new KillFault(replacement.apply(nodes));
-    }
-
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.of(nodes);
     }
 
     @Override

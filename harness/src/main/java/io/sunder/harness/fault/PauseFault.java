@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /** SIGSTOP of nodes; the heal continues them. Its witness: the operating system says that they are stopped. */
-public record PauseFault(Selector nodes) implements Fault {
+public record PauseFault(Selector nodes) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
             "pause", "SIGSTOP, then SIGCONT", "[2, controller]", (value, names) -> new PauseFault(names.nodes(value)));
 
@@ -19,18 +19,8 @@ public record PauseFault(Selector nodes) implements Fault {
     }
 
     @Override
-    public Object yaml() {
-        return nodes.yaml();
-    }
-
-    @Override
     public Fault aimedAt(UnaryOperator<Selector> replacement) {
         return new PauseFault(replacement.apply(nodes));
-    }
-
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.of(nodes);
     }
 
     @Override

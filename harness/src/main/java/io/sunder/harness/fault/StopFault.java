@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
  * SIGTERM of nodes, which shut down in good order: a broker hands its leaderships over, flushes its logs and ends. The heal
  * starts them again. Its witness: each process ended by itself, with its exit status.
  */
-public record StopFault(Selector nodes) implements Fault {
+public record StopFault(Selector nodes) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
                     "stop",
                     "SIGTERM, an orderly end, then start again",
@@ -34,18 +34,8 @@ public record StopFault(Selector nodes) implements Fault {
     }
 
     @Override
-    public Object yaml() {
-        return nodes.yaml();
-    }
-
-    @Override
     public Fault aimedAt(UnaryOperator<Selector> replacement) {
         return new StopFault(replacement.apply(nodes));
-    }
-
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.of(nodes);
     }
 
     @Override
