@@ -1,27 +1,20 @@
 package io.sunder.harness.toxiproxy;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayDeque;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps frames whose gate is shut, and whatever comes after them, in order. What it keeps is bounded as in a
  * {@link HoldingStage}: beyond it the flow stops reading.
  */
-final class FrameQueue extends FlowStage {
+final class FrameQueue extends QueueingStage {
     private static final long CAPACITY_BYTES = 4L << 20;
     private static final int MIN_COST = 256;
 
-    private final Flow flow;
     private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
     private long cost;
-    private boolean ended;
-    private boolean pumping;
-    private @Nullable ScheduledFuture<?> timer;
 
     /**
      * What a chosen frame waits for: a moment, or the removal of the toxic that chose it. All its bytes share one
@@ -82,7 +75,12 @@ final class FrameQueue extends FlowStage {
     }
 
     FrameQueue(Flow flow) {
-        this.flow = flow;
+        super(flow);
+    }
+
+    @Override
+    boolean isEmpty() {
+        return queue.isEmpty();
     }
 
     @Override
@@ -114,37 +112,12 @@ final class FrameQueue extends FlowStage {
     }
 
     @Override
-    void end() {
-        ended = true;
-        pump();
-    }
-
-    @Override
     boolean accepting() {
         return cost < CAPACITY_BYTES && (!queue.isEmpty() || next().accepting());
     }
 
     @Override
-    void pump() {
-        if (pumping) {
-            return;
-        }
-        pumping = true;
-        try {
-            // Again after a flush: that may make room, and who is told so meanwhile finds the pump at work.
-            while (handOnWhatIsReady()) {
-                next().flush();
-            }
-        } finally {
-            pumping = false;
-        }
-        if (ended && queue.isEmpty()) {
-            ended = false;
-            next().end();
-        }
-    }
-
-    private boolean handOnWhatIsReady() {
+    boolean handOnWhatIsReady() {
         boolean any = false;
         while (!queue.isEmpty() && next().accepting()) {
             Waiting oldest = queue.element();
@@ -167,21 +140,6 @@ final class FrameQueue extends FlowStage {
         return oldest;
     }
 
-    private void wakeAfter(long waitNanos) {
-        cancelTimer();
-        if (waitNanos != Gate.NEVER) {
-            timer = flow.loop().schedule(flow::progressed, waitNanos, TimeUnit.NANOSECONDS);
-        }
-    }
-
-    private void cancelTimer() {
-        ScheduledFuture<?> pending = timer;
-        timer = null;
-        if (pending != null) {
-            pending.cancel(false);
-        }
-    }
-
     /** Opens the gates of those rules. What becomes free goes with the next {@link #pump}. */
     void open(Predicate<FrameRule> gone) {
         for (Waiting each : queue) {
@@ -197,9 +155,6 @@ final class FrameQueue extends FlowStage {
             lost.gate().ifPresent(Gate::abandoned);
             lost.bytes().release();
         }
-        if (ended) {
-            ended = false;
-            next().end();
-        }
+        endIfDue();
     }
 }

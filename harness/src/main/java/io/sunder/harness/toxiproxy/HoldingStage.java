@@ -1,27 +1,20 @@
 package io.sunder.harness.toxiproxy;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayDeque;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A stage that keeps bytes for a while and hands them on in order. What it keeps is bounded: beyond
  * {@code capacityBytes} the flow stops reading, so that the sender sees what it would see of a slow network.
  */
-abstract class HoldingStage extends FlowStage {
+abstract class HoldingStage extends QueueingStage {
     /** What a held chunk costs at least, however few bytes it has: its buffer and its place in the queue. */
     private static final int MIN_CHUNK_COST = 256;
 
-    private final Flow flow;
     private final ToxicMeter meter;
     private final long capacityBytes;
     private final ArrayDeque<Held> queue = new ArrayDeque<>();
     private long cost;
-    private boolean ended;
-    private boolean pumping;
-    private @Nullable ScheduledFuture<?> timer;
 
     /** Bytes that wait, when they came, and when they may go at the earliest. */
     record Held(ByteBuf bytes, long arrivedNanos, long dueNanos) {
@@ -31,7 +24,7 @@ abstract class HoldingStage extends FlowStage {
     }
 
     HoldingStage(Flow flow, ToxicMeter meter, long capacityBytes) {
-        this.flow = flow;
+        super(flow);
         this.meter = meter;
         this.capacityBytes = capacityBytes;
     }
@@ -57,6 +50,7 @@ abstract class HoldingStage extends FlowStage {
         return flow;
     }
 
+    @Override
     final boolean isEmpty() {
         return queue.isEmpty();
     }
@@ -77,12 +71,6 @@ abstract class HoldingStage extends FlowStage {
     }
 
     @Override
-    void end() {
-        ended = true;
-        pump();
-    }
-
-    @Override
     boolean accepting() {
         return cost < capacityBytes;
     }
@@ -93,26 +81,7 @@ abstract class HoldingStage extends FlowStage {
     }
 
     @Override
-    void pump() {
-        if (pumping) {
-            return;
-        }
-        pumping = true;
-        try {
-            // Again after a flush: that may make room, and who is told so meanwhile finds the pump at work.
-            while (handOnWhatIsReady() && !flushesEachPiece()) {
-                next().flush();
-            }
-        } finally {
-            pumping = false;
-        }
-        if (ended && queue.isEmpty()) {
-            ended = false;
-            next().end();
-        }
-    }
-
-    private boolean handOnWhatIsReady() {
+    boolean handOnWhatIsReady() {
         boolean any = false;
         while (!queue.isEmpty() && next().accepting()) {
             long now = flow.nowNanos();
@@ -132,7 +101,7 @@ abstract class HoldingStage extends FlowStage {
             }
             any = true;
         }
-        return any;
+        return any && !flushesEachPiece();
     }
 
     private ByteBuf take(Held oldest, int bytes) {
@@ -142,22 +111,6 @@ abstract class HoldingStage extends FlowStage {
         queue.remove();
         cost -= oldest.cost();
         return oldest.bytes();
-    }
-
-    private void wakeAfter(long waitNanos) {
-        ScheduledFuture<?> pending = timer;
-        if (pending != null) {
-            pending.cancel(false);
-        }
-        timer = flow.loop().schedule(flow::progressed, waitNanos, TimeUnit.NANOSECONDS);
-    }
-
-    private void cancelTimer() {
-        ScheduledFuture<?> pending = timer;
-        timer = null;
-        if (pending != null) {
-            pending.cancel(false);
-        }
     }
 
     @Override
@@ -172,10 +125,7 @@ abstract class HoldingStage extends FlowStage {
         if (any) {
             next().flush();
         }
-        if (ended) {
-            ended = false;
-            next().end();
-        }
+        endIfDue();
     }
 
     @Override
@@ -206,9 +156,6 @@ abstract class HoldingStage extends FlowStage {
             held.bytes().release();
         }
         cost = 0;
-        if (ended) {
-            ended = false;
-            next().end();
-        }
+        endIfDue();
     }
 }
