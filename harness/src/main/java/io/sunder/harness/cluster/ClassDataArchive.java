@@ -1,5 +1,6 @@
 package io.sunder.harness.cluster;
 
+import io.sunder.harness.cluster.NodeCommand.NodeProgram;
 import io.sunder.harness.target.BrokerProbe;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
@@ -39,11 +40,12 @@ import org.slf4j.LoggerFactory;
  * <p>It is only ever a help: the JVM checks it and goes on without one that doesn't fit or is damaged, and every failure
  * here is a warning.
  */
-final class ClassDataArchive {
+public final class ClassDataArchive {
     private static final Logger LOG = LoggerFactory.getLogger(ClassDataArchive.class);
     private static final Duration READY_WITHIN = Duration.ofSeconds(60);
     private static final Duration END_WITHIN = Duration.ofSeconds(60);
     private static final int HEAP_MB = 256;
+    private static final String CLASS_LIST = ".classes";
 
     private final Path directory;
     private final List<Path> classPath;
@@ -78,8 +80,19 @@ final class ClassDataArchive {
         }
     }
 
+    /**
+     * The names of the classes that a target's server loads, from which another JVM can make an archive of its own ({@code
+     * -XX:SharedClassListFile}); empty if they can't be found out here.
+     */
+    public static Optional<Path> classList(Target target, Path cacheDirectory, ClusterProgress progress) {
+        NodeProgram program = NodeProgram.prepare(target, List.of(), cacheDirectory, progress);
+        return program.archive()
+                .map(made -> new ClassDataArchive(cacheDirectory, program.classPath()).file(CLASS_LIST));
+    }
+
     private Optional<Path> find() {
-        return Optional.of(file(".jsa")).filter(Files::isReadable);
+        return Optional.of(file(".jsa"))
+                .filter(archive -> Files.isReadable(archive) && Files.isReadable(file(CLASS_LIST)));
     }
 
     /**
@@ -149,6 +162,7 @@ final class ClassDataArchive {
         files.write(target.files(place, both), Map.of(node.name(), "127.0.0.1"));
         List<String> options = new ArrayList<>(target.server().jvmOptions(HEAP_MB));
         options.add("-XX:ArchiveClassesAtExit=" + archive);
+        options.add("-XX:DumpLoadedClassList=" + file(CLASS_LIST));
         Process server = new NodeCommand(
                         classPath,
                         options,

@@ -20,11 +20,10 @@ import java.util.zip.ZipOutputStream;
  * the jar is named by its content and never written twice.
  */
 public final class NodeJar {
-    /** The main class of a node that is a process, by name: the harness itself never loads it. */
-    static final String MAIN_CLASS = "io.sunder.harness.node.NodeMain";
+    /** The main class of a node, by name: the harness itself never loads it. */
+    public static final String MAIN_CLASS = "io.sunder.harness.node.NodeMain";
 
-    /** The same for a node in a container whose clock can be set. */
-    public static final String CLOCKED_MAIN_CLASS = "io.sunder.harness.node.ClockTeller";
+    private static final String CLOCK_TELLER = "io.sunder.harness.node.ClockTeller";
 
     private NodeJar() {}
 
@@ -48,7 +47,7 @@ public final class NodeJar {
     public static byte[] content() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            for (String name : List.of(CLOCKED_MAIN_CLASS, MAIN_CLASS)) {
+            for (String name : List.of(CLOCK_TELLER, MAIN_CLASS)) {
                 String file = name.replace('.', '/') + ".class";
                 ZipEntry entry = new ZipEntry(file);
                 entry.setTimeLocal(LocalDateTime.of(1980, 1, 1, 0, 0));

@@ -78,9 +78,10 @@ final class ContainerSetup {
         files.write(texts, addresses.hosts(node));
         texts.forEach((name, text) -> contents.put(name, text.getBytes(StandardCharsets.UTF_8)));
         contents.put("data/", new byte[0]);
+        contents.put(LAUNCHER, NodeJar.content());
         if (clocked) {
             contents.put(LIBRARY, read(NodeClock.libraryHere()));
-            contents.put(LAUNCHER, NodeJar.content());
+
             setClock(Duration.ZERO);
             environment = CLOCK.environment().entrySet().stream()
                     .map(entry -> entry.getKey() + "=" + entry.getValue())
@@ -101,7 +102,7 @@ final class ContainerSetup {
 
     /**
      * The script that a container runs in each of its lives: it formats the data folder if the server needs that and
-     * it hasn't been done, and becomes the server. Both are started by their main classes, not by an image's own scripts, so
+     * it hasn't been done, and becomes the server. It is started by its main class, not by an image's own scripts, so
      * that every image with the jars in the usual place behaves the same.
      *
      * @param cluster tells this cluster's ids apart from any other's
@@ -112,21 +113,24 @@ final class ContainerSetup {
         List<String> options = new ArrayList<>(server.jvmOptions(server.heapMb(place.node())));
         options.add("-Dlog4j2.configurationFile=" + HOME + "/log4j2.properties");
         options.add("-Dlog4j2.disable.jmx=true");
+        options.add("-Dsunder.node.container=true");
         if (clocked) {
             options.add(CLOCK.option());
         }
         options.addAll(userOptions);
-        String jars = target.image().jars() + "/*";
-        String classPath = clocked ? HOME + "/" + LAUNCHER + ":" + jars : jars;
-        String java = "java " + quoted(options) + " -cp '" + classPath + "' ";
-        String main = clocked ? NodeJar.CLOCKED_MAIN_CLASS + " " + server.mainClass() : server.mainClass();
-        List<String> formatArguments = target.formatArguments(place, cluster);
-        String format = formatArguments.isEmpty() ? "" : """
-                if [ ! -e %s/meta.properties ]; then
-                    %skafka.tools.StorageTool format --config %s %s
-                fi
-                """.formatted(DATA, java, PROPERTIES, quoted(formatArguments));
-        return "#!/bin/sh\nset -e\n" + format + "exec " + java + main + " " + PROPERTIES + "\n";
+        List<String> arguments = new ArrayList<>(List.of(NodeJar.MAIN_CLASS, server.mainClass(), PROPERTIES, DATA));
+        arguments.addAll(target.formatArguments(place, cluster));
+        return """
+                #!/bin/sh
+                [ -e %1$s ] && shared=-XX:SharedArchiveFile=%1$s
+                exec java $shared %2$s -cp %3$s%4$s/%5$s %6$s
+                """.formatted(
+                        ImageBuilder.CLASS_DATA,
+                        quoted(options),
+                        ImageBuilder.jarsIn(target.image().jars()),
+                        HOME,
+                        LAUNCHER,
+                        quoted(arguments));
     }
 
     private static String quoted(List<String> words) {

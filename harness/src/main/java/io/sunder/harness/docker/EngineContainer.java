@@ -44,15 +44,20 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
      */
     private static final Map<String, String> GIVE_UP_EARLY = Map.of("net.ipv4.tcp_syn_retries", "1");
 
+    static final String CLASS_PATH =
+            "/opt/sunder/lib/*:/opt/sunder/lib/classes-0:/opt/sunder/lib/classes-1:/opt/sunder/lib/classes-2";
+
     /** Several of these JVMs share a small machine with the brokers. */
     private static final List<String> JAVA = List.of(
             "java",
             "-Xmx128m",
             "-XX:+UseSerialGC",
             "-XX:-UsePerfData",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:SharedArchiveFile=" + ImageBuilder.CLASS_DATA,
             "-Xshare:auto",
             "-cp",
-            "/opt/sunder/lib/*:/opt/sunder/lib/classes-0:/opt/sunder/lib/classes-1:/opt/sunder/lib/classes-2",
+            CLASS_PATH,
             "io.sunder.harness.toxiproxy.EngineMain");
 
     /**

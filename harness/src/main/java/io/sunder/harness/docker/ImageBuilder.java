@@ -3,10 +3,12 @@ package io.sunder.harness.docker;
 import com.github.dockerjava.api.command.BuildImageResultCallback;
 import com.github.dockerjava.api.exception.DockerClientException;
 import com.github.dockerjava.api.exception.DockerException;
+import io.sunder.harness.cluster.ClassDataArchive;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.Target;
+import io.sunder.harness.toxiproxy.EngineMain;
 import io.sunder.histories.history.IoReason;
 import java.io.BufferedOutputStream;
 import java.io.File;
@@ -30,6 +32,10 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
  * {@code sunder/toxiproxy} with a real one where the user has its program.
  */
 public final class ImageBuilder {
+    /** In our own images: the archive of classes with which their JVMs start in half the time. */
+    static final String CLASS_DATA = "/opt/classes.jsa";
+
+    private static final String CLASS_LIST = "/opt/classes.list";
     private static final String PATH = "/opt/java/bin:/usr/bin:/bin";
     private static final int FILE = 0644;
     private static final int PROGRAM = 0755;
@@ -86,7 +92,7 @@ public final class ImageBuilder {
         List<String> names = new ArrayList<>();
         String under = base.orElseGet(() -> java(fresh, names));
         targets.forEach(target -> names.add(nodes(target, under)));
-        names.add(build(Images.LINKS, "links", under, "COPY lib/ /opt/sunder/lib/", ownClasses()));
+        names.add(links(under));
         toxiproxy.ifPresent(program -> names.add(build(
                 Images.LOCAL_TOXIPROXY,
                 "toxiproxy",
@@ -98,11 +104,35 @@ public final class ImageBuilder {
 
     private String nodes(Target target, String under) {
         progress.step("looking for the jars of " + target);
-        List<ContextEntry> jars = target.jars(cache, progress).stream()
-                .map(jar -> ContextEntry.file("jars/" + jar.getFileName(), jar))
-                .toList();
-        String step = "COPY jars/ " + target.image().jars() + "/";
-        return build(target.image().local(), target.family(), under, step, jars);
+        List<ContextEntry> content = new ArrayList<>();
+        target.jars(cache, progress).forEach(jar -> content.add(ContextEntry.file("jars/" + jar.getFileName(), jar)));
+        String steps = "COPY jars/ " + target.image().jars() + "/";
+        Optional<Path> classes = ClassDataArchive.classList(target, cache, progress);
+        if (classes.isPresent()) {
+            content.add(ContextEntry.file("classes", classes.get()));
+            steps += "\nCOPY classes " + CLASS_LIST + "\nRUN "
+                    + archiveClasses(jarsIn(target.image().jars()));
+        }
+        return build(target.image().local(), target.family(), under, steps, content);
+    }
+
+    private String links(String under) {
+        String classPath = "'" + EngineContainer.CLASS_PATH + "'";
+        String steps =
+                "COPY lib/ /opt/sunder/lib/\nRUN java -XX:DumpLoadedClassList=" + CLASS_LIST + " -cp " + classPath + " "
+                        + EngineMain.class.getName() + " " + EngineMain.WARM_UP + " && " + archiveClasses(classPath);
+        return build(Images.LINKS, "links", under, steps, ownClasses());
+    }
+
+    /** Only ever a help: an image without the archive works all the same. */
+    private static String archiveClasses(String classPath) {
+        return "java -Xshare:dump -XX:SharedClassListFile=" + CLASS_LIST + " -XX:SharedArchiveFile=" + CLASS_DATA
+                + " -cp " + classPath + " >/dev/null 2>&1 || true";
+    }
+
+    /** A word for a shell: the jars of a folder in the order of their names, each followed by a colon. */
+    static String jarsIn(String folder) {
+        return "\"$(printf '%s:' " + folder + "/*.jar)\"";
     }
 
     private String java(boolean fresh, List<String> names) {
@@ -159,6 +189,7 @@ public final class ImageBuilder {
                         .buildImageCmd(in)
                         .withTags(Set.of(name))
                         .withRemove(true)
+                        .withNetworkMode("none")
                         .exec(new BuildImageResultCallback())
                         .awaitImageId();
             } catch (DockerException e) {

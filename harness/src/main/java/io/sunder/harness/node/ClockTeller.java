@@ -4,25 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Arrays;
 
 /**
- * Tells what time it is by the node's own clock, as everything in the node's JVM sees it, a few times a second. It is also
- * the main class of a node in a container whose clock can be set: there it becomes the server.
+ * Tells what time it is by the node's own clock, as everything in the node's JVM sees it, a few times a second.
  */
-public final class ClockTeller {
+final class ClockTeller {
     /** Names the file that holds the time, in ms since the epoch; without it nothing is told. */
     private static final String FILE_PROPERTY = "sunder.node.clock";
 
     private static final long EVERY_MS = 200;
 
     private ClockTeller() {}
-
-    /** Takes the server's main class, then the server's own arguments. */
-    public static void main(String[] args) throws ReflectiveOperationException {
-        start();
-        NodeMain.become(args[0], Arrays.copyOfRange(args, 1, args.length));
-    }
 
     static void start() {
         String file = System.getProperty(FILE_PROPERTY, "");

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Main class of a node that is a process: formats the node's directory if that hasn't been done, then becomes the server. Doing
+ * Main class of a node: formats the node's directory if that hasn't been done, then becomes the server. Doing
  * both in one JVM saves the start of another one, which is a third of a small cluster's time to ready.
  *
  * <p>Arguments: the server's main class, its properties file, the directory that {@code log.dirs} names, then the arguments of
@@ -28,8 +28,11 @@ public final class NodeMain {
     private NodeMain() {}
 
     public static void main(String[] args) throws ReflectiveOperationException {
-        endWithHarness(System.in);
-        ignoreTerminalSignals();
+        // A container has neither a pipe to the harness nor its terminal.
+        if (!Boolean.getBoolean("sunder.node.container")) {
+            endWithHarness(System.in);
+            ignoreTerminalSignals();
+        }
         ClockTeller.start();
         String properties = args[1];
         List<String> format = Arrays.asList(args).subList(3, args.length);
@@ -40,12 +43,7 @@ public final class NodeMain {
                 Runtime.getRuntime().halt(FORMAT_FAILED);
             }
         }
-        become(args[0], properties);
-    }
-
-    /** Runs the server's main method. */
-    static void become(String server, String... arguments) throws ReflectiveOperationException {
-        invoke(server, "main", new Class<?>[] {String[].class}, (Object) arguments);
+        invoke(args[0], "main", new Class<?>[] {String[].class}, (Object) new String[] {properties});
     }
 
     private static int format(String properties, List<String> formatArguments) throws ReflectiveOperationException {

@@ -4,6 +4,7 @@ import io.sunder.harness.toxiproxy.ToxiproxyServer.Reach;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
@@ -15,13 +16,20 @@ public final class EngineMain {
     /** Names the token in the environment. */
     public static final String TOKEN = "SUNDER_LINKS_TOKEN";
 
+    /** As the only argument: makes one link and ends, which shows the classes that an engine needs. */
+    public static final String WARM_UP = "--warm-up";
+
     private static final int USAGE = 254;
     private static final int FAILED = 255;
 
     private EngineMain() {}
 
     /** Serves, or says why not and exits with 254 (arguments) or 255. */
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws InterruptedException, IOException {
+        if (List.of(arguments).equals(List.of(WARM_UP))) {
+            warmUp();
+            return;
+        }
         String token = System.getenv().getOrDefault(TOKEN, "");
         if (arguments.length != 4 || token.isEmpty()) {
             System.err.println(
@@ -43,6 +51,14 @@ public final class EngineMain {
         } catch (IOException e) {
             System.err.println(e.getMessage());
             System.exit(FAILED);
+        }
+    }
+
+    private static void warmUp() throws IOException {
+        String token = EngineAddress.newToken();
+        try (ToxiproxyServer server = ToxiproxyServer.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, Reach.LOOPBACK, token)) {
+            server.address().client().createProxy("link", "127.0.0.1:0", "127.0.0.1:1");
         }
     }
 

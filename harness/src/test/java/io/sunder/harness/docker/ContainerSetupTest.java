@@ -18,30 +18,26 @@ class ContainerSetupTest {
     @Test
     void theTargetBrokerIsStartedWithoutFormatting() {
         String script = script("target-broker", "-Xmx64m", false);
-        assertTrue(script.contains("\nexec java -Xms48m -Xmx96m "), script);
+        assertTrue(script.contains(" -Xms48m -Xmx96m "), script);
+        assertTrue(script.contains("/opt/target-broker/lib/*.jar"), script);
         assertTrue(
-                script.endsWith(" -Xmx64m -cp '/opt/target-broker/lib/*' io.sunder.broker.TargetBroker"
-                        + " /var/lib/sunder/server.properties\n"),
+                script.endsWith(
+                        " io.sunder.broker.TargetBroker /var/lib/sunder/server.properties /var/lib/sunder/data\n"),
                 script);
-        assertFalse(script.contains("format --config"), script);
     }
 
     @Test
     void startsKafkaByItsMainClassWithEveryWordQuoted() {
         String script = script("kafka", "-Dname=it's; rm x", false);
+        assertTrue(script.contains(" '-Dname=it'\\''s; rm x' -cp "), script);
         assertTrue(
-                script.endsWith(" '-Dname=it'\\''s; rm x' -cp '/opt/kafka/libs/*' kafka.Kafka"
-                        + " /var/lib/sunder/server.properties\n"),
+                script.contains(" kafka.Kafka /var/lib/sunder/server.properties /var/lib/sunder/data --cluster-id "),
                 script);
-        assertTrue(script.contains("format --config /var/lib/sunder/server.properties --cluster-id "), script);
     }
 
     @Test
-    void aNodeWhoseClockCanBeSetTellsItFirst() {
-        String script = script("kafka", "-Xmx64m", true);
-        assertTrue(
-                script.endsWith(" -Xmx64m -cp '/var/lib/sunder/launcher.jar:/opt/kafka/libs/*'"
-                        + " io.sunder.harness.node.ClockTeller kafka.Kafka /var/lib/sunder/server.properties\n"),
-                script);
+    void aNodeWhoseClockCanBeSetTellsIt() {
+        assertTrue(script("kafka", "-Xmx64m", true).contains(" -Dsunder.node.clock="));
+        assertFalse(script("kafka", "-Xmx64m", false).contains(" -Dsunder.node.clock="));
     }
 }
