@@ -86,6 +86,7 @@ class ControlRunsIT {
         "metadata-withheld, metadata-withheld, Fetch response",
         "fetch-released-late, fetch-held, 1 Fetch response held",
         "produce-response-lost, response-lost, 2 Produce responses dropped",
+        "commit-refused, refused, answered with INVALID_TXN_STATE",
     })
     void nothingIsLostWhateverHappensToSingleFrames(String scenario, String fault, String witness)
             throws IOException, InterruptedException {

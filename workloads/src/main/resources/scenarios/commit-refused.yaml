@@ -1,0 +1,17 @@
+name: commit-refused
+about: >
+  Three EndTxn requests never reach the coordinator, and are answered with INVALID_TXN_STATE in its place. Their producers give up,
+  and those that follow them abort what they left open: no reader may see a part of it. Needs the embedded link engine.
+target: kafka:4.4.0
+topics:
+  - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}
+  - {name: invoices, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}
+properties: {transaction.abort.timed.out.transaction.cleanup.interval.ms: 1000}
+workload: {name: txn, producers: 1, in-flight: 2, consumers: 1, transactors: 2, sends: 3, rate: 100}
+min-acknowledged: 50
+time-limit: 15s
+faults:
+  - id: refused
+    when: {acked: 100}
+    error: {from: client, to: txn-coordinator(sunder-transactor-1), api: EndTxn, code: INVALID_TXN_STATE, count: 3}
+expect: valid
