@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Faults of many links and of administrators bite on a real Kafka, each with its witness. */
+@Execution(ExecutionMode.CONCURRENT)
 class AdminFaultsIT {
     private static final Duration LIMIT = Duration.ofMinutes(6);
 

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.docker.DockerDaemon;
-import io.sunder.harness.docker.Leftovers.RunLabels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,14 +19,16 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Runs in containers as a user starts them: how they end, that two at once leave each other alone, and what refusals say. */
 @Tag("docker")
-@Isolated
+@Execution(ExecutionMode.CONCURRENT)
 class DockerRunsIT {
     private static final String ONE_NODE = """
             name: small
+            target: target-broker
             brokers: 1
             topics: [{name: orders, partitions: 1, replication-factor: 1}]
             workload: {name: log, producers: 1, consumers: 1, rate: 100}
@@ -45,20 +46,20 @@ class DockerRunsIT {
     @Test
     void ctrlCHealsChecksAndRemovesEveryContainer() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("small.yaml"), ONE_NODE.formatted("5m"));
-        Set<String> before = containers();
+
         try (SunderProcess sunder =
                 SunderProcess.start(folder, "run", "small.yaml", "--runtime", "docker", "--ready-timeout", "3m")) {
             await().atMost(5, MINUTES)
                     .until(() -> sunder.output().contains("witness paused")
                             || !sunder.handle().isAlive());
-            assertFalse(before.containsAll(containers()), sunder.output());
+            assertFalse(containersOf(sunder).isEmpty(), sunder.output());
 
             sunder.signal("INT");
             Ended ended = sunder.await(Duration.ofSeconds(60));
 
             assertEquals(ExitCode.UNKNOWN, ended.exitCode(), ended.output());
             assertTrue(ended.output().contains("final     read complete"), ended.output());
-            assertEquals(before, containers(), ended.output());
+            assertEquals(Set.of(), containersOf(sunder), ended.output());
         }
     }
 
@@ -122,27 +123,22 @@ class DockerRunsIT {
 
     @Test
     void kafkaFramesAreRefusedOnARealToxiproxyBeforeAnythingIsStarted() throws IOException, InterruptedException {
-        Set<String> before = containers();
-        Ended ended = SunderProcess.run(
-                folder,
-                Duration.ofMinutes(1),
-                "run",
-                "alter-partition-held",
-                "--runtime",
-                "docker",
-                "--toxiproxy",
-                "container");
-        assertEquals(ExitCode.HARNESS, ended.exitCode(), ended.output());
-        assertTrue(ended.output().contains("only the embedded link engine can"), ended.output());
-        assertEquals(before, containers());
+        try (SunderProcess sunder = SunderProcess.start(
+                folder, "run", "alter-partition-held", "--runtime", "docker", "--toxiproxy", "container")) {
+            Ended ended = sunder.await(Duration.ofMinutes(1));
+            assertEquals(ExitCode.HARNESS, ended.exitCode(), ended.output());
+            assertTrue(ended.output().contains("only the embedded link engine can"), ended.output());
+            assertEquals(Set.of(), containersOf(sunder));
+        }
     }
 
-    private Set<String> containers() {
+    private Set<String> containersOf(SunderProcess sunder) {
         Set<String> names = new TreeSet<>();
         daemon.client()
                 .listContainersCmd()
                 .withShowAll(true)
-                .withLabelFilter(List.of(RunLabels.RUN))
+                .withLabelFilter(
+                        List.of("io.sunder.harness.pid=" + sunder.handle().pid()))
                 .exec()
                 .forEach(container -> names.add(container.getNames()[0]));
         return names;

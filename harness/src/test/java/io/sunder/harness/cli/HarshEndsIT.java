@@ -21,6 +21,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs that somebody ends or stops at a random moment, by seed: what was recorded is there, no node is left, and no exit code
  * says more than is known. {@code -Dsunder.harsh.ends=200 -Dsunder.harsh.target=kafka} makes a long test of it.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class HarshEndsIT {
     private static final int ENDS = Integer.getInteger("sunder.harsh.ends", 6);
     private static final String TARGET = System.getProperty("sunder.harsh.target", "target-broker");

@@ -14,10 +14,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nothing outlives a run, however it ends. */
+@Execution(ExecutionMode.CONCURRENT)
 class InterruptedRunIT {
     @TempDir
     private Path folder;
@@ -34,10 +37,11 @@ class InterruptedRunIT {
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {"INT", "TERM", "HUP"})
-    void healsChecksAndEndsWithinFifteenSecondsOfASignal(String signal) throws IOException, InterruptedException {
+    @CsvSource({"INT, kafka", "TERM, target-broker", "HUP, target-broker"})
+    void healsChecksAndEndsWithinFifteenSecondsOfASignal(String signal, String target)
+            throws IOException, InterruptedException {
         Files.writeString(folder.resolve("interrupted.yaml"), SCENARIO);
-        try (SunderProcess sunder = SunderProcess.start(folder, "run", "interrupted.yaml")) {
+        try (SunderProcess sunder = SunderProcess.start(folder, "run", "interrupted.yaml", "--target", target)) {
             awaitOutput(sunder, "witness dead");
             List<ProcessHandle> nodes = sunder.handle().descendants().toList();
             assertEquals(3, nodes.size(), sunder.output());
@@ -85,7 +89,7 @@ class InterruptedRunIT {
 
     @Test
     void aKilledHarnessLeavesAReadableHistoryAndNoNodes() throws IOException, InterruptedException {
-        try (SunderProcess sunder = SunderProcess.start(folder, "run")) {
+        try (SunderProcess sunder = SunderProcess.start(folder, "run", "--target", "target-broker")) {
             awaitOutput(sunder, "begin ");
             List<ProcessHandle> nodes = sunder.handle().descendants().toList();
 

@@ -15,6 +15,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -26,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * processes on the embedded engine are {@link ControlRunsIT}'s.)
  */
 @Tag("docker")
+@Execution(ExecutionMode.CONCURRENT)
 class RuntimesAgreeIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Set<String> FAULTS =

@@ -52,15 +52,6 @@ class ClusterShapesIT {
     }
 
     @Test
-    void anEarlierReleaseRunsAsWell() throws Exception {
-        ClusterSpec spec = ClusterSpec.of(Target.parse("kafka:4.3.1")).withBrokers(1);
-        try (RunningCluster running = RunningCluster.start(spec, directory)) {
-            assertTrue(running.cluster().checkMesh().containsKey(LinkId.parse("1>101")));
-            assertTrue(log(running).contains("Kafka version: 4.3.1"));
-        }
-    }
-
-    @Test
     void aBuildOfTheUsersRunsFromItsDirectory() throws Exception {
         Path libs = Files.createDirectories(directory.resolve("home/libs"));
         List<Path> jars = SMALL.target().jars(CacheDirectory.find(), ClusterProgress.silent());
@@ -89,9 +80,5 @@ class ClusterShapesIT {
                 .filter(line -> line.startsWith("cluster.id="))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static String log(RunningCluster running) throws Exception {
-        return Files.readString(running.cluster().nodeDirectory(1).resolve("server.log"));
     }
 }

@@ -9,7 +9,9 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
+import io.sunder.harness.link.LinkId;
 import io.sunder.harness.target.Target;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,8 +28,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Faults of real nodes: each bites, and what was written survives it. */
+@Execution(ExecutionMode.CONCURRENT)
 abstract class KafkaNodeFaults {
     private static final int RECORDS = 50;
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
@@ -62,6 +67,9 @@ abstract class KafkaNodeFaults {
         ClusterSpec spec = ClusterSpec.of(Target.parse("kafka:4.3.1"))
                 .withFaultSupport(new FaultSupport(List.of(latest), OptionalLong.empty(), false));
         with(spec, () -> {
+            assertTrue(cluster.checkMesh().containsKey(LinkId.parse("1>101")));
+            assertTrue(Files.readString(cluster.nodeDirectory(1).resolve("server.log"))
+                    .contains("Kafka version: 4.3.1"));
             short before = metadataVersion();
             Injection upgrade = build("upgrade: {to: kafka:4.4.0, finalize: true}");
             upgrade.begin();

@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,7 +39,8 @@ class KafkaToolsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new TestCluster(directory, 3, Map.of());
+        cluster = new TestCluster(
+                directory, 3, Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "3"));
     }
 
     @AfterAll
@@ -55,19 +59,15 @@ class KafkaToolsIT {
                 .succeeded();
     }
 
+    /** Not by the tool, which has a test of its own: each of its starts costs a second. */
     private static void create(String topic, int partitions) throws Exception {
-        String said = tool(
-                "TopicCommand",
-                "--create",
-                "--topic",
-                topic,
-                "--partitions",
-                Integer.toString(partitions),
-                "--replication-factor",
-                "3",
-                "--config",
-                "min.insync.replicas=2");
-        assertTrue(said.contains("Created topic " + topic), said);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            admin.createTopics(List.of(
+                            new NewTopic(topic, partitions, (short) 3).configs(Map.of("min.insync.replicas", "2"))))
+                    .all()
+                    .get(20, TimeUnit.SECONDS);
+            TestCluster.awaitTopics(admin, Set.of(1, 2, 3), Set.of(topic));
+        }
     }
 
     private static String describe(String topic) throws Exception {
@@ -91,7 +91,11 @@ class KafkaToolsIT {
 
     @Test
     void topicsAreCreatedListedDescribedGrownAndDeleted() throws Exception {
-        create("topics", 2);
+        String said = tool(
+                "TopicCommand",
+                "--create --topic topics --partitions 2 --replication-factor 3 --config min.insync.replicas=2"
+                        .split(" ", -1));
+        assertTrue(said.contains("Created topic topics"), said);
         assertTrue(tool("TopicCommand", "--list").lines().anyMatch("topics"::equals));
         String described = describe("topics");
         assertTrue(described.contains("PartitionCount: 2"), described);
@@ -177,18 +181,11 @@ class KafkaToolsIT {
     }
 
     @Test
-    void theVerifiableProducerIsAcknowledgedEveryRecord() throws Exception {
-        create("verified", 3);
-        String said = tool("VerifiableProducer", "--topic", "verified", "--max-messages", "300", "--acks", "-1");
-        assertTrue(said.contains("\"sent\":300"), said);
-        assertTrue(said.contains("\"acked\":300"), said);
-        assertFalse(said.contains("producer_send_error"), said);
-    }
-
-    @Test
     void theVerifiableConsumerReadsAndCommitsAllThatWasVerified() throws Exception {
         create("both", 3);
-        tool("VerifiableProducer", "--topic", "both", "--max-messages", "200", "--acks", "-1");
+        String sent = tool("VerifiableProducer", "--topic", "both", "--max-messages", "200", "--acks", "-1");
+        assertTrue(sent.contains("\"sent\":200") && sent.contains("\"acked\":200"), sent);
+        assertFalse(sent.contains("producer_send_error"), sent);
         String said = tool(
                 "VerifiableConsumer",
                 "--topic",
@@ -236,24 +233,7 @@ class KafkaToolsIT {
     }
 
     @Test
-    void consumerPerformanceReadsAll() throws Exception {
-        create("read-perf", 3);
-        tool(
-                "ProducerPerformance",
-                "--topic",
-                "read-perf",
-                "--num-records",
-                "5000",
-                "--record-size",
-                "200",
-                "--throughput",
-                "-1");
-        String said = tool("ConsumerPerformance", "--topic", "read-perf", "--num-records", "5000");
-        assertTrue(said.lines().anyMatch(line -> line.contains(", 5000, ")), said);
-    }
-
-    @Test
-    void producerPerformanceEndsWithAllRecordsSent() throws Exception {
+    void thePerformanceToolsSendAndReadAllRecords() throws Exception {
         create("perf", 3);
         String said = tool(
                 "ProducerPerformance",
@@ -273,6 +253,8 @@ class KafkaToolsIT {
             end += Long.parseLong(line.substring(line.lastIndexOf(':') + 1));
         }
         assertEquals(20_000, end);
+        String read = tool("ConsumerPerformance", "--topic", "perf", "--num-records", "20000");
+        assertTrue(read.lines().anyMatch(line -> line.contains(", 20000, ")), read);
     }
 
     @Test

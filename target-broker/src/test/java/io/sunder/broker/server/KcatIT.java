@@ -41,7 +41,8 @@ class KcatIT {
                 Stream.of(System.getenv("PATH").split(":", -1))
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "kcat"))),
                 "there is no kcat on the path; Debian has it: apt-get install kcat");
-        cluster = new TestCluster(directory, 3, Map.of());
+        cluster = new TestCluster(
+                directory, 3, Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "3"));
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
             admin.createTopics(Stream.of("piped", "listed", "grouped")
                             .map(name -> new NewTopic(name, 3, (short) 3))

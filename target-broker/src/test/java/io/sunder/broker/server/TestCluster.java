@@ -2,6 +2,8 @@ package io.sunder.broker.server;
 
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
@@ -17,6 +20,8 @@ import org.apache.kafka.common.TopicPartition;
 /** A controller and brokers in this JVM, with short times; nodes can be killed and started again on their data. */
 final class TestCluster implements AutoCloseable {
     static final int CONTROLLER = 101;
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger(20_000 + (int) (ProcessHandle.current().pid() % 20) * 500);
 
     private final Path directory;
     private final Map<String, String> overrides;
@@ -41,9 +46,17 @@ final class TestCluster implements AutoCloseable {
         throw new AssertionError("a node failed", why);
     }
 
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
+    /** Below the ports that the system gives away: a dead node's must be free when it comes back, whatever runs beside it. */
+    private static int freePort() throws IOException {
+        for (int tries = 1; ; tries++) {
+            try (ServerSocket socket =
+                    new ServerSocket(NEXT_PORT.getAndIncrement(), 1, InetAddress.getLoopbackAddress())) {
+                return socket.getLocalPort();
+            } catch (BindException taken) {
+                if (tries == 100) {
+                    throw taken;
+                }
+            }
         }
     }
 
