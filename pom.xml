@@ -46,6 +46,11 @@
     <!-- Failsafe has given up -DskipTests, which everybody takes to skip all tests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
+    <!-- Tests are over before the optimizing compiler has paid for the processor that it takes. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseParallelGC</argLine>
+    <!-- Most of their time the tests of clusters wait, so several run side by side; what can't share the machine says so by
+         @Isolated or @ResourceLock. -->
+    <it.parallelism>3</it.parallelism>
   </properties>
 
   <dependencyManagement>
@@ -271,6 +276,16 @@
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
               <TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE>sunder/links:local</TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE>
             </environmentVariables>
+            <properties>
+              <configurationParameters>
+                junit.jupiter.execution.parallel.enabled = true
+                junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
+                junit.jupiter.execution.parallel.mode.default = same_thread
+                junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                junit.jupiter.execution.parallel.config.strategy = fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism = ${it.parallelism}
+              </configurationParameters>
+            </properties>
           </configuration>
           <executions>
             <execution>
