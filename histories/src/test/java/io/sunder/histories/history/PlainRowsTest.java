@@ -2,6 +2,7 @@ package io.sunder.histories.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.convert.HistoryExport;
@@ -128,7 +129,8 @@ class PlainRowsTest {
     private String read(String text) throws IOException {
         Path file = folder.resolve("history.jsonl");
         Files.write(file, text.getBytes(StandardCharsets.UTF_8));
-        return Transcript.of(file);
+        // The parser of EDN prints a map in no fixed order.
+        return Transcript.of(file).replaceAll("(duplicate key) '[\\[{].*", "$1");
     }
 
     private static String spaced(String text) {
