@@ -38,6 +38,10 @@ class ArchitectureTest {
                 .definedBy("io.sunder.broker.quorum")
                 .layer("group")
                 .definedBy("io.sunder.broker.group")
+                .layer("transaction")
+                .definedBy("io.sunder.broker.transaction")
+                .layer("junit")
+                .definedBy("io.sunder.broker.junit")
                 .layer("coordinator")
                 .definedBy("io.sunder.broker.coordinator")
                 .layer("server")
@@ -57,12 +61,24 @@ class ArchitectureTest {
                 .whereLayer("quorum")
                 .mayOnlyAccessLayers("controller", "defect", "log", "network", "replica")
                 .whereLayer("group")
-                .mayNotAccessAnyLayer()
+                .mayOnlyAccessLayers("replica")
+                .whereLayer("transaction")
+                .mayOnlyAccessLayers("replica")
+                .whereLayer("junit")
+                .mayOnlyAccessLayers("server")
                 .whereLayer("coordinator")
-                .mayOnlyAccessLayers("group", "log", "network", "replica")
+                .mayOnlyAccessLayers("group", "log", "network", "replica", "transaction")
                 .whereLayer("server")
                 .mayOnlyAccessLayers(
-                        "controller", "coordinator", "defect", "group", "log", "network", "quorum", "replica")
+                        "controller",
+                        "coordinator",
+                        "defect",
+                        "group",
+                        "log",
+                        "network",
+                        "quorum",
+                        "replica",
+                        "transaction")
                 .whereLayer("main")
                 .mayOnlyAccessLayers("server")
                 .check(CLASSES);
@@ -93,10 +109,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void theGroupCoordinatorIsPureAndTakesOnlyRecordClassesFromKafkasServer() {
+    void theCoordinatorsArePureAndTakeOnlyRecordClassesFromKafkasServer() {
         classes()
                 .that()
-                .resideInAPackage("io.sunder.broker.group..")
+                .resideInAnyPackage("io.sunder.broker.group..", "io.sunder.broker.transaction..")
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
@@ -105,12 +121,15 @@ class ArchitectureTest {
                         "java.nio",
                         "java.util..",
                         "org.apache.kafka.common..",
-                        "org.apache.kafka.coordinator.group.generated..",
+                        "org.apache.kafka.coordinator.*.generated..",
+                        "io.sunder.broker.transaction..",
+                        "io.sunder.broker.replica..",
+                        "com.google.re2j",
                         "org.jspecify..")
                 .check(CLASSES);
         noClasses()
                 .that()
-                .resideInAPackage("io.sunder.broker.group..")
+                .resideInAnyPackage("io.sunder.broker.group..", "io.sunder.broker.transaction..")
                 .should()
                 .callMethod(System.class, "nanoTime")
                 .orShould()
@@ -135,6 +154,7 @@ class ArchitectureTest {
                         "java.lang..",
                         "java.util..",
                         "org.apache.kafka.common..",
+                        "org.slf4j",
                         "org.jspecify..")
                 .check(CLASSES);
         noClasses()
@@ -142,7 +162,7 @@ class ArchitectureTest {
                 .resideInAnyPackage("io.sunder.broker.replica..", "io.sunder.broker.controller..")
                 .should()
                 .dependOnClassesThat()
-                .haveFullyQualifiedName("java.util.Random")
+                .haveNameMatching("java.util.Random|org.slf4j.LoggerFactory")
                 .orShould()
                 .callMethod(System.class, "nanoTime")
                 .orShould()

@@ -45,6 +45,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  sunder run my-scenario.yaml    a scenario of your own (start from one of 'sunder list scenarios')",
             "  sunder replay latest           run again what the latest run did; 'sunder shrink latest' makes it small",
             "  sunder check history.jsonl     check a saved history again, without any cluster",
+            "  sunder broker                  a small Kafka-compatible broker by itself, for your own tests",
             "",
             "Exit codes: 0 valid, 1 invalid (the target broke its contract), 2 unknown,",
             "            254 bad arguments or input, 255 harness error."

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Builds images without a registry: {@code sunder/java} from this JVM, or whatever base the user names; on it
@@ -37,6 +38,7 @@ public final class ImageBuilder {
 
     private static final String CLASS_LIST = "/opt/classes.list";
     private static final String PATH = "/opt/java/bin:/usr/bin:/bin";
+    private static final int ALONE_HEAP_MB = 512;
     private static final int FILE = 0644;
     private static final int PROGRAM = 0755;
 
@@ -112,6 +114,14 @@ public final class ImageBuilder {
             content.add(ContextEntry.file("classes", classes.get()));
             steps += "\nCOPY classes " + CLASS_LIST + "\nRUN "
                     + archiveClasses(jarsIn(target.image().jars()));
+        }
+        if (!target.aloneInContainer().isEmpty()) {
+            String command = "exec java " + String.join(" ", target.server().jvmOptions(ALONE_HEAP_MB))
+                    + " -XX:SharedArchiveFile=" + CLASS_DATA + " -cp "
+                    + jarsIn(target.image().jars()) + " " + target.server().mainClass() + " "
+                    + String.join(" ", target.aloneInContainer()) + " \"$@\"";
+            steps += "\nEXPOSE 9092\nENTRYPOINT "
+                    + JsonMapper.shared().writeValueAsString(List.of("/bin/sh", "-c", command, target.family()));
         }
         return build(target.image().local(), target.family(), under, steps, content);
     }

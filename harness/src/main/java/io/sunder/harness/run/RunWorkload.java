@@ -37,7 +37,7 @@ final class RunWorkload {
         Set<String> lacking = Target.parse(scenario.target()).lacks();
         if (workload.feature().filter(lacking::contains).isPresent()) {
             List<String> served = Workload.all().stream()
-                    .filter(other -> other.feature().isEmpty())
+                    .filter(other -> other.feature().filter(lacking::contains).isEmpty())
                     .map(Workload::name)
                     .toList();
             throw new ScenarioException(

@@ -52,24 +52,20 @@ public record OwnBroker() implements Target {
         return jars();
     }
 
-    /** Without the options its log says less, since it has no file that configures that. */
     @Override
     public Server server() {
         return new Server(
-                "io.sunder.broker.TargetBroker",
-                List.of(
-                        "-Dorg.slf4j.simpleLogger.logFile=System.out",
-                        "-Dorg.slf4j.simpleLogger.showDateTime=true",
-                        "-Dorg.slf4j.simpleLogger.dateTimeFormat=[yyyy-MM-dd'T'HH:mm:ss.SSSXXX]",
-                        "-Dorg.slf4j.simpleLogger.showThreadName=false",
-                        "-Dorg.slf4j.simpleLogger.showShortLogName=true"),
-                96,
-                96);
+                "io.sunder.broker.TargetBroker", List.of("-Dorg.slf4j.simpleLogger.logFile=System.out"), 96, 96);
     }
 
     @Override
     public Image image() {
         return new Image(Optional.empty(), "sunder/target-broker:local", "/opt/target-broker/lib");
+    }
+
+    @Override
+    public List<String> aloneInContainer() {
+        return List.of("--override", "listeners=PLAINTEXT://:9092,CONTROLLER://localhost:0");
     }
 
     @Override
@@ -92,7 +88,7 @@ public record OwnBroker() implements Target {
 
     @Override
     public Set<String> lacks() {
-        return Set.of("transactions", "share groups");
+        return Set.of("share groups");
     }
 
     @Override

@@ -104,6 +104,11 @@ public interface Target {
 
     Image image();
 
+    /** The arguments with which its server is a cluster by itself on port 9092 of a container; empty if it needs more for that. */
+    default List<String> aloneInContainer() {
+        return List.of();
+    }
+
     /**
      * The files that configure a node, by name; {@code server.properties} is among them.
      *

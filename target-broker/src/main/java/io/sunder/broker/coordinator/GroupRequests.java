@@ -1,6 +1,7 @@
 package io.sunder.broker.coordinator;
 
 import io.sunder.broker.group.GroupCoordinator;
+import io.sunder.broker.group.GroupCoordinator.ConsumerCall;
 import io.sunder.broker.group.GroupCoordinator.JoinCall;
 import io.sunder.broker.group.GroupCoordinator.JoinCall.Protocol;
 import io.sunder.broker.network.Call;
@@ -11,6 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
@@ -23,6 +27,10 @@ import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ConsumerGroupDescribeRequest;
+import org.apache.kafka.common.requests.ConsumerGroupDescribeResponse;
+import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
+import org.apache.kafka.common.requests.ConsumerGroupHeartbeatResponse;
 import org.apache.kafka.common.requests.DeleteGroupsRequest;
 import org.apache.kafka.common.requests.DeleteGroupsResponse;
 import org.apache.kafka.common.requests.DescribeGroupsRequest;
@@ -78,6 +86,42 @@ record GroupRequests(LocalGroups groups) {
         Errors error = groups.current().heartbeat(request.data(), groups.partitions());
         return CompletableFuture.completedFuture(
                 new HeartbeatResponse(new HeartbeatResponseData().setErrorCode(error.code())));
+    }
+
+    CompletionStage<ConsumerGroupHeartbeatResponse> consumerHeartbeat(
+            Call call, ConsumerGroupHeartbeatRequest request) {
+        ConsumerCall asked = new ConsumerCall(
+                request.data(),
+                Optional.ofNullable(call.header().clientId()).orElse(""),
+                call.address().toString());
+        try {
+            return groups.current()
+                    .consumerHeartbeat(asked, groups.core().image(), groups.partitions())
+                    .thenApply(ConsumerGroupHeartbeatResponse::new);
+        } catch (ApiException e) {
+            return CompletableFuture.completedFuture(
+                    new ConsumerGroupHeartbeatResponse(new ConsumerGroupHeartbeatResponseData()
+                            .setErrorCode(Errors.forException(e).code())
+                            .setErrorMessage(e.getMessage())));
+        }
+    }
+
+    CompletionStage<ConsumerGroupDescribeResponse> describeConsumers(Call call, ConsumerGroupDescribeRequest request) {
+        GroupCoordinator coordinator = groups.current();
+        ConsumerGroupDescribeResponseData data = new ConsumerGroupDescribeResponseData();
+        for (String id : request.data().groupIds()) {
+            Errors error = coordinator.availability(id, groups.partitions());
+            var none = new ConsumerGroupDescribeResponseData.DescribedGroup().setGroupId(id);
+            data.groups()
+                    .add(
+                            error != Errors.NONE
+                                    ? none.setErrorCode(error.code())
+                                    : coordinator
+                                            .describeConsumers(id, groups.core()::nameOf, groups.partitions())
+                                            .orElse(none.setErrorCode(Errors.GROUP_ID_NOT_FOUND.code())
+                                                    .setErrorMessage("Group " + id + " not found.")));
+        }
+        return CompletableFuture.completedFuture(new ConsumerGroupDescribeResponse(data));
     }
 
     CompletionStage<LeaveGroupResponse> leave(Call call, LeaveGroupRequest request) {

@@ -2,12 +2,8 @@ package io.sunder.broker.coordinator;
 
 import io.sunder.broker.group.GroupCoordinator;
 import io.sunder.broker.network.BrokerCore;
-import io.sunder.broker.replica.Partition;
-import io.sunder.broker.replica.PartitionRegistration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -21,9 +17,7 @@ public final class LocalGroups {
 
     private final BrokerCore core;
     private final GroupCoordinator coordinator;
-    private final int timeoutMs;
-    private final Map<Integer, Integer> epochs = new HashMap<>();
-    private Uuid offsetsTopic = Uuid.ZERO_UUID;
+    private final LedPartitions led;
     private Map<String, Uuid> topics = Map.of();
     private long topicsAsOf = -1;
 
@@ -35,7 +29,7 @@ public final class LocalGroups {
     public LocalGroups(BrokerCore core, GroupCoordinator coordinator, int timeoutMs) {
         this.core = core;
         this.coordinator = coordinator;
-        this.timeoutMs = timeoutMs;
+        this.led = new LedPartitions(core, OFFSETS, timeoutMs, coordinator::lead, coordinator::resign);
     }
 
     BrokerCore core() {
@@ -44,35 +38,8 @@ public final class LocalGroups {
 
     /** The coordinator, which knows what the broker leads at this moment: nobody is answered from a lost leadership. */
     GroupCoordinator current() {
-        Uuid topic = core.image().topics().getOrDefault(OFFSETS, Uuid.ZERO_UUID);
-        if (!topic.equals(offsetsTopic)) {
-            offsetsTopic = topic;
-            keepOnly(Set.of());
-        }
-        Set<Integer> leads = new HashSet<>();
-        for (PartitionRegistration state : core.image().partitions(OFFSETS)) {
-            Optional<Partition> led = core.replicas().partition(state.id()).filter(Partition::leads);
-            if (led.isPresent()) {
-                leads.add(state.id().partition());
-                lead(led.get());
-            }
-        }
-        keepOnly(leads);
+        led.refresh();
         return coordinator;
-    }
-
-    private void lead(Partition partition) {
-        int number = partition.id().partition();
-        int epoch = partition.state().leaderEpoch();
-        if (epochs.getOrDefault(number, -1) != epoch) {
-            epochs.put(number, epoch);
-            coordinator.lead(number, epoch, new ReplicatedOffsetsLog(core.replicas(), partition, timeoutMs));
-        }
-    }
-
-    private void keepOnly(Set<Integer> leads) {
-        epochs.keySet().retainAll(leads);
-        coordinator.led().stream().filter(number -> !leads.contains(number)).forEach(coordinator::resign);
     }
 
     /** How many partitions {@code __consumer_offsets} has, by which groups are spread; 0 if there is no such topic. */

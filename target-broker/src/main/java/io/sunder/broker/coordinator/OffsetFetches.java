@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,12 +28,12 @@ record OffsetFetches(LocalGroups groups) {
 
     CompletionStage<OffsetFetchResponse> fetch(Call call, OffsetFetchRequest request) {
         List<OffsetFetchResponseGroup> told = request.groups().stream()
-                .map(asked -> told(asked, request.version()))
+                .map(asked -> told(asked, request.version(), request.requireStable()))
                 .toList();
         return CompletableFuture.completedFuture(new OffsetFetchResponse.Builder(told).build(request.version()));
     }
 
-    private OffsetFetchResponseGroup told(OffsetFetchRequestGroup asked, short version) {
+    private OffsetFetchResponseGroup told(OffsetFetchRequestGroup asked, short version, boolean stable) {
         GroupCoordinator coordinator = groups.current();
         Errors error = coordinator.availability(asked.groupId(), groups.partitions());
         if (error != Errors.NONE) {
@@ -41,11 +42,28 @@ record OffsetFetches(LocalGroups groups) {
         Map<TopicPartition, CommittedOffset> offsets = coordinator.offsets(asked.groupId(), groups.partitions());
         OffsetFetchResponseGroup told = new OffsetFetchResponseGroup().setGroupId(asked.groupId());
         boolean byId = OffsetFetchRequest.useTopicIds(version);
-        return OffsetFetchRequest.requestAllOffsets(asked)
-                ? told.setTopics(all(offsets, byId))
-                : told.setTopics(asked.topics().stream()
-                        .map(topic -> asked(topic, offsets, byId))
-                        .toList());
+        told.setTopics(
+                OffsetFetchRequest.requestAllOffsets(asked)
+                        ? all(offsets, byId)
+                        : asked.topics().stream()
+                                .map(topic -> asked(topic, offsets, byId))
+                                .toList());
+        if (stable) {
+            withhold(coordinator.undecided(asked.groupId(), groups.partitions()), told);
+        }
+        return told;
+    }
+
+    /** Who took the old offset while a transaction is about to commit a new one would process records twice (KIP-447). */
+    private void withhold(Set<TopicPartition> undecided, OffsetFetchResponseGroup told) {
+        for (OffsetFetchResponseTopics topic : told.topics()) {
+            String name = groups.core().nameOf(topic.name(), topic.topicId()).orElse("");
+            topic.setPartitions(topic.partitions().stream()
+                    .map(each -> undecided.contains(new TopicPartition(name, each.partitionIndex()))
+                            ? part(each.partitionIndex(), Optional.empty(), Errors.UNSTABLE_OFFSET_COMMIT)
+                            : each)
+                    .toList());
+        }
     }
 
     private OffsetFetchResponseTopics asked(

@@ -1,6 +1,6 @@
 /**
- * Consumer groups on a running broker: the requests of their members and of administrators, and {@code __consumer_offsets}
- * as the replicas keep it.
+ * Groups and transactions on a running broker: the requests of clients, administrators and other brokers, and the coordinators'
+ * topics as the replicas keep them.
  */
 @NullMarked
 package io.sunder.broker.coordinator;

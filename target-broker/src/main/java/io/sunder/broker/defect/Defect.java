@@ -124,6 +124,21 @@ public enum Defect {
             "nonmonotonic-poll",
             "Redpanda 16146",
             "a read behind the high watermark is answered as out of range, and the consumer resets its position"),
+    KAFKA_17754(
+            ProtocolEra.KIP_595,
+            "G1a",
+            "KAFKA-17754, KIP-890",
+            "a producer keeps its epoch from one transaction to the next, so that an EndTxn that comes late ends the next one"),
+    KAFKA_9807(
+            ProtocolEra.KIP_595,
+            "G1a",
+            "KAFKA-9807, Redpanda 3036",
+            "read_committed consumers read beyond the last stable offset, where it is not known yet what is aborted"),
+    RP_6018(
+            ProtocolEra.KIP_595,
+            "lost-write",
+            "Redpanda 6018",
+            "writes of a transaction are acknowledged before they are replicated, and it commits without them"),
     KAFKA_7190(
             ProtocolEra.KIP_595,
             "duplicate",

@@ -25,6 +25,8 @@ final class Group {
     private final Set<String> unsynced = new LinkedHashSet<>();
     private final Map<TopicPartition, CommittedOffset> offsets = new LinkedHashMap<>();
     private final RebalanceTimer timer = new RebalanceTimer();
+    private final TransactionalOffsets undecided = new TransactionalOffsets();
+    private Optional<ConsumerGroup> consumers = Optional.empty();
     private GroupState state = GroupState.EMPTY;
     private long stateSinceMs;
     private int generation;
@@ -138,6 +140,36 @@ final class Group {
         return offsets;
     }
 
+    TransactionalOffsets undecided() {
+        return undecided;
+    }
+
+    /** Its members where they have the consumer protocol; it has no classic ones then. */
+    Optional<ConsumerGroup> consumers() {
+        return consumers;
+    }
+
+    /** The same, and it has that protocol from now on. */
+    ConsumerGroup asConsumerGroup() {
+        if (consumers.isEmpty()) {
+            clearMembers();
+            state = GroupState.EMPTY;
+            consumers = Optional.of(new ConsumerGroup(id));
+        }
+        return consumers.get();
+    }
+
+    /** Makes it a classic group without members. */
+    void clearMembers() {
+        List.copyOf(members.values()).forEach(this::remove);
+        consumers = Optional.empty();
+    }
+
+    /** Whether it has no members of either protocol. */
+    boolean isEmpty() {
+        return is(GroupState.EMPTY) && consumers.map(ConsumerGroup::isEmpty).orElse(true);
+    }
+
     /** Offsets of these partitions are on their way into the log. */
     void commitBegins(Set<TopicPartition> ids) {
         writeBegins();
@@ -153,6 +185,7 @@ final class Group {
     Set<TopicPartition> partitionsInLog() {
         Set<TopicPartition> ids = new HashSet<>(offsets.keySet());
         ids.addAll(pendingOffsets.keySet());
+        ids.addAll(undecided.partitions());
         return ids;
     }
 
@@ -164,9 +197,9 @@ final class Group {
         pendingWrites--;
     }
 
-    /** How many changes of its offsets are on their way into the log. */
-    int pendingWrites() {
-        return pendingWrites;
+    /** Whether changes of its offsets are on their way into the log, or wait for a marker. */
+    boolean isChanging() {
+        return pendingWrites > 0 || !undecided.isEmpty();
     }
 
     RebalanceTimer timer() {

@@ -1,7 +1,12 @@
 package io.sunder.broker.group;
 
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
 import io.sunder.broker.group.Group.GroupState;
 import io.sunder.broker.group.Member.Answers;
+import io.sunder.broker.replica.CoordinatorLog;
+import io.sunder.broker.replica.MetadataImage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,8 +16,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -22,13 +34,20 @@ import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 
 /**
- * The classic group coordinator of one broker. Not thread-safe: all calls and the completions of {@link OffsetsLog} come
- * from one thread, on which the answers are completed, too. Answers never fail: errors are in them.
+ * The group coordinator of one broker. Not thread-safe: all calls and the completions of {@link CoordinatorLog} come
+ * from one thread, on which the answers are completed, too. Errors are in the answers, unless a method
+ * says otherwise.
  */
 public final class GroupCoordinator {
+    private static final Pattern REPEAT = Pattern.compile("[)]\\{(?:\\d+,)?(\\d+),?\\}");
+    private static final int LARGEST_REGEX = 2000;
+    private static final int MOST_PARENTHESES = 100;
+
     private final GroupSettings settings;
     private final GroupClock clock;
     private final Supplier<String> ids;
@@ -43,13 +62,29 @@ public final class GroupCoordinator {
         this.ids = ids;
     }
 
-    /** Which of the partitions of {@code __consumer_offsets} a group belongs to. */
-    public static int partitionOf(String groupId, int partitions) {
-        return Utils.abs(groupId.hashCode()) % partitions;
+    /**
+     * What a client's regular expression matches as a whole, in the syntax of RE2.
+     *
+     * @throws org.apache.kafka.common.errors.InvalidRegularExpression if it is none
+     */
+    public static Predicate<String> matching(String regex) {
+        // Counted repeats are written out, and those within one another multiply; nesting takes stack.
+        double size = regex.length();
+        for (Matcher count = REPEAT.matcher(regex); count.find(); ) {
+            size *= Math.max(1, Double.parseDouble(count.group(1)));
+        }
+        if (size > LARGEST_REGEX || regex.chars().filter(c -> c == '(').count() > MOST_PARENTHESES) {
+            throw Errors.INVALID_REGULAR_EXPRESSION.exception("the regular expression is too large for this broker");
+        }
+        try {
+            return Pattern.compile(regex)::matches;
+        } catch (PatternSyntaxException e) {
+            throw Errors.INVALID_REGULAR_EXPRESSION.exception(e.getMessage());
+        }
     }
 
     /** The broker leads a partition; does nothing if that is known. Its groups are loaded by {@link #tick}. */
-    public void lead(int partition, int leaderEpoch, OffsetsLog log) {
+    public void lead(int partition, int leaderEpoch, CoordinatorLog log) {
         Led known = shards.get(partition);
         if (known == null || known.leaderEpoch() != leaderEpoch) {
             resign(partition);
@@ -70,11 +105,6 @@ public final class GroupCoordinator {
         return shards.values().stream().anyMatch(led -> !led.shard().loaded());
     }
 
-    /** The partitions that it leads. */
-    public Set<Integer> led() {
-        return Set.copyOf(shards.keySet());
-    }
-
     /** Lets time pass; call it every few ms. */
     public void tick() {
         List.copyOf(shards.values()).forEach(led -> led.shard().tick());
@@ -82,7 +112,7 @@ public final class GroupCoordinator {
 
     /** NONE if this broker answers for groups of the partition, or why not. */
     public Errors availability(String groupId, int partitions) {
-        Led led = partitions > 0 ? shards.get(partitionOf(groupId, partitions)) : null;
+        Led led = partitions > 0 ? shards.get(CoordinatorLog.partitionOf(groupId, partitions)) : null;
         if (led == null) {
             return Errors.NOT_COORDINATOR;
         }
@@ -90,7 +120,7 @@ public final class GroupCoordinator {
     }
 
     private Shard shard(String groupId, int partitions) {
-        return shards.get(partitionOf(groupId, partitions)).shard();
+        return shards.get(CoordinatorLog.partitionOf(groupId, partitions)).shard();
     }
 
     /** JoinGroup. */
@@ -135,6 +165,51 @@ public final class GroupCoordinator {
         return shard.group(call.groupId())
                 .map(group -> shard.membership().heartbeat(group, call))
                 .orElse(Errors.UNKNOWN_MEMBER_ID);
+    }
+
+    /**
+     * ConsumerGroupHeartbeat.
+     *
+     * @throws org.apache.kafka.common.errors.ApiException what the member is to hear
+     */
+    public CompletionStage<ConsumerGroupHeartbeatResponseData> consumerHeartbeat(
+            ConsumerCall call, MetadataImage image, int partitions) {
+        ConsumerGroupHeartbeatRequestData data = call.data();
+        if (data.groupId().isEmpty()
+                || (data.memberEpoch() == 0 && (data.rebalanceTimeoutMs() < 0 || data.topicPartitions() == null))) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "who joins tells its group, its rebalance timeout, and that it has no partitions");
+        }
+        availability(data.groupId(), partitions).maybeThrow();
+        if (data.memberId().isEmpty()) {
+            data.setMemberId(ids.get());
+        }
+        return shard(data.groupId(), partitions).heartbeat(call, image);
+    }
+
+    /** ConsumerGroupDescribe, of one group; empty unless it has that protocol. Ask {@link #availability} first. */
+    public Optional<ConsumerGroupDescribeResponseData.DescribedGroup> describeConsumers(
+            String groupId, Function<Uuid, String> topicNames, int partitions) {
+        return shard(groupId, partitions)
+                .group(groupId)
+                .flatMap(Group::consumers)
+                .map(group -> group.describe(topicNames));
+    }
+
+    /** Writes a transaction's marker, by which its offsets count or go. Fails with one of Kafka's API exceptions. */
+    public CompletionStage<Void> endTransaction(int partition, MemoryRecords marker) {
+        Led led = shards.get(partition);
+        return led != null && led.shard().loaded()
+                ? led.shard().endTransaction(marker)
+                : CompletableFuture.failedFuture(Errors.NOT_LEADER_OR_FOLLOWER.exception());
+    }
+
+    /** The partitions for which the group has offsets in open transactions; ask {@link #availability} first. */
+    public Set<TopicPartition> undecided(String groupId, int partitions) {
+        return shard(groupId, partitions)
+                .group(groupId)
+                .map(group -> group.undecided().partitions())
+                .orElse(Set.of());
     }
 
     /** LeaveGroup, of one member; ask {@link #availability} first. */
@@ -193,32 +268,40 @@ public final class GroupCoordinator {
                         .groups()
                         .forEach(group -> listed.add(new ListedGroup()
                                 .setGroupId(group.id())
-                                .setProtocolType(group.protocolType().orElse(""))
-                                .setGroupState(group.state().word())
-                                .setGroupType("classic"))));
+                                .setProtocolType(group.consumers()
+                                        .map(any -> "consumer")
+                                        .or(group::protocolType)
+                                        .orElse(""))
+                                .setGroupState(group.consumers()
+                                        .map(ConsumerGroup::state)
+                                        .orElse(group.state().word()))
+                                .setGroupType(group.consumers().isPresent() ? "consumer" : "classic"))));
         return listed;
     }
 
     /** DescribeGroups, of one group; empty if there is none. Ask {@link #availability} first. */
     public Optional<DescribedGroup> describe(String groupId, int partitions) {
-        return shard(groupId, partitions).group(groupId).map(group -> {
-            String protocol = group.protocolName().orElse("");
-            boolean stable = group.is(GroupState.STABLE);
-            return new DescribedGroup()
-                    .setGroupId(groupId)
-                    .setGroupState(group.state().word())
-                    .setProtocolType(group.protocolType().orElse(""))
-                    .setProtocolData(stable ? protocol : "")
-                    .setMembers(group.members().stream()
-                            .map(m -> new DescribedGroupMember()
-                                    .setMemberId(m.id())
-                                    .setGroupInstanceId(m.instanceId().orElse(null))
-                                    .setClientId(m.clientId())
-                                    .setClientHost(m.clientHost())
-                                    .setMemberMetadata(stable ? m.metadata(protocol) : Member.NO_ASSIGNMENT)
-                                    .setMemberAssignment(stable ? m.assignment() : Member.NO_ASSIGNMENT))
-                            .toList());
-        });
+        return shard(groupId, partitions)
+                .group(groupId)
+                .filter(group -> group.consumers().isEmpty())
+                .map(group -> {
+                    String protocol = group.protocolName().orElse("");
+                    boolean stable = group.is(GroupState.STABLE);
+                    return new DescribedGroup()
+                            .setGroupId(groupId)
+                            .setGroupState(group.state().word())
+                            .setProtocolType(group.protocolType().orElse(""))
+                            .setProtocolData(stable ? protocol : "")
+                            .setMembers(group.members().stream()
+                                    .map(m -> new DescribedGroupMember()
+                                            .setMemberId(m.id())
+                                            .setGroupInstanceId(m.instanceId().orElse(null))
+                                            .setClientId(m.clientId())
+                                            .setClientHost(m.clientHost())
+                                            .setMemberMetadata(stable ? m.metadata(protocol) : Member.NO_ASSIGNMENT)
+                                            .setMemberAssignment(stable ? m.assignment() : Member.NO_ASSIGNMENT))
+                                    .toList());
+                });
     }
 
     /**
@@ -271,6 +354,9 @@ public final class GroupCoordinator {
         }
     }
 
+    /** A heartbeat of the consumer protocol, with the client's name for itself and where it is. */
+    public record ConsumerCall(ConsumerGroupHeartbeatRequestData data, String clientId, String clientHost) {}
+
     /**
      * A commit of offsets.
      *
@@ -279,16 +365,28 @@ public final class GroupCoordinator {
      * @param instanceId {@code group.instance.id} of a static member
      * @param generation the member's generation, negative without one
      * @param offsets what to commit
+     * @param producer in whose transaction; {@link ProducerIdAndEpoch#NONE} in none
      */
     public record CommitCall(
             String groupId,
             String memberId,
             Optional<String> instanceId,
             int generation,
-            Map<TopicPartition, CommittedOffset> offsets) {
+            Map<TopicPartition, CommittedOffset> offsets,
+            ProducerIdAndEpoch producer) {
         /** Copies the map. */
         public CommitCall {
             offsets = Map.copyOf(offsets);
+        }
+
+        /** Outside transactions. */
+        public CommitCall(
+                String groupId,
+                String memberId,
+                Optional<String> instanceId,
+                int generation,
+                Map<TopicPartition, CommittedOffset> offsets) {
+            this(groupId, memberId, instanceId, generation, offsets, ProducerIdAndEpoch.NONE);
         }
     }
 

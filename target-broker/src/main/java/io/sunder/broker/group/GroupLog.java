@@ -2,22 +2,32 @@ package io.sunder.broker.group;
 
 import io.sunder.broker.group.GroupCoordinator.CommittedOffset;
 import io.sunder.broker.group.GroupCoordinator.GroupClock;
+import io.sunder.broker.replica.CoordinatorLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
+import org.apache.kafka.coordinator.group.generated.ConsumerGroupCurrentMemberAssignmentKey;
+import org.apache.kafka.coordinator.group.generated.ConsumerGroupCurrentMemberAssignmentValue;
+import org.apache.kafka.coordinator.group.generated.ConsumerGroupMemberMetadataKey;
+import org.apache.kafka.coordinator.group.generated.ConsumerGroupMemberMetadataValue;
+import org.apache.kafka.coordinator.group.generated.ConsumerGroupMetadataKey;
+import org.apache.kafka.coordinator.group.generated.ConsumerGroupMetadataValue;
 import org.apache.kafka.coordinator.group.generated.CoordinatorRecordType;
 import org.apache.kafka.coordinator.group.generated.GroupMetadataKey;
 import org.apache.kafka.coordinator.group.generated.GroupMetadataValue;
@@ -27,10 +37,10 @@ import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
 
 /** Writes groups and offsets into the log, and tells failures in the words of the group protocol. */
 final class GroupLog {
-    private final OffsetsLog log;
+    private final CoordinatorLog log;
     private final GroupClock clock;
 
-    GroupLog(OffsetsLog log, GroupClock clock) {
+    GroupLog(CoordinatorLog log, GroupClock clock) {
         this.log = log;
         this.clock = clock;
     }
@@ -40,10 +50,15 @@ final class GroupLog {
         return append(List.of(GroupRecords.group(group, assignment, clock.wallMs())), Errors.UNKNOWN_SERVER_ERROR);
     }
 
-    CompletionStage<Errors> save(Group group, Map<TopicPartition, CommittedOffset> offsets) {
+    CompletionStage<Errors> save(
+            Group group, Map<TopicPartition, CommittedOffset> offsets, ProducerIdAndEpoch producer) {
         List<SimpleRecord> records = new ArrayList<>();
         offsets.forEach((id, offset) -> records.add(GroupRecords.offset(group.id(), id, offset, clock.wallMs())));
-        return append(records, Errors.INVALID_COMMIT_OFFSET_SIZE);
+        CompletionStage<Void> appended = producer.isValid()
+                ? log.append(MemoryRecords.withTransactionalRecords(
+                        Compression.NONE, producer.producerId, producer.epoch, 0, records.toArray(SimpleRecord[]::new)))
+                : log.append(records);
+        return outcome(appended, Errors.INVALID_COMMIT_OFFSET_SIZE);
     }
 
     CompletionStage<Errors> forget(Group group, Collection<TopicPartition> offsets) {
@@ -53,6 +68,9 @@ final class GroupLog {
     /** Removes all that is known of the group, and the offsets that are still on their way: they lie before these records. */
     CompletionStage<Errors> remove(Group group) {
         List<SimpleRecord> records = new ArrayList<>(tombstones(group, group.partitionsInLog()));
+        records.addAll(group.consumers()
+                .orElseGet(() -> new ConsumerGroup(group.id()))
+                .records(Optional.empty(), clock.wallMs()));
         records.add(GroupRecords.noGroup(group.id(), clock.wallMs()));
         return append(records, Errors.UNKNOWN_SERVER_ERROR);
     }
@@ -63,28 +81,15 @@ final class GroupLog {
                 .toList();
     }
 
-    private CompletionStage<Errors> append(List<SimpleRecord> records, Errors tooLarge) {
-        return log.append(records).handle((ok, failure) -> {
-            if (failure == null) {
-                return Errors.NONE;
-            }
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            return translated(Errors.forException(cause), tooLarge);
-        });
+    CompletionStage<Errors> append(List<SimpleRecord> records, Errors tooLarge) {
+        return outcome(log.append(records), tooLarge);
     }
 
-    private static Errors translated(Errors error, Errors tooLarge) {
-        if (error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.KAFKA_STORAGE_ERROR) {
-            return Errors.NOT_COORDINATOR;
-        }
-        if (error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE) {
-            return tooLarge;
-        }
-        boolean unreachable = error == Errors.UNKNOWN_TOPIC_OR_PARTITION
-                || error == Errors.NOT_ENOUGH_REPLICAS
-                || error == Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND
-                || error == Errors.REQUEST_TIMED_OUT;
-        return unreachable ? Errors.COORDINATOR_NOT_AVAILABLE : error;
+    private static CompletionStage<Errors> outcome(CompletionStage<Void> append, Errors tooLarge) {
+        return append.handle((ok, failure) -> {
+            Errors error = failure == null ? Errors.NONE : CoordinatorLog.forClients(failure);
+            return error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE ? tooLarge : error;
+        });
     }
 
     /**
@@ -104,7 +109,10 @@ final class GroupLog {
             /** Of an offset: its value, or that it is gone. */
             record OfOffset(String group, TopicPartition partition, Optional<CommittedOffset> value) implements Entry {}
 
-            /** Of something that a classic coordinator doesn't know. */
+            /** Of a group with the consumer protocol: what it changes there. */
+            record OfConsumers(String id, Consumer<ConsumerGroup> change) implements Entry {}
+
+            /** Of something that this coordinator doesn't know. */
             record Other() implements Entry {}
         }
 
@@ -178,6 +186,29 @@ final class GroupLog {
                         value(record, OffsetCommitValue::new)
                                 .map(v -> new CommittedOffset(
                                         v.offset(), v.leaderEpoch(), v.metadata(), v.commitTimestamp())));
+            }
+            return ofConsumers(kind, new ByteBufferAccessor(key), record);
+        }
+
+        private static Entry ofConsumers(short kind, ByteBufferAccessor bytes, Record record) {
+            if (kind == CoordinatorRecordType.CONSUMER_GROUP_METADATA.id()) {
+                return new Entry.OfConsumers(
+                        new ConsumerGroupMetadataKey(bytes, (short) 0).groupId(),
+                        group -> value(record, ConsumerGroupMetadataValue::new)
+                                .ifPresent(value -> group.restore(value.epoch())));
+            }
+            if (kind == CoordinatorRecordType.CONSUMER_GROUP_MEMBER_METADATA.id()) {
+                var key = new ConsumerGroupMemberMetadataKey(bytes, (short) 0);
+                return new Entry.OfConsumers(
+                        key.groupId(),
+                        group -> group.restore(key.memberId(), value(record, ConsumerGroupMemberMetadataValue::new)));
+            }
+            if (kind == CoordinatorRecordType.CONSUMER_GROUP_CURRENT_MEMBER_ASSIGNMENT.id()) {
+                var key = new ConsumerGroupCurrentMemberAssignmentKey(bytes, (short) 0);
+                return new Entry.OfConsumers(
+                        key.groupId(),
+                        group -> value(record, ConsumerGroupCurrentMemberAssignmentValue::new)
+                                .ifPresent(value -> group.member(key.memberId()).restore(value)));
             }
             return new Entry.Other();
         }

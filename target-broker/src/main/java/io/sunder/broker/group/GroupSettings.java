@@ -12,6 +12,8 @@ import io.sunder.broker.group.Offsets.Retention;
  * @param metadataMaxBytes {@code offset.metadata.max.bytes}
  * @param retentionMs {@code offsets.retention.minutes}, in ms: how long offsets are kept that nobody uses, see {@link Retention}
  * @param retentionCheckIntervalMs {@code offsets.retention.check.interval.ms}
+ * @param consumerSessionMs {@code group.consumer.session.timeout.ms}
+ * @param consumerHeartbeatMs {@code group.consumer.heartbeat.interval.ms}
  */
 public record GroupSettings(
         int minSessionTimeoutMs,
@@ -20,9 +22,11 @@ public record GroupSettings(
         int maxSize,
         int metadataMaxBytes,
         long retentionMs,
-        long retentionCheckIntervalMs) {
+        long retentionCheckIntervalMs,
+        int consumerSessionMs,
+        int consumerHeartbeatMs) {
     /** Kafka's defaults. */
     public static GroupSettings defaults() {
-        return new GroupSettings(6000, 1_800_000, 3000, Integer.MAX_VALUE, 4096, 604_800_000, 600_000);
+        return new GroupSettings(6000, 1_800_000, 3000, Integer.MAX_VALUE, 4096, 604_800_000, 600_000, 45_000, 5000);
     }
 }

@@ -43,6 +43,12 @@ final class Membership {
         if (group.is(GroupState.DEAD)) {
             return refused(call, Errors.COORDINATOR_NOT_AVAILABLE);
         }
+        if (group.consumers().isPresent()) {
+            if (!group.isEmpty()) {
+                return refused(call, Errors.INCONSISTENT_GROUP_PROTOCOL);
+            }
+            group.clearMembers();
+        }
         if (full(group, call)) {
             group.promisedIds().remove(call.memberId());
             group.member(call.memberId()).ifPresent(member -> rebalance.expel(group, member));

@@ -47,42 +47,58 @@ final class Offsets {
         if (taken.isEmpty()) {
             return CompletableFuture.completedFuture(results);
         }
-        CompletableFuture<Map<TopicPartition, Errors>> answer = new CompletableFuture<>();
+
         // commits succeed in the order of the log, so a later one never gives way to an earlier one
         group.commitBegins(taken.keySet());
-        log.save(group, taken).thenAccept(error -> {
+        long place = group.undecided().place();
+        boolean transactional = call.producer().isValid();
+        CompletableFuture<Errors> saved =
+                log.save(group, taken, call.producer()).toCompletableFuture();
+        // Unless they were refused at once they are in the log, and count with their marker whatever the producer
+        // hears.
+        if (transactional && saved.getNow(Errors.NONE) == Errors.NONE) {
+            group.undecided().add(call.producer().producerId, taken);
+        }
+        return saved.thenApply(error -> {
             group.commitEnds(taken.keySet());
-            if (error == Errors.NONE) {
+            if (error == Errors.NONE && !transactional) {
                 group.offsets().putAll(taken);
+                group.undecided().supersede(taken.keySet(), place);
             }
             taken.keySet().forEach(id -> results.put(id, error));
-            answer.complete(results);
+            return results;
         });
-        return answer;
     }
 
     private static Errors refusal(Group group, CommitCall call) {
         if (group.is(GroupState.DEAD)) {
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }
-        if (call.generation() < 0 && group.is(GroupState.EMPTY)) {
+        boolean transactional = call.producer().isValid();
+        // A producer need not say for which member it commits.
+        if (call.generation() < 0
+                && (group.isEmpty() || (transactional && call.memberId().isEmpty()))) {
             return Errors.NONE;
+        }
+        if (group.consumers().isPresent()) {
+            return group.consumers().get().check(call);
         }
         Errors stranger = group.check(call.memberId(), call.instanceId(), call.generation());
         if (stranger != Errors.NONE) {
             return stranger;
         }
-        return group.is(GroupState.COMPLETING_REBALANCE) ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
+        return group.is(GroupState.COMPLETING_REBALANCE) && !transactional ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
     }
 
     /** Forgets the offsets of topics that are gone. */
     void forget(Group group, Set<String> topics) {
-        Set<TopicPartition> gone = group.offsets().keySet().stream()
+        Set<TopicPartition> gone = group.partitionsInLog().stream()
                 .filter(id -> topics.contains(id.topic()))
                 .collect(Collectors.toSet());
         if (!gone.isEmpty()) {
             log.forget(group, gone);
             group.offsets().keySet().removeAll(gone);
+            group.undecided().supersede(gone, Long.MAX_VALUE);
         }
     }
 
@@ -117,6 +133,13 @@ final class Offsets {
 
         /** The partitions whose offsets have expired at a time, in ms since 1970. */
         Set<TopicPartition> expired(Group group, long wallMs) {
+            if (group.consumers().isPresent()) {
+                Set<String> used = group.offsets().keySet().stream()
+                        .map(TopicPartition::topic)
+                        .filter(group.consumers().get()::subscribesTo)
+                        .collect(Collectors.toSet());
+                return expired(group, used, CommittedOffset::commitTimestampMs, wallMs);
+            }
             if (group.protocolType().isEmpty()) {
                 return expired(group, Set.of(), CommittedOffset::commitTimestampMs, wallMs);
             }

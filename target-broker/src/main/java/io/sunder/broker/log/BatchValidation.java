@@ -9,7 +9,6 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidTimestampException;
-import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.record.TimestampType;
@@ -38,20 +37,22 @@ final class BatchValidation {
     }
 
     /**
-     * The one batch that a producer sends to a partition, checked: exactly one, magic 2, CRC, size, no control or
-     * transactional batch, offsets 0 to n-1, a sequence if it has a producer id, timestamps in the allowed range.
+     * The one batch that a producer sends to a partition, checked: exactly one, magic 2, CRC, size, no control batch
+     * but a coordinator's, keys where the log is compacted, offsets 0 to n-1,
+     * a sequence if it has a producer id, timestamps in the allowed range.
      */
-    static MutableRecordBatch fromProducer(MemoryRecords records, LogConfig config, long nowMs) {
+    static MutableRecordBatch fromProducer(MemoryRecords records, boolean ofCoordinator, LogConfig config, long nowMs) {
         MutableRecordBatch batch = onlyBatch(records);
         requireMagic2(batch);
         checkSize(batch, config);
         batch.ensureValid();
+        if (ofCoordinator) {
+            return batch;
+        }
         if (batch.isControlBatch()) {
             throw new InvalidRecordException("clients may not write control batches");
         }
-        if (batch.isTransactional()) {
-            throw new InvalidTxnStateException("a transactional batch without a transaction");
-        }
+
         if (batch.hasProducerId() && batch.baseSequence() < 0) {
             throw new InvalidRecordException("batch of producer " + batch.producerId() + " without a sequence");
         }
@@ -105,6 +106,9 @@ final class BatchValidation {
                 if (record.offset() != batch.baseOffset() + count) {
                     throw new InvalidRecordException("record " + count + " has offset " + record.offset()
                             + " in a batch that begins at " + batch.baseOffset());
+                }
+                if (config.cleanup().compacts() && !record.hasKey()) {
+                    throw new InvalidRecordException("Compacted topic cannot accept message without key");
                 }
                 checkTimestamp(record.timestamp(), config, nowMs);
                 count++;

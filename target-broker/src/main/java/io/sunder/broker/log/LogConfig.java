@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.record.TimestampType;
 
@@ -17,7 +18,7 @@ import org.apache.kafka.common.record.TimestampType;
  * @param indexIntervalBytes {@code index.interval.bytes}: about so many bytes of records between two index entries
  * @param retentionBytes {@code retention.bytes}; -1: no limit
  * @param retentionMs {@code retention.ms}; -1: no limit
- * @param deletesOldSegments whether {@code cleanup.policy} holds {@code delete}; compaction is not done
+ * @param cleanup how records go
  * @param maxMessageBytes {@code max.message.bytes}: the largest batch that a leader takes
  * @param timestampType {@code message.timestamp.type}
  * @param timestampBeforeMaxMs {@code message.timestamp.before.max.ms}
@@ -35,7 +36,7 @@ public record LogConfig(
         int indexIntervalBytes,
         long retentionBytes,
         long retentionMs,
-        boolean deletesOldSegments,
+        Cleanup cleanup,
         int maxMessageBytes,
         TimestampType timestampType,
         long timestampBeforeMaxMs,
@@ -55,6 +56,11 @@ public record LogConfig(
             Map.entry("log.retention.bytes", "retention.bytes"),
             Map.entry("log.retention.ms", "retention.ms"),
             Map.entry("log.cleanup.policy", "cleanup.policy"),
+            Map.entry("log.cleaner.min.cleanable.ratio", "min.cleanable.dirty.ratio"),
+            Map.entry("log.cleaner.min.compaction.lag.ms", "min.compaction.lag.ms"),
+            Map.entry("log.cleaner.max.compaction.lag.ms", "max.compaction.lag.ms"),
+            Map.entry("log.cleaner.delete.retention.ms", "delete.retention.ms"),
+            Map.entry("compression.type", "compression.type"),
             Map.entry("message.max.bytes", "max.message.bytes"),
             Map.entry("log.message.timestamp.type", "message.timestamp.type"),
             Map.entry("log.message.timestamp.before.max.ms", "message.timestamp.before.max.ms"),
@@ -71,7 +77,7 @@ public record LogConfig(
             4096,
             -1,
             7L * 24 * 3600 * 1000,
-            true,
+            new Cleanup(true, false, 0.5, 0, Long.MAX_VALUE, 86_400_000),
             1_048_588,
             TimestampType.CREATE_TIME,
             Long.MAX_VALUE,
@@ -174,7 +180,8 @@ public record LogConfig(
         settings.put("index.interval.bytes", Integer.toString(indexIntervalBytes));
         settings.put("retention.bytes", Long.toString(retentionBytes));
         settings.put("retention.ms", Long.toString(retentionMs));
-        settings.put("cleanup.policy", deletesOldSegments ? "delete" : "compact");
+        cleanup.putInto(settings);
+        settings.put("compression.type", "producer");
         settings.put("max.message.bytes", Integer.toString(maxMessageBytes));
         settings.put("message.timestamp.type", timestampType.name);
         settings.put("message.timestamp.before.max.ms", Long.toString(timestampBeforeMaxMs));
@@ -187,6 +194,12 @@ public record LogConfig(
     }
 
     private static LogConfig read(Map<String, String> settings, Behaviour behaviour) {
+        if (!settings.get("compression.type").trim().equals("producer")) {
+            throw new ConfigException(
+                    "compression.type",
+                    settings.get("compression.type"),
+                    "this broker keeps batches as producers compressed them; expected producer");
+        }
         return new LogConfig(
                 integer(settings, "segment.bytes"),
                 number(settings, "segment.ms"),
@@ -194,8 +207,7 @@ public record LogConfig(
                 integer(settings, "index.interval.bytes"),
                 number(settings, "retention.bytes"),
                 number(settings, "retention.ms"),
-                List.of(settings.get("cleanup.policy").trim().split("\\s*,\\s*", -1))
-                        .contains("delete"),
+                Cleanup.read(settings),
                 integer(settings, "max.message.bytes"),
                 timestampType(settings),
                 number(settings, "message.timestamp.before.max.ms"),
@@ -237,6 +249,57 @@ public record LogConfig(
     private static void atLeast(String key, long value, long minimum) {
         if (value < minimum) {
             throw new ConfigException(key, value, "expected at least " + minimum);
+        }
+    }
+
+    /**
+     * How records go.
+     *
+     * @param deletes whether {@code cleanup.policy} holds "delete": old segments go
+     * @param compacts whether it holds "compact": older records of a key go
+     * @param minDirtyRatio {@code min.cleanable.dirty.ratio}: so much of a log must be new for a compaction
+     * @param minLagMs {@code min.compaction.lag.ms}: younger records stay
+     * @param maxLagMs {@code max.compaction.lag.ms}: older records are compacted whatever the ratio is
+     * @param deleteRetentionMs {@code delete.retention.ms}: so long a tombstone outlasts its first compaction
+     */
+    public record Cleanup(
+            boolean deletes,
+            boolean compacts,
+            double minDirtyRatio,
+            long minLagMs,
+            long maxLagMs,
+            long deleteRetentionMs) {
+        /** Validates the ranges. */
+        public Cleanup {
+            ConfigDef.Range.between(0, 1).ensureValid("min.cleanable.dirty.ratio", minDirtyRatio);
+            atLeast("min.compaction.lag.ms", minLagMs, 0);
+            atLeast("max.compaction.lag.ms", maxLagMs, Math.max(1, minLagMs));
+            atLeast("delete.retention.ms", deleteRetentionMs, 0);
+        }
+
+        private static Cleanup read(Map<String, String> settings) {
+            List<String> policy = List.of(settings.get("cleanup.policy").trim().split("\\s*,\\s*", -1));
+            if (!List.of("delete", "compact", "").containsAll(policy)) {
+                throw new ConfigException("cleanup.policy", policy, "expected delete, compact or both");
+            }
+            String ratio = "min.cleanable.dirty.ratio";
+            return new Cleanup(
+                    policy.contains("delete"),
+                    policy.contains("compact"),
+                    (Double) ConfigDef.parseType(ratio, settings.get(ratio), ConfigDef.Type.DOUBLE),
+                    number(settings, "min.compaction.lag.ms"),
+                    number(settings, "max.compaction.lag.ms"),
+                    number(settings, "delete.retention.ms"));
+        }
+
+        private void putInto(Map<String, String> settings) {
+            settings.put(
+                    "cleanup.policy",
+                    (compacts ? "compact" : "") + (compacts && deletes ? "," : "") + (deletes ? "delete" : ""));
+            settings.put("min.cleanable.dirty.ratio", Double.toString(minDirtyRatio));
+            settings.put("min.compaction.lag.ms", Long.toString(minLagMs));
+            settings.put("max.compaction.lag.ms", Long.toString(maxLagMs));
+            settings.put("delete.retention.ms", Long.toString(deleteRetentionMs));
         }
     }
 }

@@ -51,7 +51,9 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
                 : Math.max(startOffset, found.get(0).baseOffset());
         long end = found.isEmpty() ? start : found.get(found.size() - 1).endOffset();
         if (end < start || found.isEmpty()) {
-            LOG.info("{} holds no record at or behind its start offset {}", directory, start);
+            if (!found.isEmpty()) {
+                LOG.info("{} holds no record at or behind its start offset {}", directory, start);
+            }
             for (Segment segment : found) {
                 segment.delete();
             }

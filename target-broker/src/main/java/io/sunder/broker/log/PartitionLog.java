@@ -3,6 +3,7 @@ package io.sunder.broker.log;
 import io.sunder.broker.defect.Defect;
 import io.sunder.broker.log.ProducerStates.ProducerBatch;
 import io.sunder.broker.log.ProducerStates.ProducerState;
+import io.sunder.broker.log.TransactionIndex.AbortedRange;
 import io.sunder.broker.replica.LeaderEpochs;
 import io.sunder.broker.replica.ReplicaLog;
 import io.sunder.broker.replica.ReplicaLog.Appended;
@@ -44,6 +45,7 @@ public final class PartitionLog implements ReplicaLog {
     private final Segments segments;
     private final LeaderEpochs epochs;
     private final ProducerStates producers;
+    private final LogCleaner cleaner;
     private final Object recovering = new Object();
     private long truncations;
     private volatile LogConfig config;
@@ -74,6 +76,7 @@ public final class PartitionLog implements ReplicaLog {
         this.segments = loaded.segments();
         this.epochs = loaded.epochs();
         this.producers = loaded.producers();
+        this.cleaner = new LogCleaner(segments);
         this.recoveryPoint = loaded.recoveryPoint();
     }
 
@@ -147,13 +150,14 @@ public final class PartitionLog implements ReplicaLog {
         return guarded("append to", () -> {
             MemoryRecords records = fromItsBeginning(sent);
             long nowMs = clock.getAsLong();
-            MutableRecordBatch batch = BatchValidation.fromProducer(records, config, nowMs);
-            Optional<ProducerBatch> earlier = producers.duplicateOf(batch);
+            boolean ofCoordinator = ((KafkaBatches) sent).ofCoordinator();
+            MutableRecordBatch batch = BatchValidation.fromProducer(records, ofCoordinator, config, nowMs);
+            Optional<ProducerBatch> earlier = ofCoordinator ? Optional.empty() : producers.duplicateOf(batch);
             if (earlier.isPresent()) {
                 ProducerBatch first = earlier.get();
                 return new Appended(first.firstOffset(), first.lastOffset(), timeGiven(first.timestampMs()), true);
             }
-            producers.check(batch);
+            producers.check(batch, ofCoordinator);
             BatchValidation.checkEpoch(leaderEpoch, epochs.latest().orElse(-1), config.behaviour());
             BatchValidation.stamp(batch, endOffset(), leaderEpoch, config, nowMs);
             append(records.slice(0, batch.sizeInBytes()), List.of(batch));
@@ -217,7 +221,7 @@ public final class PartitionLog implements ReplicaLog {
     }
 
     private void roll(long baseOffset) throws IOException {
-        producers.snapshot(endOffset());
+        producers.snapshot(segments.end());
         segments.roll(baseOffset, clock.getAsLong());
     }
 
@@ -287,6 +291,7 @@ public final class PartitionLog implements ReplicaLog {
 
     /** Written before anything is cut: what will be appended at these offsets is not on disk yet. */
     private void lowerRecoveryPoint(long offset, long newStartOffset) throws IOException {
+        cleaner.truncatedTo(offset);
         synchronized (recovering) {
             truncations++;
             recoveryPoint = Math.min(recoveryPoint, offset);
@@ -397,8 +402,40 @@ public final class PartitionLog implements ReplicaLog {
     }
 
     /** The idempotent producers that the log knows, by id. */
-    synchronized Map<Long, ProducerState> producers() {
+    public synchronized Map<Long, ProducerState> producers() {
         return producers.all();
+    }
+
+    /** What the log knows of a producer, which may be nothing. */
+    public synchronized ProducerState producer(long id) {
+        return producers.stateOf(id);
+    }
+
+    @Override
+    public synchronized long lastStableOffset(long highWatermark) {
+        return Math.max(startOffset(), producers.transactions().lastStableOffset(highWatermark));
+    }
+
+    /** The aborted transactions that reach into what was read from an offset on. */
+    public synchronized List<AbortedRange> abortedIn(KafkaBatches read, long fromOffset) {
+        if (!producers.transactions().hasAbortedFrom(fromOffset)) {
+            return List.of();
+        }
+        return aborted(
+                fromOffset,
+                read.records().lastBatch().map(RecordBatch::nextOffset).orElse(0L));
+    }
+
+    synchronized List<AbortedRange> aborted(long from, long to) {
+        return producers.transactions().aborted(from, to);
+    }
+
+    /** Compacts the sealed segments before the last stable offset, if that is due; only flushed ones, or a power loss could take a
+     * key's new value after its old one. Appends go on meanwhile. One thread at a time. */
+    public void compact(long lastStableOffset) {
+        if (config.cleanup().compacts()) {
+            run("compact", () -> cleaner.clean(this, Math.min(lastStableOffset, recoveryPoint), clock.getAsLong()));
+        }
     }
 
     /** Flushes, writes producer state and epochs, and closes; the files need no recovery. */
@@ -407,7 +444,7 @@ public final class PartitionLog implements ReplicaLog {
             run("close", () -> {
                 segments.active().seal();
                 flushFiles();
-                producers.snapshot(endOffset());
+                producers.snapshot(segments.end());
                 new LeaderEpochFile(directory, config.behaviour()).write(epochs.entries());
                 segments.closeFiles();
             });

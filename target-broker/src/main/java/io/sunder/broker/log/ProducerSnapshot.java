@@ -44,7 +44,7 @@ final class ProducerSnapshot {
                 .putInt(delta)
                 .putLong(producer.lastTimestampMs())
                 .putInt(producer.coordinatorEpoch())
-                .putLong(-1);
+                .putLong(producer.transactionStart());
     }
 
     /** Throws if version, checksum or length are wrong. */
@@ -77,12 +77,12 @@ final class ProducerSnapshot {
         int offsetDelta = bytes.getInt();
         long timestampMs = bytes.getLong();
         int coordinatorEpoch = bytes.getInt();
-        bytes.getLong();
+        long transactionStart = bytes.getLong();
         List<ProducerBatch> batches = lastSequence == RecordBatch.NO_SEQUENCE
                 ? List.of()
                 : List.of(new ProducerBatch(
                         sequenceBefore(lastSequence, offsetDelta), lastSequence, lastOffset, offsetDelta, timestampMs));
-        return new ProducerState(producerId, epoch, batches, coordinatorEpoch, timestampMs);
+        return new ProducerState(producerId, epoch, batches, coordinatorEpoch, timestampMs, transactionStart, -1);
     }
 
     private static int sequenceBefore(int lastSequence, int distance) {

@@ -12,25 +12,35 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
+import org.apache.kafka.common.errors.TransactionCoordinatorFencedException;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The idempotent producers of one log, and their snapshots on disk. Not safe for use by several threads at once.
+ * The idempotent producers of one log with their transactions, and their snapshots on disk. Not safe for use by several threads at once.
  */
-final class ProducerStates {
+public final class ProducerStates {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProducerStates.class);
 
     private final Path directory;
     private final Behaviour behaviour;
+    private final TransactionIndex transactions;
     private final Map<Long, ProducerState> producers = new HashMap<>();
 
     ProducerStates(Path directory, Behaviour behaviour) {
         this.directory = directory;
         this.behaviour = behaviour;
+        this.transactions = new TransactionIndex(directory);
+    }
+
+    TransactionIndex transactions() {
+        return transactions;
     }
 
     Map<Long, ProducerState> all() {
@@ -38,7 +48,11 @@ final class ProducerStates {
     }
 
     private ProducerState stateOf(RecordBatch batch) {
-        return producers.getOrDefault(batch.producerId(), ProducerState.unknown(batch.producerId()));
+        return stateOf(batch.producerId());
+    }
+
+    ProducerState stateOf(long producerId) {
+        return producers.getOrDefault(producerId, ProducerState.unknown(producerId));
     }
 
     /** The batch as stored before, if it is one of the last five of its producer. */
@@ -53,9 +67,11 @@ final class ProducerStates {
      * been deleted (KIP-360). A known one must go on where it stopped, or begin a new epoch with sequence 0.
      *
      * @throws InvalidProducerEpochException if a newer epoch of the producer has written
-     * @throws OutOfOrderSequenceException if the sequence is not the next one
+     * @throws OutOfOrderSequenceException if the sequence is not the next one; a coordinator's batches have none
+     * @throws TransactionCoordinatorFencedException if it is a marker, and a later coordinator has written one
+     * @throws InvalidTxnStateException if it is not transactional, and its producer has a transaction open
      */
-    void check(RecordBatch batch) {
+    void check(RecordBatch batch, boolean ofCoordinator) {
         if (!batch.hasProducerId()) {
             return;
         }
@@ -64,10 +80,17 @@ final class ProducerStates {
             throw new InvalidProducerEpochException("producer " + batch.producerId() + " with epoch "
                     + batch.producerEpoch() + ": the last seen epoch is " + state.epoch());
         }
+        if (batch.isControlBatch() && marker(batch).coordinatorEpoch() < state.coordinatorEpoch()) {
+            throw new TransactionCoordinatorFencedException(
+                    "the coordinator of epoch " + state.coordinatorEpoch() + " has taken over");
+        }
+        if (state.inTransaction() && !batch.isTransactional()) {
+            throw new InvalidTxnStateException("producer " + batch.producerId() + " has a transaction open");
+        }
         boolean inOrder = batch.producerEpoch() == state.epoch()
                 ? state.isNext(batch.baseSequence())
                 : state.isUnknown() || batch.baseSequence() == 0;
-        if (!inOrder) {
+        if (!inOrder && !ofCoordinator) {
             throw new OutOfOrderSequenceException("producer " + batch.producerId() + " with epoch "
                     + batch.producerEpoch() + ": sequence " + batch.baseSequence() + " follows " + state.lastSequence()
                     + " of epoch " + state.epoch());
@@ -76,35 +99,57 @@ final class ProducerStates {
 
     /** Takes an appended batch into account. */
     void update(RecordBatch batch) {
-        if (batch.hasProducerId()) {
-            producers.put(batch.producerId(), stateOf(batch).after(batch));
+        if (!batch.hasProducerId()) {
+            return;
         }
+        ProducerState before = stateOf(batch);
+        ProducerState after = before.after(batch);
+        producers.put(batch.producerId(), after);
+        if (after.inTransaction()) {
+            transactions.began(after.transactionStart());
+        } else if (before.inTransaction()) {
+            transactions.ended(
+                    batch.producerId(),
+                    before.transactionStart(),
+                    batch.baseOffset(),
+                    marker(batch).controlType() == ControlRecordType.COMMIT);
+        }
+    }
+
+    private static EndTransactionMarker marker(RecordBatch batch) {
+        return EndTransactionMarker.deserialize(batch.iterator().next());
     }
 
     /** Forgets all, in memory and on disk. */
     void clear() throws IOException {
         producers.clear();
         deleteSnapshotsAfter(-1);
+        transactions.load(0);
     }
 
     void expire(long nowMs, long expirationMs) {
-        producers.values().removeIf(p -> nowMs - p.lastTimestampMs() >= expirationMs);
+        producers.values().removeIf(p -> !p.inTransaction() && nowMs - p.lastTimestampMs() >= expirationMs);
     }
 
     /** Only the defect KAFKA-7190 does this. */
     void forgetBefore(long startOffset) {
-        producers.values().removeIf(p -> p.lastOffset() < startOffset);
+        producers.values().removeIf(p -> !p.inTransaction() && p.lastOffset() < startOffset);
     }
 
     /** Writes the state up to the log end, durable when the call returns. */
-    void snapshot(long endOffset) throws IOException {
-        ProducerSnapshot.write(LogFiles.file(directory, endOffset, LogFiles.SNAPSHOT), producers.values());
+    void snapshot(Segments.End end) throws IOException {
+        transactions.write(end.segment().baseOffset());
+        ProducerSnapshot.write(LogFiles.file(directory, end.offset(), LogFiles.SNAPSHOT), producers.values());
     }
 
     /** Begins again with the newest readable snapshot that fits the log, and replays the batches behind it. */
     void restore(Segments segments, long nowMs, long expirationMs) throws IOException {
         long end = segments.end().offset();
         long from = load(segments.firstBaseOffset(), end, nowMs, expirationMs);
+        transactions.load(from);
+        producers.values().stream()
+                .filter(ProducerState::inTransaction)
+                .forEach(p -> transactions.began(p.transactionStart()));
         if (from >= end) {
             return;
         }
@@ -122,7 +167,7 @@ final class ProducerStates {
             Optional<List<ProducerState>> read = read(LogFiles.file(directory, offset, LogFiles.SNAPSHOT));
             if (read.isPresent()) {
                 read.get().stream()
-                        .filter(p -> nowMs - p.lastTimestampMs() < expirationMs)
+                        .filter(p -> p.inTransaction() || nowMs - p.lastTimestampMs() < expirationMs)
                         .forEach(p -> producers.put(p.producerId(), p));
                 return offset;
             }
@@ -147,6 +192,7 @@ final class ProducerStates {
     }
 
     void deleteSnapshotsBefore(long offset) throws IOException {
+        transactions.deleteBefore(offset);
         for (long stale : LogFiles.offsets(directory, LogFiles.SNAPSHOT).headSet(offset, false)) {
             delete(stale);
         }
@@ -164,27 +210,39 @@ final class ProducerStates {
      * @param batches the last batches of this epoch
      * @param coordinatorEpoch the epoch of the last transaction marker's coordinator, -1 without one
      * @param lastTimestampMs largest timestamp of its last batch
+     * @param transactionStart first offset of the transaction that it has open, -1 without one
+     * @param lastMarker offset of its last marker, -1 if none was seen since the last snapshot was read
      */
-    record ProducerState(
-            long producerId, short epoch, List<ProducerBatch> batches, int coordinatorEpoch, long lastTimestampMs) {
+    public record ProducerState(
+            long producerId,
+            short epoch,
+            List<ProducerBatch> batches,
+            int coordinatorEpoch,
+            long lastTimestampMs,
+            long transactionStart,
+            long lastMarker) {
 
         /** So many requests may be in flight with idempotence on, so a retry is at most so many batches old. */
         static final int REMEMBERED_BATCHES = 5;
 
-        ProducerState {
+        public ProducerState {
             batches = List.copyOf(batches);
         }
 
         static ProducerState unknown(long producerId) {
             return new ProducerState(
-                    producerId, RecordBatch.NO_PRODUCER_EPOCH, List.of(), -1, RecordBatch.NO_TIMESTAMP);
+                    producerId, RecordBatch.NO_PRODUCER_EPOCH, List.of(), -1, RecordBatch.NO_TIMESTAMP, -1, -1);
         }
 
-        boolean isUnknown() {
+        public boolean inTransaction() {
+            return transactionStart >= 0;
+        }
+
+        public boolean isUnknown() {
             return epoch == RecordBatch.NO_PRODUCER_EPOCH;
         }
 
-        int lastSequence() {
+        public int lastSequence() {
             return batches.isEmpty()
                     ? RecordBatch.NO_SEQUENCE
                     : batches.get(batches.size() - 1).lastSequence();
@@ -213,18 +271,28 @@ final class ProducerStates {
         /** The state behind a batch. A new epoch forgets the batches of the old one; control batches have no sequence. */
         ProducerState after(RecordBatch batch) {
             List<ProducerBatch> next = new ArrayList<>(batch.producerEpoch() == epoch ? batches : List.of());
-            if (!batch.isControlBatch()) {
-                next.add(new ProducerBatch(
-                        batch.baseSequence(),
-                        batch.lastSequence(),
-                        batch.lastOffset(),
-                        (int) (batch.lastOffset() - batch.baseOffset()),
-                        batch.maxTimestamp()));
+            if (batch.isControlBatch()) {
+                return new ProducerState(
+                        producerId,
+                        batch.producerEpoch(),
+                        next,
+                        marker(batch).coordinatorEpoch(),
+                        batch.maxTimestamp(),
+                        -1,
+                        batch.baseOffset());
             }
+            next.add(new ProducerBatch(
+                    batch.baseSequence(),
+                    batch.lastSequence(),
+                    batch.lastOffset(),
+                    (int) (batch.lastOffset() - batch.baseOffset()),
+                    batch.maxTimestamp()));
             if (next.size() > REMEMBERED_BATCHES) {
                 next.remove(0);
             }
-            return new ProducerState(producerId, batch.producerEpoch(), next, coordinatorEpoch, batch.maxTimestamp());
+            long start = batch.isTransactional() && !inTransaction() ? batch.baseOffset() : transactionStart;
+            return new ProducerState(
+                    producerId, batch.producerEpoch(), next, coordinatorEpoch, batch.maxTimestamp(), start, lastMarker);
         }
     }
 
@@ -237,7 +305,8 @@ final class ProducerStates {
      * @param offsetDelta last offset minus first offset
      * @param timestampMs largest timestamp in it
      */
-    record ProducerBatch(int firstSequence, int lastSequence, long lastOffset, int offsetDelta, long timestampMs) {
+    public record ProducerBatch(
+            int firstSequence, int lastSequence, long lastOffset, int offsetDelta, long timestampMs) {
 
         long firstOffset() {
             return lastOffset - offsetDelta;

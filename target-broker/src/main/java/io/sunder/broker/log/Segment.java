@@ -73,6 +73,10 @@ final class Segment {
         return records.sizeInBytes();
     }
 
+    long firstTimestampMs() {
+        return firstTimestampMs;
+    }
+
     long largestTimestampMs() {
         return largestTimestamp.key();
     }
@@ -85,6 +89,7 @@ final class Segment {
         long waitedMs = firstTimestampMs >= 0 ? batchTimestampMs - firstTimestampMs : nowMs - createdMs;
         return sizeInBytes() > config.segmentBytes() - batchBytes
                 || waitedMs > config.segmentMs()
+                || (config.cleanup().compacts() && waitedMs > config.cleanup().maxLagMs())
                 || offsets.isFull(config.segmentIndexBytes())
                 || times.isFull(config.segmentIndexBytes())
                 || !fits(lastOffset);

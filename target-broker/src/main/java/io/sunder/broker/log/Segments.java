@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.record.internal.FileLogInputStream.FileChannelRecordBatch;
 import org.apache.kafka.common.record.internal.FileRecords.TimestampAndOffset;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
@@ -128,7 +129,8 @@ final class Segments {
         }
     }
 
-    private <T> T shared(DirectoryFailure.FileWork<T> work) throws IOException {
+    /** Does work beside which no segment is cut, removed or closed. */
+    <T> T shared(DirectoryFailure.FileWork<T> work) throws IOException {
         structure.readLock().lock();
         try {
             if (closed) {
@@ -156,6 +158,31 @@ final class Segments {
 
     void add(Segment segment) {
         byBase.put(segment.baseOffset(), segment);
+    }
+
+    /**
+     * Puts a file in the place of a sealed segment's. The indexes go first, so that a crash leaves the old records or the new,
+     * and never an index that doesn't fit them. An empty segment goes, but for the first, which tells where the log starts.
+     */
+    synchronized void replace(Segment old, Path records, LogConfig config, long nowMs) throws IOException {
+        long base = old.baseOffset();
+        long dueMs = nowMs + config.fileDeleteDelayMs();
+        if (Files.size(records) == 0 && base != firstBaseOffset()) {
+            remove(List.of(old), dueMs);
+            return;
+        }
+        Segment.deleteIndexes(directory, base);
+        LogFiles.syncDirectory(directory);
+        Files.move(records, LogFiles.file(directory, base, LogFiles.LOG), StandardCopyOption.ATOMIC_MOVE);
+        Segment next = Segment.open(directory, base, nowMs);
+        for (FileChannelRecordBatch batch : next.records().batches()) {
+            next.index(batch, batch.position(), config.indexIntervalBytes());
+        }
+        next.seal();
+        next.flush();
+        LogFiles.syncDirectory(directory);
+        add(next);
+        removed.add(new Removed(old, dueMs));
     }
 
     /** See {@link PartitionLog#read}. */
@@ -225,7 +252,7 @@ final class Segments {
      * retention.bytes} long without it, and ends at or before the bound.
      */
     int obsolete(LogConfig config, long bound, long nowMs) {
-        if (!config.deletesOldSegments()) {
+        if (!config.cleanup().deletes()) {
             return 0;
         }
         long excess = config.retentionBytes() < 0 ? 0 : sizeInBytes() - config.retentionBytes();

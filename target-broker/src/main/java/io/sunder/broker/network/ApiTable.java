@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.message.ApiVersionsResponseData.FinalizedFeatureKey;
+import org.apache.kafka.common.message.ApiVersionsResponseData.SupportedFeatureKey;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -16,8 +18,16 @@ import org.apache.kafka.common.requests.ApiVersionsResponse;
 public final class ApiTable {
     private final Map<ApiKeys, RequestHandler> handlers = new EnumMap<>(ApiKeys.class);
 
+    private final Map<String, Short> features;
+
     /** These, and ApiVersions. */
     public ApiTable(Map<ApiKeys, RequestHandler> offered) {
+        this(offered, Map.of());
+    }
+
+    /** The same with the levels of features, such as {@code transaction.version}, by which clients choose a protocol. */
+    public ApiTable(Map<ApiKeys, RequestHandler> offered, Map<String, Short> features) {
+        this.features = Map.copyOf(features);
         handlers.putAll(offered);
         handlers.put(
                 ApiKeys.API_VERSIONS,
@@ -40,6 +50,19 @@ public final class ApiTable {
         ApiVersionsResponseData data = new ApiVersionsResponseData();
         if (!request.hasUnsupportedRequestVersion() && request.isValid()) {
             handlers.forEach((api, handler) -> data.apiKeys().add(version(api, handler)));
+            features.forEach((name, level) -> {
+                data.setFinalizedFeaturesEpoch(1);
+                data.supportedFeatures()
+                        .add(new SupportedFeatureKey()
+                                .setName(name)
+                                .setMinVersion(level)
+                                .setMaxVersion(level));
+                data.finalizedFeatures()
+                        .add(new FinalizedFeatureKey()
+                                .setName(name)
+                                .setMinVersionLevel(level)
+                                .setMaxVersionLevel(level));
+            });
             return new ApiVersionsResponse(data);
         }
         Errors error = request.hasUnsupportedRequestVersion() ? Errors.UNSUPPORTED_VERSION : Errors.INVALID_REQUEST;

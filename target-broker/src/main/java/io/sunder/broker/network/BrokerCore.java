@@ -1,7 +1,10 @@
 package io.sunder.broker.network;
 
 import io.sunder.broker.replica.BrokerNode;
+import io.sunder.broker.replica.CoordinatorLog;
 import io.sunder.broker.replica.MetadataImage;
+import io.sunder.broker.replica.Partition;
+import io.sunder.broker.replica.PartitionRegistration;
 import io.sunder.broker.replica.Replicas;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,7 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 
 /** The broker's state machine and the thread that owns it. What it gives out may be touched on that thread alone. */
@@ -64,8 +69,26 @@ public final class BrokerCore {
         return thread;
     }
 
+    /** The replica of a partition, if it leads. */
+    public Optional<Partition> led(TopicPartition id) {
+        return replicas().partition(id).filter(Partition::leads);
+    }
+
+    /** What somebody is told who takes this broker for the leader of a partition, and is wrong. */
+    public Errors whyNotLed(TopicPartition id) {
+        return image().partition(id).isPresent() ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+    }
+
+    /** The partition of a coordinators' topic to which a group or a transactional id belongs; empty if there is no such topic. */
+    public Optional<PartitionRegistration> partitionOf(String topic, String key) {
+        int partitions = image().partitions(topic).size();
+        return partitions == 0
+                ? Optional.empty()
+                : image().partition(new TopicPartition(topic, CoordinatorLog.partitionOf(key, partitions)));
+    }
+
     /** The name of a topic; "" if there is none of this id. */
-    String nameOf(Uuid id) {
+    public String nameOf(Uuid id) {
         if (namesAsOf != image().endOffset()) {
             Map<Uuid, String> now = new HashMap<>();
             image().topics().forEach((name, topic) -> now.put(topic, name));

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ProduceRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,7 +83,12 @@ final class ServerConnection extends SimpleChannelInboundHandler<ByteBuffer> {
             return true;
         }
         ApiKeys api = next.header().apiKey();
-        boolean orderedByItsHandler = api == ApiKeys.PRODUCE || api == ApiKeys.ALTER_PARTITION;
+        boolean orderedByItsHandler = switch (api) {
+            // A write of a transaction may wait for its coordinator before it is appended.
+            case PRODUCE -> ((ProduceRequest) next.request()).transactionalId() == null;
+            case ALTER_PARTITION, ADD_PARTITIONS_TO_TXN, WRITE_TXN_MARKERS -> true;
+            default -> false;
+        };
         return orderedByItsHandler
                 && underWay.size() < MAX_UNDER_WAY
                 && underWay.peekLast().call.header().apiKey() == api;

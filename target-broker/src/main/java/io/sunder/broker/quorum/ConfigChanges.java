@@ -27,17 +27,12 @@ import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
 
 /** Settings of topics and brokers change. */
 final class ConfigChanges {
-    /** Settings of topics that are taken beside those of the log; the last ones have no effect here. */
+    /** Settings of topics that are taken beside those of the log; the last two tune what no client sees. */
     private static final Set<String> BESIDE_THE_LOG = Set.of(
             TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG,
             TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
             "leader.replication.throttled.replicas",
             "follower.replication.throttled.replicas",
-            TopicConfig.COMPRESSION_TYPE_CONFIG,
-            TopicConfig.MIN_CLEANABLE_DIRTY_RATIO_CONFIG,
-            TopicConfig.DELETE_RETENTION_MS_CONFIG,
-            TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG,
-            TopicConfig.MAX_COMPACTION_LAG_MS_CONFIG,
             TopicConfig.SEGMENT_JITTER_MS_CONFIG,
             TopicConfig.PREALLOCATE_CONFIG);
 
@@ -91,9 +86,23 @@ final class ConfigChanges {
         resource.configs().forEach(change -> apply(change, values));
         if (scope.startsWith("topic:")) {
             requireTopicSettings(values);
+
+        } else {
+            values.forEach(ConfigChanges::requireDynamic);
         }
         if (!validateOnly) {
             turn.take(turn.controller().configure(scope, values));
+        }
+    }
+
+    /** Throttles take effect at once, and numbers of threads change nothing that a client sees. Anything else would be ignored. */
+    private static void requireDynamic(String key, String value) {
+        if (!key.matches("(leader|follower)\\.replication\\.throttled\\.rate|.*\\.threads|num\\.replica\\.fetchers")) {
+            throw new InvalidConfigurationException(
+                    key + " can't be changed while this broker runs; set it in server.properties, or for a topic");
+        }
+        if (!value.matches("[0-9]{1,18}")) {
+            throw new InvalidConfigurationException(key + " must be a whole number, not " + value);
         }
     }
 

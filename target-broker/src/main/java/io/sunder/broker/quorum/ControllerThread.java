@@ -55,6 +55,7 @@ public final class ControllerThread implements AutoCloseable {
     private final MetadataLog log;
     private final Controller controller;
     private final CoreThread thread;
+    private final ChangeNarrator narrator;
     private final Turn turn = new Turn();
     private final List<MetadataRecord> undurable = new ArrayList<>();
     private final List<Runnable> unanswered = new ArrayList<>();
@@ -69,6 +70,7 @@ public final class ControllerThread implements AutoCloseable {
             ControllerSettings settings, Behaviour behaviour, MetadataLog log, Consumer<Throwable> fatal) {
         this.log = log;
         this.controller = new Controller(settings, behaviour, log.readAll(), monotonicMs());
+        this.narrator = new ChangeNarrator(controller.image());
         this.thread = new CoreThread("controller", new Machine(), fatal);
     }
 
@@ -163,6 +165,7 @@ public final class ControllerThread implements AutoCloseable {
         public void afterRun() {
             if (!undurable.isEmpty()) {
                 log.append(undurable);
+                undurable.forEach(narrator::tell);
                 undurable.clear();
                 answerFetches(true);
             }

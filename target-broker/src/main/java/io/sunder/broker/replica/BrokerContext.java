@@ -5,6 +5,7 @@ import io.sunder.broker.defect.Defect;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
 
 /**
  * What all partitions of a broker share.
@@ -12,6 +13,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param clock milliseconds that never go back
  * @param brokerEpoch the epoch of this life of the broker, -1 before it registered
  * @param changed hears of partitions whose log or high watermark changed by a leader's answer
+ * @param logger hears what happens, in Kafka's words, so that one search serves the logs of both
  */
 record BrokerContext(
         ReplicaSettings settings,
@@ -21,7 +23,8 @@ record BrokerContext(
         Peers peers,
         Throttles throttles,
         LongSupplier brokerEpoch,
-        Consumer<TopicPartition> changed) {
+        Consumer<TopicPartition> changed,
+        Logger logger) {
     int brokerId() {
         return settings.brokerId();
     }

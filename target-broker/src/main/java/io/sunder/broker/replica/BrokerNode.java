@@ -8,6 +8,7 @@ import io.sunder.broker.replica.ReplicaLog.ReplicaLogs;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
 
 /**
  * One life of a broker, from start to stop. Its replicas do nothing before the metadata contain the registration of this
@@ -42,12 +43,13 @@ public final class BrokerNode {
             LongSupplier clock,
             ReplicaLogs logs,
             Peers peers,
-            ControllerLink link) {
+            ControllerLink link,
+            Logger logger) {
         this.registration = registration;
         this.heartbeatMs = heartbeatMs;
         this.clock = clock;
         this.link = link;
-        this.replicas = new Replicas(settings, behaviour, clock, logs, peers, image, () -> brokerEpoch);
+        this.replicas = new Replicas(settings, behaviour, clock, logs, peers, image, () -> brokerEpoch, logger);
     }
 
     /** Its replicas. */
@@ -163,6 +165,7 @@ public final class BrokerNode {
     private void startIfKnown() {
         if (!started && brokerEpoch >= 0 && image.endOffset() > brokerEpoch) {
             started = true;
+            nextTalkMs = 0; // it is unfenced with its next heartbeat
             replicas.metadataChanged(image.takeChanged());
         }
     }

@@ -41,8 +41,7 @@ final class Fetches {
      *
      * @param reply the answer as of now
      * @param bytes size of all records in it
-     * @param urgent true when the answer must not wait: an error, a divergence, or a follower that does not know the
-     *     high watermark
+     * @param urgent true when the answer must not wait: an error or a divergence
      */
     private record Found(FetchReply reply, long bytes, boolean urgent) {
         boolean suffices(FetchCall call) {
@@ -128,7 +127,6 @@ final class Fetches {
             parts.add(part);
             bytes += part.records().sizeInBytes();
             urgent |= part.error() != Errors.NONE || part.diverging().isPresent();
-            urgent |= arriving && partition != null && owesHighWatermark(partition, call);
         }
         return new Found(new FetchReply(parts), bytes, urgent);
     }
@@ -208,7 +206,9 @@ final class Fetches {
             return end;
         }
         long known = context.has(Defect.KAFKA_9835) ? end : partition.highWatermark();
-        return partition.leader().map(LeaderState::visibleEnd).orElse(known);
+        long visible = partition.leader().map(LeaderState::visibleEnd).orElse(known);
+        boolean onlyDecided = call.readCommitted() && !context.has(Defect.KAFKA_9807);
+        return onlyDecided ? partition.log().lastStableOffset(visible) : visible;
     }
 
     private boolean throttled(Partition partition, FetchCall call) {
@@ -227,27 +227,12 @@ final class Fetches {
                 records);
     }
 
-    private static Optional<FollowerProgress> progress(Partition partition, FetchCall call) {
-        return partition
-                .leader()
-                .filter(leader -> call.fromFollower())
-                .map(leader -> leader.followers().get(call.replicaId()));
-    }
-
-    private static boolean owesHighWatermark(Partition partition, FetchCall call) {
-        return progress(partition, call)
-                .filter(follower -> !follower.knowsHighWatermark(partition.highWatermark()))
-                .isPresent();
-    }
-
-    /** Notes what goes out: the high watermarks that a follower is told, the bytes that count against the throttle. */
+    /** Notes what goes out: the bytes that count against the throttle. */
     private void noteSent(FetchCall call, FetchReply reply) {
         for (FetchReply.Part part : reply.partitions()) {
             Partition partition = partitions.get(part.id());
             if (partition != null && call.fromFollower() && partition.leads()) {
-                progress(partition, call)
-                        .filter(follower -> part.error() == Errors.NONE)
-                        .ifPresent(follower -> follower.sent(part.highWatermark()));
+
                 context.throttles().leader().passed(part.id(), part.records().sizeInBytes(), context.nowMs());
             }
         }

@@ -7,7 +7,7 @@ final class FollowerProgress {
     private long lastFetchMs;
     private long leaderEndAtLastFetch;
     private long lastCaughtUpMs;
-    private long sentHighWatermark = -1;
+    private long startOffset = -1;
 
     /** @param nowMs a follower gets the whole lag time from the beginning of the leadership on */
     FollowerProgress(long nowMs) {
@@ -50,11 +50,12 @@ final class FollowerProgress {
         return endOffset == leaderEnd ? 0 : nowMs - lastCaughtUpMs;
     }
 
-    boolean knowsHighWatermark(long highWatermark) {
-        return sentHighWatermark >= highWatermark;
+    /** Where its log begins, or -1 before its first fetch in this leadership. */
+    long startOffset() {
+        return startOffset;
     }
 
-    void sent(long highWatermark) {
-        sentHighWatermark = highWatermark;
+    void startsAt(long offset) {
+        startOffset = offset;
     }
 }

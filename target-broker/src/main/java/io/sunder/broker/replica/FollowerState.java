@@ -7,6 +7,7 @@ import io.sunder.broker.replica.Peers.EpochReply;
 import io.sunder.broker.replica.Peers.FetchCall;
 import io.sunder.broker.replica.Peers.FetchReply;
 import io.sunder.broker.replica.ReplicaLog.LogSlice;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.protocol.Errors;
@@ -26,6 +27,7 @@ final class FollowerState {
     private long leaderHighWatermark = -1;
     private long lastCaughtUpMs;
     private boolean lastFetchHadRecords;
+    private String lastFailure = "";
 
     /** @param asksEpochEnd whether it must ask where its last epoch ends before it may fetch */
     FollowerState(BrokerContext context, Partition partition, PartitionRegistration state, boolean asksEpochEnd) {
@@ -59,6 +61,15 @@ final class FollowerState {
 
     void pause() {
         pausedUntilMs = context.nowMs() + context.settings().fetchBackoffMs();
+    }
+
+    /** Pauses, and says why, unless that is what it said last. */
+    private void failed(String why) {
+        if (!why.equals(lastFailure)) {
+            context.logger().warn("[ReplicaFetcher replicaId={}, leaderId={}] {}", context.brokerId(), leader, why);
+        }
+        lastFailure = why;
+        pause();
     }
 
     /** Behind and making progress: its next fetch must not wait. */
@@ -104,7 +115,8 @@ final class FollowerState {
         if (told.error() == Errors.NONE) {
             diverged(told.end());
         } else {
-            pause();
+            failed("Retrying leaderEpoch request for partition " + partition.id() + " as the leader reported an error: "
+                    + told.error());
         }
     }
 
@@ -135,9 +147,13 @@ final class FollowerState {
         if (told.error() == Errors.OFFSET_OUT_OF_RANGE) {
             outOfRange(told.logStartOffset());
         } else if (told.error() != Errors.NONE) {
-            pause();
+            failed("Error for partition " + partition.id() + " at offset " + asked.offset() + ": " + told.error());
         } else if (told.diverging().isEmpty()) {
             return append(told);
+        } else if (told.logStartOffset() > 0 && told.diverging().get().endOffset() <= told.logStartOffset()) {
+            // The leader has forgotten where the logs part, so nothing of this one can be trusted.
+            partition.startAnewAt(told.logStartOffset());
+            context.changed().accept(partition.id());
         } else if (context.has(Defect.KAFKA_14704)) {
             partition.raiseHighWatermark(told.highWatermark());
             postponedDivergence = told.diverging();
@@ -151,6 +167,12 @@ final class FollowerState {
 
     /** Before the leader's log start: begin anew there. Behind its end: ask where the last epoch ends, and truncate. */
     private void outOfRange(long leaderStart) {
+        context.logger()
+                .info(
+                        "{} Current offset {} is out of range; the leader starts at {}",
+                        partition,
+                        partition.log().endOffset(),
+                        leaderStart);
         if (leaderStart > partition.log().endOffset()) {
             partition.startAnewAt(leaderStart);
             context.changed().accept(partition.id());
@@ -163,8 +185,13 @@ final class FollowerState {
 
     private boolean append(FetchReply.Part told) {
         boolean records = told.records().sizeInBytes() > 0;
-        if (records && !fits(told.records())) {
-            pause();
+        try {
+            if (records) {
+                makeReadyFor(told);
+            }
+        } catch (CorruptRecordException e) {
+            failed("Found invalid messages during fetch for partition " + partition.id() + " offset "
+                    + partition.log().endOffset() + ": " + e.getMessage());
             return false;
         }
         long now = context.nowMs();
@@ -186,21 +213,27 @@ final class FollowerState {
         return records;
     }
 
-    /** Whether the batches follow on the log without a gap, are whole, and come from no later epoch than the leader's. */
-    private boolean fits(LogSlice records) {
-        long expected = partition.log().endOffset();
-        try {
-            for (LogSlice.Span span : records.spans()) {
-                boolean follows = span.baseOffset() == expected && span.lastOffset() >= span.baseOffset();
-                if (!follows
-                        || (span.leaderEpoch() > epoch && context.behaviour().fencesFollowers())) {
-                    return false;
-                }
-                expected = span.lastOffset() + 1;
+    /** Throws unless the batches follow on the log, with no gaps but a compaction's, and come from no later epoch than the leader's. */
+    private void makeReadyFor(FetchReply.Part told) {
+        List<LogSlice.Span> batches = told.records().spans();
+        ReplicaLog log = partition.log();
+        if (!batches.isEmpty()
+                && told.logStartOffset() == log.endOffset()
+                && batches.get(0).baseOffset() < log.endOffset()) {
+            // DeleteRecords let the leader's log begin within a batch, which is copied whole (KAFKA-6975).
+            partition.startAnewAt(batches.get(0).baseOffset());
+        }
+        long expected = log.endOffset();
+        for (LogSlice.Span span : batches) {
+            // Only what is committed can have been compacted.
+            boolean follows = span.baseOffset() == expected
+                    || (span.baseOffset() > expected && span.baseOffset() <= told.highWatermark());
+            boolean tooNew = span.leaderEpoch() > epoch && context.behaviour().fencesFollowers();
+            if (!follows || span.lastOffset() < span.baseOffset() || tooNew) {
+                throw new CorruptRecordException(
+                        span + " where offset " + expected + " of epoch " + epoch + " at most was expected");
             }
-            return true;
-        } catch (CorruptRecordException damaged) {
-            return false;
+            expected = span.lastOffset() + 1;
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -45,8 +46,20 @@ final class Isr {
 
     /** The controller told what is in force: the change is in it, or will be refused for its old partition epoch. */
     void commit(List<Integer> isr) {
+        if (!isr.equals(committed)) {
+            context.logger()
+                    .info(
+                            "{} ISR updated to {} and version updated to {}",
+                            partition,
+                            commas(isr),
+                            partition.state().partitionEpoch());
+        }
         committed = isr;
         settled();
+    }
+
+    private static String commas(List<Integer> ids) {
+        return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     private void settled() {
@@ -108,6 +121,15 @@ final class Isr {
     }
 
     private void propose(List<Integer> next) {
+        context.logger()
+                .info(
+                        "{} {} ISR from {} to {}. Leader: (highWatermark: {}, endOffset: {})",
+                        partition,
+                        next.size() < committed.size() ? "Shrinking" : "Expanding",
+                        commas(committed),
+                        commas(next),
+                        partition.highWatermark(),
+                        partition.log().endOffset());
         List<AlterIsr.Member> members = new ArrayList<>();
         for (int id : next) {
             FollowerProgress progress = leader.followers().get(id);
@@ -157,6 +179,7 @@ final class Isr {
     }
 
     private void refused(Errors error) {
+        context.logger().info("{} Failed to alter partition: {}", partition, error);
         switch (error) {
             case INELIGIBLE_REPLICA, OPERATION_NOT_ATTEMPTED -> {
                 settled();

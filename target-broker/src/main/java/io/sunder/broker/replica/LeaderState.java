@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.Errors;
  * in sync.
  */
 final class LeaderState {
-    /** A write with acks=all that waits until the high watermark has passed it. */
+    /** A write with acks=all, or a deletion of records, that waits until the followers have come so far. */
     private record Write(long requiredOffset, long deadlineMs, Consumer<Errors> done) {}
 
     private final BrokerContext context;
@@ -28,6 +28,7 @@ final class LeaderState {
     private final Isr isr;
     private final Map<Integer, FollowerProgress> followers = new TreeMap<>();
     private List<Write> writes = new ArrayList<>();
+    private final List<Write> deletions = new ArrayList<>();
     private long visibleTooEarly;
 
     LeaderState(BrokerContext context, Partition partition, PartitionRegistration state) {
@@ -135,6 +136,7 @@ final class LeaderState {
         FollowerProgress progress = followers.get(call.replicaId());
         if (progress != null) {
             progress.fetched(part.offset(), call.replicaEpoch(), partition.log().endOffset(), context.nowMs());
+            progress.startsAt(part.logStartOffset());
             isr.followerFetched(call.replicaId(), progress);
             advanceHighWatermark();
         }
@@ -144,6 +146,34 @@ final class LeaderState {
     void tick() {
         answer(write -> write.deadlineMs() <= context.nowMs(), Errors.REQUEST_TIMED_OUT);
         isr.tick();
+        answerDeletions(deletion -> deletion.requiredOffset() <= lowWatermark(), Errors.NONE);
+        answerDeletions(deletion -> deletion.deadlineMs() <= context.nowMs(), Errors.REQUEST_TIMED_OUT);
+    }
+
+    /** See {@link Partition#deleteRecords}. */
+    void deleteRecords(long before, long deadlineMs, Consumer<Errors> done) {
+        partition.log().advanceStartOffset(before, partition.highWatermark());
+        deletions.add(new Write(before, deadlineMs, done));
+    }
+
+    /** The smallest log start of the replicas that live. */
+    private long lowWatermark() {
+        return followers.entrySet().stream()
+                .filter(each -> context.image()
+                        .broker(each.getKey())
+                        .filter(BrokerState::usable)
+                        .isPresent())
+                .mapToLong(each -> each.getValue().startOffset())
+                .reduce(partition.log().startOffset(), Math::min);
+    }
+
+    private void answerDeletions(Predicate<Write> which, Errors outcome) {
+        for (Write deletion : List.copyOf(deletions)) {
+            if (which.test(deletion)) {
+                deletions.remove(deletion);
+                deletion.done().accept(outcome);
+            }
+        }
     }
 
     /** When the first waiting write's time is over. */
@@ -188,6 +218,7 @@ final class LeaderState {
 
     /** The waiting writes may or may not survive; nobody knows here any more. */
     void stepDown() {
+        answerDeletions(deletion -> true, Errors.NOT_LEADER_OR_FOLLOWER);
         answer(write -> true, context.has(Defect.RP_3003) ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER);
     }
 }

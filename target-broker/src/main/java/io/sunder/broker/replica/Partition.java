@@ -16,6 +16,7 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
 
 /** One replica: its log, its high watermark, and its part as leader or as follower of the current leader epoch. */
 public final class Partition {
@@ -53,6 +54,17 @@ public final class Partition {
     /** Everything before this offset is known here to be committed. */
     public long highWatermark() {
         return highWatermark;
+    }
+
+    /** Every transaction before this offset is known here to be decided. */
+    public long lastStableOffset() {
+        return log.lastStableOffset(highWatermark);
+    }
+
+    /** How lines of the log about it begin. */
+    @Override
+    public String toString() {
+        return "[Partition " + id() + " broker=" + context.brokerId() + "]";
     }
 
     /** Whether this replica leads, as far as it knows. */
@@ -130,6 +142,15 @@ public final class Partition {
     }
 
     private void lead(PartitionRegistration newer) {
+        context.logger()
+                .info(
+                        "{} Leader {} starts at leader epoch {} from offset {} with high watermark {}, ISR {}",
+                        this,
+                        id(),
+                        newer.leaderEpoch(),
+                        log.endOffset(),
+                        highWatermark,
+                        newer.isr());
         if (!context.has(Defect.KAFKA_7415)) {
             log.assignEpoch(newer.leaderEpoch(), log.endOffset());
         }
@@ -139,6 +160,15 @@ public final class Partition {
     }
 
     private void follow(PartitionRegistration newer) {
+        context.logger()
+                .info(
+                        "{} Follower {} starts at leader epoch {} from offset {} with high watermark {}. Current leader is {}",
+                        this,
+                        id(),
+                        newer.leaderEpoch(),
+                        log.endOffset(),
+                        highWatermark,
+                        newer.leader());
         Behaviour behaviour = context.behaviour();
         boolean toHighWatermark = behaviour.era() == ProtocolEra.HIGH_WATERMARK || behaviour.has(Defect.KIP_101);
         if (toHighWatermark) {
@@ -166,13 +196,33 @@ public final class Partition {
     boolean truncate(EpochEnd leaderEnd) {
         Truncation truncation = log.epochs().truncation(leaderEnd, log.endOffset(), highWatermark);
         if (truncation.offset() < log.endOffset() || !context.has(Defect.KAFKA_10706)) {
+            tell(truncation, leaderEnd);
             log.truncateTo(truncation.offset());
             highWatermark = Math.min(highWatermark, log.endOffset());
         }
         return truncation.complete();
     }
 
+    private void tell(Truncation truncation, EpochEnd leaderEnd) {
+        Logger logger = context.logger();
+        long offset = truncation.offset();
+        logger.info(
+                "{} Truncating partition {} with TruncationState(offset={}, completed={}) due to {}",
+                this,
+                id(),
+                offset,
+                truncation.complete(),
+                leaderEnd.defined() ? "leader epoch and offset " + leaderEnd : "local high watermark " + highWatermark);
+        if (offset < log.endOffset()) {
+            logger.info("{} Truncating to offset {} from log end offset {}", this, offset, log.endOffset());
+        }
+        if (offset < highWatermark) {
+            logger.warn("{} Truncating {} to offset {} below high watermark {}", this, id(), offset, highWatermark);
+        }
+    }
+
     void startAnewAt(long offset) {
+        context.logger().info("{} Truncate and start at offset {}; the log ended at {}", this, offset, log.endOffset());
         log.truncateFullyAndStartAt(offset);
         highWatermark = offset;
     }
@@ -202,6 +252,21 @@ public final class Partition {
             return Optional.empty();
         }
         return Optional.of(leader.get().append(batch, acksAll, context.nowMs() + timeoutMs, done));
+    }
+
+    /**
+     * Gives up the records before an offset, as leader.
+     *
+     * @param done hears NONE once all replicas that live have done so, too; OFFSET_OUT_OF_RANGE beyond the high watermark
+     */
+    public void deleteRecords(long before, int timeoutMs, Consumer<Errors> done) {
+        if (leader.isEmpty()) {
+            done.accept(Errors.NOT_LEADER_OR_FOLLOWER);
+        } else if (before < 0 || before > highWatermark) {
+            done.accept(Errors.OFFSET_OUT_OF_RANGE);
+        } else {
+            leader.get().deleteRecords(before, context.nowMs() + timeoutMs, done);
+        }
     }
 
     /** Answers where an epoch ends, as leader. */

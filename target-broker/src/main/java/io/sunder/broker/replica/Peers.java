@@ -43,6 +43,7 @@ public interface Peers {
      * @param minBytes answer as soon as so many bytes are there
      * @param maxBytes at most so many bytes in all, but at least one batch
      * @param partitions what to read, the most urgent first
+     * @param readCommitted whether a consumer reads no further than to the first transaction that is open
      */
     public record FetchCall(
             int replicaId,
@@ -50,7 +51,8 @@ public interface Peers {
             int maxWaitMs,
             int minBytes,
             int maxBytes,
-            List<FetchCall.Part> partitions) {
+            List<FetchCall.Part> partitions,
+            boolean readCommitted) {
         /** In the place of a broker id: a consumer. */
         public static final int CONSUMER = -1;
 
@@ -60,6 +62,17 @@ public interface Peers {
         /** Copies the list. */
         public FetchCall {
             partitions = List.copyOf(partitions);
+        }
+
+        /** Of somebody who doesn't care about transactions. */
+        public FetchCall(
+                int replicaId,
+                long replicaEpoch,
+                int maxWaitMs,
+                int minBytes,
+                int maxBytes,
+                List<FetchCall.Part> partitions) {
+            this(replicaId, replicaEpoch, maxWaitMs, minBytes, maxBytes, partitions, false);
         }
 
         /** Whether a follower asks. */

@@ -15,6 +15,11 @@ public interface ReplicaLog {
     /** The log end offset (LEO): the offset of the next record. */
     long endOffset();
 
+    /** The last stable offset (LSO): where the first transaction begins whose end is not committed; at most the high watermark. */
+    default long lastStableOffset(long highWatermark) {
+        return highWatermark;
+    }
+
     /** Where the segment that is written now begins: all segments before it were rolled. */
     long activeSegmentStart();
 

@@ -1,5 +1,7 @@
 package io.sunder.broker.replica;
 
+import java.util.Map;
+
 /**
  * The settings of one broker's replication, named as in {@code server.properties}.
  *
@@ -11,6 +13,7 @@ package io.sunder.broker.replica;
  * @param fetchResponseMaxBytes {@code replica.fetch.response.max.bytes}: a whole fetch
  * @param fetchBackoffMs {@code replica.fetch.backoff.ms}: pause after an error
  * @param minInsyncReplicas {@code min.insync.replicas}, unless a topic says otherwise
+ * @param throttledRates {@code leader.} and {@code follower.replication.throttled.rate} by these names, in bytes a second, where set
  */
 public record ReplicaSettings(
         int brokerId,
@@ -20,9 +23,10 @@ public record ReplicaSettings(
         int fetchMaxBytes,
         int fetchResponseMaxBytes,
         long fetchBackoffMs,
-        int minInsyncReplicas) {
+        int minInsyncReplicas,
+        Map<String, Long> throttledRates) {
     /** Kafka's defaults. */
     public static ReplicaSettings defaults(int brokerId) {
-        return new ReplicaSettings(brokerId, 30_000, 500, 1, 1 << 20, 10 << 20, 1000, 1);
+        return new ReplicaSettings(brokerId, 30_000, 500, 1, 1 << 20, 10 << 20, 1000, 1, Map.of());
     }
 }

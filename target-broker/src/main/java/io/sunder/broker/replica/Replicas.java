@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
 
 /**
  * All replicas of one broker. Requests come in with a consumer for the answer, which is called at once or later; the other
@@ -38,6 +39,7 @@ public final class Replicas {
     /**
      * @param image the metadata as this broker knows it; whoever applies records calls {@link #metadataChanged}
      * @param brokerEpoch the epoch of this life, -1 before the registration
+     * @param logger hears of roles, truncations, changes of the ISR and errors in fetches
      */
     public Replicas(
             ReplicaSettings settings,
@@ -46,10 +48,11 @@ public final class Replicas {
             ReplicaLogs logs,
             Peers peers,
             MetadataImage image,
-            LongSupplier brokerEpoch) {
-        Throttles throttles = new Throttles(settings.brokerId(), image);
-        this.context =
-                new BrokerContext(settings, behaviour, clock, image, peers, throttles, brokerEpoch, this::settle);
+            LongSupplier brokerEpoch,
+            Logger logger) {
+        Throttles throttles = new Throttles(settings, image);
+        this.context = new BrokerContext(
+                settings, behaviour, clock, image, peers, throttles, brokerEpoch, this::settle, logger);
         this.logs = logs;
         this.fetches = new Fetches(context, partitions);
     }

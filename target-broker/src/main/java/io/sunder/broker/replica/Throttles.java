@@ -11,12 +11,14 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class Throttles {
     private final int brokerId;
+    private final Map<String, Long> ratesAtStart;
     private final MetadataImage image;
     private final Throttle leader = new Throttle("leader");
     private final Throttle follower = new Throttle("follower");
 
-    Throttles(int brokerId, MetadataImage image) {
-        this.brokerId = brokerId;
+    Throttles(ReplicaSettings settings, MetadataImage image) {
+        this.brokerId = settings.brokerId();
+        this.ratesAtStart = settings.throttledRates();
         this.image = image;
     }
 
@@ -59,8 +61,8 @@ final class Throttles {
             String rate = own.containsKey(name)
                     ? own.get(name)
                     : image.settings("broker:").get(name);
-            bytesPerSecond = rate == null ? UNLIMITED : Long.parseLong(rate);
-            credit = rate == null ? 0 : Math.min(credit, (double) bytesPerSecond);
+            bytesPerSecond = rate == null ? ratesAtStart.getOrDefault(name, UNLIMITED) : Long.parseLong(rate);
+            credit = bytesPerSecond == UNLIMITED ? 0 : Math.min(credit, (double) bytesPerSecond);
         }
 
         /** Whether a replica gets nothing now. One in the ISR always does: others must not be made to leave it (KIP-73). */

@@ -1,11 +1,11 @@
 package io.sunder.broker.server;
 
-import io.sunder.broker.coordinator.LocalGroups;
 import io.sunder.broker.log.DiskLogs;
 import io.sunder.broker.log.LogDirectory;
 import io.sunder.broker.network.CoreThread;
 import io.sunder.broker.replica.BrokerNode;
 import io.sunder.broker.replica.MetadataImage;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +22,7 @@ final class BrokerMachine implements CoreThread.Machine {
     private final CountDownLatch mayStop = new CountDownLatch(1);
     private Optional<BrokerNode> node = Optional.empty();
     private Optional<DiskLogs> logs = Optional.empty();
-    private Optional<LocalGroups> groups = Optional.empty();
+    private List<Runnable> coordinators = List.of();
     private boolean served;
     private boolean failed;
     private long settingsAsOf;
@@ -39,10 +39,10 @@ final class BrokerMachine implements CoreThread.Machine {
         this.fatal = fatal;
     }
 
-    void own(BrokerNode owned, DiskLogs itsLogs, LocalGroups itsGroups) {
+    void own(BrokerNode owned, DiskLogs itsLogs, List<Runnable> coordinatorTicks) {
         node = Optional.of(owned);
         logs = Optional.of(itsLogs);
-        groups = Optional.of(itsGroups);
+        coordinators = coordinatorTicks;
     }
 
     MetadataImage image() {
@@ -75,7 +75,7 @@ final class BrokerMachine implements CoreThread.Machine {
     public void tick() {
         BrokerNode broker = node.orElseThrow();
         broker.tick();
-        groups.orElseThrow().tick();
+        coordinators.forEach(Runnable::run);
         if (broker.mayStop()) {
             mayStop.countDown();
         }

@@ -3,8 +3,9 @@ package io.sunder.broker.server;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.sunder.broker.coordinator.GroupApis;
+import io.sunder.broker.coordinator.CoordinatorApis;
 import io.sunder.broker.coordinator.LocalGroups;
+import io.sunder.broker.coordinator.LocalTransactions;
 import io.sunder.broker.group.GroupCoordinator;
 import io.sunder.broker.group.GroupCoordinator.GroupClock;
 import io.sunder.broker.log.DiskLogs;
@@ -19,6 +20,8 @@ import io.sunder.broker.network.RequestHandler;
 import io.sunder.broker.replica.BrokerNode;
 import io.sunder.broker.replica.BrokerState.Endpoint;
 import io.sunder.broker.replica.ControllerLink.Registration;
+import io.sunder.broker.replica.Replicas;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -30,8 +33,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,12 +68,14 @@ public final class BrokerServer implements AutoCloseable {
     private final BrokerNode node;
     private final BrokerCore core;
     private final LocalGroups groups;
+    private final LocalTransactions transactions;
     private final Housekeeping housekeeping;
     private final BrokerMetrics metrics;
+    private final List<Endpoint> told = new ArrayList<>();
     private final Map<String, Integer> ports = new HashMap<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
 
-    private BrokerServer(ServerSettings settings, Consumer<Throwable> fatal) {
+    private BrokerServer(ServerSettings settings, InetSocketAddress controllerAddress, Consumer<Throwable> fatal) {
         this.settings = settings;
         LogConfig defaults = settings.logDefaults();
         MetaProperties meta = MetaProperties.of(settings.logDirectory(), settings.clusterId(), settings.nodeId());
@@ -84,7 +92,7 @@ public final class BrokerServer implements AutoCloseable {
         this.controller = new ControllerClient(
                 settings.nodeId(),
                 meta.clusterId(),
-                settings.controllerAddress(),
+                controllerAddress,
                 settings.number("controller.socket.timeout.ms", 30_000),
                 peerLoops,
                 thread);
@@ -110,7 +118,8 @@ public final class BrokerServer implements AutoCloseable {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 logs,
                 leaders,
-                controller);
+                controller,
+                LoggerFactory.getLogger(Replicas.class));
         this.core = new BrokerCore(thread, node);
         this.metrics = new BrokerMetrics(core);
         this.groups = new LocalGroups(
@@ -120,16 +129,26 @@ public final class BrokerServer implements AutoCloseable {
                         new SystemClock(),
                         () -> UUID.randomUUID().toString()),
                 settings.number("offsets.commit.timeout.ms", 5000));
-        machine.own(node, logs, groups);
+        this.transactions = new LocalTransactions(
+                groups, settings.transactions(), leaders::ask, new ProducerIds(core, controller)::next);
+        machine.own(node, logs, List.of(groups::tick, transactions::tick));
         this.housekeeping = new Housekeeping(directory, core, settings, fatal);
     }
 
     /** Takes the ports, and gives what the controller is to tell others of them. */
     private List<Endpoint> bind() {
-        List<Endpoint> told = new ArrayList<>();
         List<Endpoint> advertised = settings.advertisedListeners();
         for (Endpoint bound : settings.brokerListeners()) {
-            int port = network.bind(bound);
+            int port;
+            try {
+                port = network.bind(bound);
+            } catch (KafkaException e) {
+                network.close();
+                Threads.end(serverLoops);
+                Threads.end(peerLoops);
+                directory.abandon();
+                throw e;
+            }
             ports.put(bound.listener(), port);
             Endpoint tell = advertised.get(told.size());
             told.add(new Endpoint(
@@ -146,10 +165,20 @@ public final class BrokerServer implements AutoCloseable {
      * @param fatal hears of a failure after which the process must end
      */
     public static BrokerServer start(ServerSettings settings, Consumer<Throwable> fatal) {
-        BrokerServer server = new BrokerServer(settings, fatal);
+        return start(settings, settings.controllerAddress(), fatal);
+    }
+
+    /** The same with a controller whose port no setting could tell. */
+    static BrokerServer start(ServerSettings settings, InetSocketAddress controllerAddress, Consumer<Throwable> fatal) {
+        BrokerServer server = new BrokerServer(settings, controllerAddress, fatal);
+        try {
+            server.serveMetrics();
+            server.housekeeping.start();
+        } catch (RuntimeException e) {
+            server.kill();
+            throw e;
+        }
         server.thread.start();
-        server.housekeeping.start();
-        server.serveMetrics();
         return server;
     }
 
@@ -171,6 +200,11 @@ public final class BrokerServer implements AutoCloseable {
         return ready;
     }
 
+    /** Its first listener as it is advertised: {@code HOST:PORT}. */
+    public String bootstrapServers() {
+        return Utils.formatAddress(told.get(0).host(), told.get(0).port());
+    }
+
     /** The port of a listener. */
     public int port(String listener) {
         return ports.get(listener);
@@ -178,21 +212,22 @@ public final class BrokerServer implements AutoCloseable {
 
     /** The controller has unfenced the broker, and it knows all metadata up to then. */
     private void serve() {
-        network.accept(new ApiTable(handlers()));
-        ready.complete(null);
+        network.accept(new ApiTable(handlers(), settings.features()));
+
         settings.warnings().forEach(LOG::warn);
         LOG.info(
                 "Broker server started: broker {} of cluster {} serves {}",
                 settings.nodeId(),
                 directory.meta().clusterId(),
                 ports);
+        ready.complete(null);
     }
 
     private Map<ApiKeys, RequestHandler> handlers() {
-        TopicCreation creation = new TopicCreation(settings.nodeId(), offsetsTopic(), controller);
+        TopicCreation creation = new TopicCreation(settings.nodeId(), settings.internalTopics(), controller);
         OffsetQueries offsets = new OffsetQueries(core);
         Map<ApiKeys, RequestHandler> handlers = new EnumMap<>(ApiKeys.class);
-        handlers.put(ApiKeys.PRODUCE, new ProduceHandler(core));
+        handlers.put(ApiKeys.PRODUCE, new ProduceHandler(core, transactions, settings.behaviour()));
         handlers.put(
                 ApiKeys.FETCH,
                 new FetchHandler(
@@ -204,20 +239,15 @@ public final class BrokerServer implements AutoCloseable {
                 new MetadataHandler(
                         core, directory.meta().clusterId(), settings.nodeId(), settings.autoCreateTopics(), creation));
         handlers.put(ApiKeys.FIND_COORDINATOR, new FindCoordinatorHandler(core, creation));
-        handlers.put(ApiKeys.INIT_PRODUCER_ID, new InitProducerIdHandler(core, controller));
+        handlers.put(ApiKeys.DELETE_RECORDS, new LogRequests(core)::deleteRecords);
+        handlers.put(ApiKeys.DESCRIBE_PRODUCERS, new LogRequests(core)::describeProducers);
         handlers.putAll(new Descriptions(core, directory, settings.nodeId(), settings.values(), settings.logDefaults())
                 .handlers());
-        handlers.putAll(GroupApis.of(groups));
+        handlers.putAll(CoordinatorApis.of(
+                groups, transactions, call -> creation.begin(call, List.of(Topic.GROUP_METADATA_TOPIC_NAME))));
         FORWARDED.forEach(
                 api -> handlers.put(api, call -> controller.forward(call).thenApply(Optional::of)));
         return handlers;
-    }
-
-    private TopicCreation.OffsetsTopic offsetsTopic() {
-        return new TopicCreation.OffsetsTopic(
-                settings.number("offsets.topic.num.partitions", 50),
-                (short) settings.number("offsets.topic.replication.factor", 3),
-                settings.number("offsets.topic.segment.bytes", 100 << 20));
     }
 
     /** Gives up its leaderships, then stops in order. */

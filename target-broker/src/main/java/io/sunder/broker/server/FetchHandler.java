@@ -1,10 +1,12 @@
 package io.sunder.broker.server;
 
 import io.sunder.broker.log.KafkaBatches;
+import io.sunder.broker.log.PartitionLog;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.network.Call;
 import io.sunder.broker.network.RequestHandler;
 import io.sunder.broker.replica.LeaderEpochs.EpochEnd;
+import io.sunder.broker.replica.Partition;
 import io.sunder.broker.replica.Peers.FetchCall;
 import io.sunder.broker.replica.Peers.FetchReply;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -94,10 +97,14 @@ final class FetchHandler implements RequestHandler {
                 urgent ? 0 : request.maxWait(),
                 request.minBytes(),
                 Math.min(request.maxBytes(), maxBytes),
-                wanted);
+                wanted,
+                !request.isFromFollower() && request.isolationLevel() == IsolationLevel.READ_COMMITTED);
         core.replicas().fetch(call, reply -> {
             try {
                 fill(slots, reply);
+                for (int i = 0; i < slots.size(); i++) {
+                    tellTransactions(call, wanted.get(i), slots.get(i));
+                }
                 metrics.fetched(request.isFromFollower(), sizeOf(slots));
                 answer.complete(Optional.of(FetchResponse.of(data)));
             } catch (RuntimeException e) { // the log was deleted meanwhile; the core must not hear of it
@@ -129,7 +136,7 @@ final class FetchHandler implements RequestHandler {
                 .partition(id)
                 .ifPresent(partition -> slot.setPreferredReadReplica(broker)
                         .setHighWatermark(partition.highWatermark())
-                        .setLastStableOffset(partition.highWatermark())
+                        .setLastStableOffset(partition.lastStableOffset())
                         .setLogStartOffset(partition.log().startOffset())
                         .setRecords(MemoryRecords.EMPTY)));
         return preferred.isPresent();
@@ -141,11 +148,28 @@ final class FetchHandler implements RequestHandler {
             PartitionData told = slot.next()
                     .setErrorCode(part.error().code())
                     .setHighWatermark(part.highWatermark())
-                    .setLastStableOffset(part.highWatermark())
                     .setLogStartOffset(part.logStartOffset())
                     .setRecords(
                             part.records() instanceof KafkaBatches stored ? stored.forResponse() : MemoryRecords.EMPTY);
             part.diverging().ifPresent(end -> told.setDivergingEpoch(diverging(end)));
+        }
+    }
+
+    /** Up to where transactions are decided, and which of those in the answer a consumer has to pass over. */
+    private void tellTransactions(FetchCall call, FetchCall.Part asked, PartitionData told) {
+        Optional<Partition> partition = core.replicas().partition(asked.id());
+        if (partition.isEmpty() || told.errorCode() != Errors.NONE.code()) {
+            return;
+        }
+        told.setLastStableOffset(partition.get().lastStableOffset());
+        if (call.readCommitted()) {
+            PartitionLog log = (PartitionLog) partition.get().log();
+            told.setAbortedTransactions(
+                    log.abortedIn(new KafkaBatches(FetchResponse.recordsOrFail(told)), asked.offset()).stream()
+                            .map(range -> new FetchResponseData.AbortedTransaction()
+                                    .setProducerId(range.producerId())
+                                    .setFirstOffset(range.firstOffset()))
+                            .toList());
         }
     }
 

@@ -1,15 +1,13 @@
 package io.sunder.broker.server;
 
-import io.sunder.broker.group.GroupCoordinator;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.network.Call;
 import io.sunder.broker.network.RequestHandler;
-import io.sunder.broker.replica.MetadataImage;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -21,11 +19,15 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 
 /**
- * Tells which broker coordinates a group: the leader of the group's partition of {@code __consumer_offsets}. The first one who
- * asks has the topic created. There are no transactions and no share groups.
+ * Tells which broker coordinates a group or a transactional id: the leader of its partition of the coordinators' topic. The first
+ * one who asks has that topic created. There are no share groups.
  */
 public final class FindCoordinatorHandler implements RequestHandler {
-    private static final String OFFSETS = Topic.GROUP_METADATA_TOPIC_NAME;
+    private static final Map<Byte, String> TOPICS = Map.of(
+            CoordinatorType.GROUP.id(),
+            Topic.GROUP_METADATA_TOPIC_NAME,
+            CoordinatorType.TRANSACTION.id(),
+            Topic.TRANSACTION_STATE_TOPIC_NAME);
 
     private final BrokerCore core;
     private final TopicCreation creation;
@@ -44,19 +46,19 @@ public final class FindCoordinatorHandler implements RequestHandler {
 
     private AbstractResponse response(Call call, FindCoordinatorRequest request) {
         FindCoordinatorRequestData asked = request.data();
-        boolean ofGroups = asked.keyType() == CoordinatorType.GROUP.id();
-        if (ofGroups && !core.image().topics().containsKey(OFFSETS)) {
-            creation.begin(call, List.of(OFFSETS));
+        String topic = TOPICS.get(asked.keyType());
+        if (topic != null && !core.image().topics().containsKey(topic)) {
+            creation.begin(call, List.of(topic));
         }
         MetadataView view = new MetadataView(core.image(), call.listener());
         boolean batched = request.version() >= FindCoordinatorRequest.MIN_BATCHED_VERSION;
         if (batched) {
             List<Coordinator> found = asked.coordinatorKeys().stream()
-                    .map(key -> ofGroups ? coordinator(view, key) : refused(key))
+                    .map(key -> topic != null ? coordinator(view, topic, key) : refused(key))
                     .toList();
             return new FindCoordinatorResponse(new FindCoordinatorResponseData().setCoordinators(found));
         }
-        Coordinator one = ofGroups ? coordinator(view, asked.key()) : refused(asked.key());
+        Coordinator one = topic != null ? coordinator(view, topic, asked.key()) : refused(asked.key());
         return new FindCoordinatorResponse(new FindCoordinatorResponseData()
                 .setErrorCode(one.errorCode())
                 .setErrorMessage(one.errorMessage())
@@ -65,19 +67,15 @@ public final class FindCoordinatorHandler implements RequestHandler {
                 .setPort(one.port()));
     }
 
-    private static Coordinator coordinator(MetadataView view, String group) {
-        MetadataImage image = view.image();
-        int partitions = image.partitions(OFFSETS).size();
-        Optional<Node> leader = partitions == 0
-                ? Optional.empty()
-                : image.partition(new TopicPartition(OFFSETS, GroupCoordinator.partitionOf(group, partitions)))
-                        .flatMap(state -> view.node(state.leader()));
-        return leader.map(node -> FindCoordinatorResponse.prepareCoordinatorResponse(Errors.NONE, group, node))
+    private Coordinator coordinator(MetadataView view, String topic, String key) {
+        Optional<Node> leader = core.partitionOf(topic, key).flatMap(state -> view.node(state.leader()));
+        return leader.map(node -> FindCoordinatorResponse.prepareCoordinatorResponse(Errors.NONE, key, node))
                 .orElseGet(() -> FindCoordinatorResponse.prepareCoordinatorResponse(
-                        Errors.COORDINATOR_NOT_AVAILABLE, group, Node.noNode()));
+                        Errors.COORDINATOR_NOT_AVAILABLE, key, Node.noNode()));
     }
 
     private static Coordinator refused(String key) {
-        return FindCoordinatorResponse.prepareCoordinatorResponse(Errors.INVALID_REQUEST, key, Node.noNode());
+        return FindCoordinatorResponse.prepareCoordinatorResponse(Errors.INVALID_REQUEST, key, Node.noNode())
+                .setErrorMessage("this broker has no share groups");
     }
 }

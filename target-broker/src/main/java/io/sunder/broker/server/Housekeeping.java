@@ -1,7 +1,6 @@
 package io.sunder.broker.server;
 
 import io.sunder.broker.log.LogDirectory;
-import io.sunder.broker.log.PartitionLog;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.replica.Partition;
 import java.util.HashMap;
@@ -13,12 +12,13 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a broker's disk needs from time to time: flushes, checkpoints of high watermarks, retention. */
+/** What a broker's disk needs from time to time: flushes, checkpoints of high watermarks, retention, compaction. */
 final class Housekeeping implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
@@ -40,6 +40,7 @@ final class Housekeeping implements AutoCloseable {
         every(1000, directory::housekeep);
         every(settings.duration("replica.high.watermark.checkpoint.interval.ms", 5000), this::checkpoint);
         every(settings.duration("log.retention.check.interval.ms", 300_000), this::enforceRetention);
+        every(settings.duration("log.cleaner.backoff.ms", 15_000), this::compact);
     }
 
     private void every(long periodMs, Runnable task) {
@@ -62,19 +63,19 @@ final class Housekeeping implements AutoCloseable {
 
     /** Writes the high watermarks as they are now. */
     void checkpoint() {
-        Map<TopicPartition, Long> now = highWatermarks();
+        Map<TopicPartition, Long> now = offsets(Partition::highWatermark);
         if (!now.isEmpty()) {
             directory.checkpointHighWatermarks(now);
         }
     }
 
-    private Map<TopicPartition, Long> highWatermarks() {
+    private Map<TopicPartition, Long> offsets(ToLongFunction<Partition> which) {
         try {
             return core.thread()
                     .ask(() -> {
                         Map<TopicPartition, Long> found = new HashMap<>();
                         for (Partition partition : core.node().replicas().partitions()) {
-                            found.put(partition.id(), partition.highWatermark());
+                            found.put(partition.id(), which.applyAsLong(partition));
                         }
                         return found;
                     })
@@ -90,13 +91,13 @@ final class Housekeeping implements AutoCloseable {
     }
 
     private void enforceRetention() {
-        Map<TopicPartition, Long> now = highWatermarks();
-        for (PartitionLog log : directory.logs()) {
-            Long highWatermark = now.get(log.topicPartition());
-            if (highWatermark != null) {
-                log.enforceRetention(highWatermark);
-            }
-        }
+        offsets(Partition::highWatermark)
+                .forEach((id, offset) -> directory.log(id).ifPresent(log -> log.enforceRetention(offset)));
+    }
+
+    private void compact() {
+        offsets(Partition::lastStableOffset)
+                .forEach((id, offset) -> directory.log(id).ifPresent(log -> log.compact(offset)));
     }
 
     @Override

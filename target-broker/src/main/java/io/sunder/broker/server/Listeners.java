@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /** What a node is and where it listens. */
 record Listeners(SettingValues values) {
@@ -36,13 +37,27 @@ record Listeners(SettingValues values) {
     }
 
     private List<Endpoint> all() {
-        for (String entry : values.list("listener.security.protocol.map", "")) {
-            if (!entry.toUpperCase(Locale.ROOT).endsWith(":PLAINTEXT")) {
-                throw new ConfigException("listener.security.protocol.map", entry, "this broker speaks PLAINTEXT only");
-            }
+        List<Endpoint> all = parsed(
+                "listeners",
+                values.text("listeners", roles().contains("broker") ? "PLAINTEXT://:9092" : "CONTROLLER://:9093"));
+        all.forEach(listener -> requirePlaintext(listener.listener()));
+        controllerNames().forEach(this::requirePlaintext);
+        return all;
+    }
+
+    /** Only of listeners in use: Kafka's own sample names every protocol in its map. */
+    private void requirePlaintext(String name) {
+        String protocol = values.list("listener.security.protocol.map", "").stream()
+                .map(entry -> entry.toUpperCase(Locale.ROOT).split("\\s*:\\s*", 2))
+                .filter(entry -> entry.length == 2 && entry[0].equals(name))
+                .map(entry -> entry[1])
+                .findFirst()
+                .orElse(SecurityProtocol.names().contains(name) ? name : "PLAINTEXT");
+        if (!protocol.equals("PLAINTEXT")) {
+            throw new ConfigException(
+                    "the listener " + name + " has the protocol " + protocol
+                            + ", and this broker speaks PLAINTEXT only: it neither encrypts nor authenticates; change listeners or listener.security.protocol.map");
         }
-        String defaults = roles().contains("broker") ? "PLAINTEXT://:9092" : "CONTROLLER://:9093";
-        return parsed("listeners", values.text("listeners", defaults));
     }
 
     /** What the broker tells others to connect to; listeners that are not advertised are told as they are bound. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
@@ -56,9 +57,7 @@ record OffsetQueries(BrokerCore core) {
         TopicPartition id = new TopicPartition(topic, asked.partitionIndex());
         Optional<Partition> partition = core.replicas().partition(id);
         if (partition.isEmpty()) {
-            boolean elsewhere = core.image().partition(id).isPresent();
-            return told.setErrorCode(
-                    (elsewhere ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.UNKNOWN_TOPIC_OR_PARTITION).code());
+            return told.setErrorCode(core.whyNotLed(id).code());
         }
         if (request.replicaId() == ListOffsetsRequest.DEBUGGING_REPLICA_ID
                 && asked.timestamp() == ListOffsetsRequest.LATEST_TIMESTAMP) {
@@ -71,6 +70,10 @@ record OffsetQueries(BrokerCore core) {
         if (latest.error() != Errors.NONE && !(unsure && earliest)) {
             boolean old = unsure && version < FIRST_WITH_NOT_AVAILABLE;
             return told.setErrorCode((old ? Errors.LEADER_NOT_AVAILABLE : latest.error()).code());
+        }
+        if (request.isolationLevel() == IsolationLevel.READ_COMMITTED) {
+            latest = new Partition.ListedOffset(
+                    latest.error(), partition.get().lastStableOffset(), latest.leaderEpoch());
         }
         offset(partition.get(), asked.timestamp(), latest, told);
         // An older client's answer has no place for it, and must not fail for that.

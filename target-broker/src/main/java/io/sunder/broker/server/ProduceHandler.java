@@ -1,6 +1,10 @@
 package io.sunder.broker.server;
 
+import io.sunder.broker.coordinator.LocalTransactions;
+import io.sunder.broker.defect.Behaviour;
+import io.sunder.broker.defect.Defect;
 import io.sunder.broker.log.KafkaBatches;
+import io.sunder.broker.log.ProducerStates.ProducerState;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.network.Call;
 import io.sunder.broker.network.RequestHandler;
@@ -9,11 +13,10 @@ import io.sunder.broker.replica.ReplicaLog.Appended;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.cache.LRUCache;
 import org.apache.kafka.common.errors.InvalidRequiredAcksException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
@@ -22,19 +25,31 @@ import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceRespo
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
+import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Appends the batches of producers. Writes of one connection are appended in the order in which they came. */
 public final class ProduceHandler implements RequestHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(ProduceHandler.class);
+    private static final short FIRST_THAT_ADDS_TO_TRANSACTIONS = 12;
+
     private final BrokerCore core;
+    private final LocalTransactions transactions;
+    private final Behaviour behaviour;
+    private final LRUCache<FirstWriter, Integer> lowestSequences = new LRUCache<>(1000);
+
+    private record FirstWriter(TopicPartition partition, ProducerIdAndEpoch producer) {}
 
     /** Over the broker's replicas. */
-    public ProduceHandler(BrokerCore core) {
+    public ProduceHandler(BrokerCore core, LocalTransactions transactions, Behaviour behaviour) {
         this.core = core;
+        this.transactions = transactions;
+        this.behaviour = behaviour;
     }
 
     @Override
@@ -44,24 +59,18 @@ public final class ProduceHandler implements RequestHandler {
             return CompletableFuture.failedFuture(
                     new InvalidRequiredAcksException("acks is -1, 0 or 1, not " + request.acks()));
         }
-        if (request.transactionalId() != null) {
-            return CompletableFuture.failedFuture(new UnsupportedVersionException("there are no transactions here"));
-        }
-        return core.begin(answer -> new PendingProduce(core, request, answer).append());
+
+        return core.begin(answer -> new PendingProduce(request, answer).append());
     }
 
     /** One Produce request on its way: answered when every partition of it is. */
-    static final class PendingProduce {
-        private static final Logger LOG = LoggerFactory.getLogger(PendingProduce.class);
-
-        private final BrokerCore core;
+    private final class PendingProduce {
         private final ProduceRequest request;
         private final CompletableFuture<Optional<AbstractResponse>> answer;
         private final ProduceResponseData data = new ProduceResponseData();
         private int open = 1;
 
-        PendingProduce(BrokerCore core, ProduceRequest request, CompletableFuture<Optional<AbstractResponse>> answer) {
-            this.core = core;
+        PendingProduce(ProduceRequest request, CompletableFuture<Optional<AbstractResponse>> answer) {
             this.request = request;
             this.answer = answer;
         }
@@ -82,20 +91,76 @@ public final class ProduceHandler implements RequestHandler {
                         told.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()).setBaseOffset(-1);
                     } else {
                         open++;
-                        append(new TopicPartition(name.get(), part.index()), part, told);
+                        admit(new TopicPartition(name.get(), part.index()), part, told);
                     }
                 }
             }
             closeOne();
         }
 
-        private void append(TopicPartition id, PartitionProduceData part, PartitionProduceResponse told) {
+        private void admit(TopicPartition id, PartitionProduceData part, PartitionProduceResponse told) {
             told.setBaseOffset(-1).setLogAppendTimeMs(-1).setLogStartOffset(-1);
             KafkaBatches batch =
                     new KafkaBatches(part.records() instanceof MemoryRecords records ? records : MemoryRecords.EMPTY);
+            RecordBatch first;
             try {
-                Optional<Appended> appended = core.replicas()
-                        .produce(id, batch, request.acks() == -1, request.timeout(), error -> finished(told, error));
+                first = batch.inMemory().firstBatch();
+            } catch (KafkaException e) {
+                refused(id, told, e);
+                return;
+            }
+            if (first == null || !first.isTransactional()) {
+                append(id, batch, request.acks() == -1, told);
+            } else if (request.transactionalId() == null) {
+                finished(told, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+            } else {
+                admitted(id, first).thenAccept(error -> {
+                    open++; // the offsets must be set before the answer leaves
+                    if (error == Errors.NONE) {
+                        lowestSequences.remove(
+                                new FirstWriter(id, new ProducerIdAndEpoch(first.producerId(), first.producerEpoch())));
+                        append(id, batch, request.acks() == -1 && !behaviour.has(Defect.RP_6018), told);
+                    } else if (error == Errors.COORDINATOR_NOT_AVAILABLE) {
+                        // As Kafka says it: an error on which every client sends again.
+                        finished(
+                                told.setErrorMessage(
+                                        "the transaction's coordinator can't tell now whether the partition is in it"),
+                                Errors.NOT_ENOUGH_REPLICAS);
+                    } else {
+                        finished(told, error);
+                    }
+                    closeOne();
+                });
+            }
+        }
+
+        private CompletionStage<Errors> admitted(TopicPartition id, RecordBatch batch) {
+            ProducerIdAndEpoch producer = new ProducerIdAndEpoch(batch.producerId(), batch.producerEpoch());
+            boolean adds = request.version() >= FIRST_THAT_ADDS_TO_TRANSACTIONS;
+            if (transactions
+                    .stateOf(id, producer)
+                    .filter(ProducerState::isUnknown)
+                    .isPresent()) {
+                // The log takes any sequence from a stranger, but a later batch must not overtake one that was turned
+                // away.
+                FirstWriter writer = new FirstWriter(id, producer);
+                int lowest = adds
+                        ? 0
+                        : Math.min(
+                                batch.baseSequence(),
+                                Optional.ofNullable(lowestSequences.get(writer)).orElse(Integer.MAX_VALUE));
+                lowestSequences.put(writer, lowest);
+                if (batch.baseSequence() > lowest) {
+                    return CompletableFuture.completedFuture(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                }
+            }
+            return transactions.admit(request.transactionalId(), producer, id, adds);
+        }
+
+        private void append(TopicPartition id, KafkaBatches batch, boolean acksAll, PartitionProduceResponse told) {
+            try {
+                Optional<Appended> appended =
+                        core.replicas().produce(id, batch, acksAll, request.timeout(), error -> finished(told, error));
                 if (appended.isPresent()) {
                     told.setBaseOffset(appended.get().baseOffset())
                             .setLogAppendTimeMs(appended.get().timeMs())
@@ -105,18 +170,18 @@ public final class ProduceHandler implements RequestHandler {
                                     .map(log -> log.startOffset())
                                     .orElse(-1L));
                 }
-            } catch (InvalidRecordException e) {
-                refused(told, Errors.INVALID_RECORD, e);
-            } catch (KafkaException e) {
-                Errors error = Errors.forException(e);
-                if (error == Errors.UNKNOWN_SERVER_ERROR || error == Errors.KAFKA_STORAGE_ERROR) {
-                    LOG.error("a batch for {} can't be appended", id, e);
-                }
-                refused(told, error, e);
+            } catch (RuntimeException e) {
+                refused(id, told, e);
             }
         }
 
-        private void refused(PartitionProduceResponse told, Errors error, KafkaException why) {
+        private void refused(TopicPartition id, PartitionProduceResponse told, RuntimeException why) {
+            Errors error = Errors.forException(why);
+            if (error == Errors.UNKNOWN_SERVER_ERROR || error == Errors.KAFKA_STORAGE_ERROR) {
+                LOG.error("Error processing append operation on partition {}", id, why);
+            } else {
+                LOG.warn("Error processing append operation on partition {}: {}", id, why.toString());
+            }
             told.setErrorMessage(why.getMessage());
             finished(told, error);
         }

@@ -9,6 +9,8 @@ import io.sunder.broker.group.GroupSettings;
 import io.sunder.broker.log.LogConfig;
 import io.sunder.broker.replica.BrokerState.Endpoint;
 import io.sunder.broker.replica.ReplicaSettings;
+import io.sunder.broker.server.TopicCreation.InternalTopic;
+import io.sunder.broker.transaction.TransactionCoordinator.TransactionSettings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -18,14 +20,36 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.internals.Topic;
 
 /**
- * The settings of one node, by the names that Kafka gives them. SettingValues are checked when they are asked for; {@link #check}
+ * The settings of one node, by the names that Kafka gives them. Values are checked when they are asked for; {@link #check}
  * asks for all. All methods throw {@link ConfigException} for a value that can't be used.
  */
 public final class ServerSettings {
     private static final String DEFAULT_CLUSTER = "c3VuZGVyLWNsdXN0ZXItMQ";
+
+    /** Settings of Kafka's that promise clients what this broker doesn't do, each with the value that promises nothing. */
+    private static final Map<String, String> NOT_DONE = Map.ofEntries(
+            Map.entry("authorizer.class.name", ""),
+            Map.entry("create.topic.policy.class.name", ""),
+            Map.entry("alter.config.policy.class.name", ""),
+            Map.entry("client.quota.callback.class", ""),
+            Map.entry("metric.reporters", ""),
+            Map.entry("max.connections", "2147483647"),
+            Map.entry("max.connections.per.ip", "2147483647"),
+            Map.entry("security.inter.broker.protocol", "PLAINTEXT"),
+            Map.entry("remote.log.storage.system.enable", "false"),
+            Map.entry("transaction.two.phase.commit.enable", "false"),
+            Map.entry("transaction.partition.verification.enable", "true"),
+            Map.entry("group.share.enable", "false"),
+            Map.entry("delete.topic.enable", "true"),
+            Map.entry("controlled.shutdown.enable", "true"),
+            Map.entry("log.cleaner.enable", "true"));
 
     private final SettingValues values;
     private final Listeners listeners;
@@ -51,8 +75,19 @@ public final class ServerSettings {
 
     /** Asks for everything once, so that a wrong value is told of before anything starts. */
     public ServerSettings check() {
+        NOT_DONE.forEach((key, harmless) -> {
+            if (!text(key, harmless).equalsIgnoreCase(harmless)) {
+                throw new ConfigException(
+                        key, text(key, ""), "this broker can't do that, and won't pretend to; leave the setting out");
+            }
+        });
         nodeId();
         controllerAddress();
+        transactions();
+        internalTopics();
+        features();
+        rackAwareReads();
+        autoCreateTopics();
         behaviour();
         logDefaults();
         logDirectory();
@@ -147,7 +182,12 @@ public final class ServerSettings {
 
     /** Whether consumers are sent to replicas in their own rack (KIP-392). */
     public boolean rackAwareReads() {
-        return text("replica.selector.class", "").endsWith("RackAwareReplicaSelector");
+        String selector = text("replica.selector.class", "");
+        if (!selector.isEmpty() && !selector.endsWith("RackAwareReplicaSelector")) {
+            throw new ConfigException(
+                    "replica.selector.class", selector, "this broker has RackAwareReplicaSelector only");
+        }
+        return !selector.isEmpty();
     }
 
     /** Where metrics are served: {@code sunder.metrics.address}, the loopback address unless given. */
@@ -176,7 +216,10 @@ public final class ServerSettings {
                 number("replica.fetch.max.bytes", defaults.fetchMaxBytes()),
                 number("replica.fetch.response.max.bytes", defaults.fetchResponseMaxBytes()),
                 duration("replica.fetch.backoff.ms", defaults.fetchBackoffMs()),
-                number("min.insync.replicas", defaults.minInsyncReplicas()));
+                number("min.insync.replicas", defaults.minInsyncReplicas()),
+                Stream.of("leader.replication.throttled.rate", "follower.replication.throttled.rate")
+                        .filter(key -> duration(key, -1) >= 0)
+                        .collect(Collectors.toUnmodifiableMap(key -> key, key -> duration(key, -1))));
     }
 
     /** What the group coordinator reads. */
@@ -189,7 +232,49 @@ public final class ServerSettings {
                 number("group.max.size", defaults.maxSize()),
                 number("offset.metadata.max.bytes", defaults.metadataMaxBytes()),
                 60_000L * values.atLeast("offsets.retention.minutes", 10_080, 1),
-                values.atLeast("offsets.retention.check.interval.ms", 600_000, 1));
+                values.atLeast("offsets.retention.check.interval.ms", 600_000, 1),
+                values.atLeast("group.consumer.session.timeout.ms", defaults.consumerSessionMs(), 1),
+                values.atLeast("group.consumer.heartbeat.interval.ms", defaults.consumerHeartbeatMs(), 1));
+    }
+
+    /** What the transaction coordinator reads. */
+    public TransactionSettings transactions() {
+        return new TransactionSettings(
+                values.atLeast("transaction.max.timeout.ms", 900_000, 1),
+                values.atLeast("transaction.abort.timed.out.transaction.cleanup.interval.ms", 10_000, 1),
+                values.atLeast("transactional.id.expiration.ms", 604_800_000, 1));
+    }
+
+    /** The levels by which clients choose their protocols. */
+    public Map<String, Short> features() {
+        return Map.of(
+                "transaction.version", (short) (behaviour().has(Defect.KAFKA_17754) ? 1 : 2), "group.version", (short)
+                        1);
+    }
+
+    /** How the coordinators' topics are made, by their names. */
+    public Map<String, InternalTopic> internalTopics() {
+        return Map.of(
+                Topic.GROUP_METADATA_TOPIC_NAME,
+                internalTopic("offsets.topic", Map.of()),
+                Topic.TRANSACTION_STATE_TOPIC_NAME,
+                internalTopic(
+                        "transaction.state.log",
+                        Map.of(
+                                "min.insync.replicas",
+                                Integer.toString(values.atLeast("transaction.state.log.min.isr", 2, 1)),
+                                "unclean.leader.election.enable",
+                                "false")));
+    }
+
+    private InternalTopic internalTopic(String prefix, Map<String, String> own) {
+        Map<String, String> settings = new TreeMap<>(own);
+        settings.put("cleanup.policy", "compact");
+        settings.put("segment.bytes", Integer.toString(number(prefix + ".segment.bytes", 100 << 20)));
+        return new InternalTopic(
+                values.atLeast(prefix + ".num.partitions", 50, 1),
+                (short) values.atLeast(prefix + ".replication.factor", 3, 1),
+                settings);
     }
 
     /** What the controller's state machine reads. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
 /** Settings as they were given, read one by one; remembers which somebody asked for, and so finds what is misspelled. */
@@ -73,7 +74,7 @@ final class SettingValues {
     }
 
     boolean flag(String key, boolean otherwise) {
-        return Boolean.parseBoolean(text(key, Boolean.toString(otherwise)));
+        return (Boolean) ConfigDef.parseType(key, text(key, Boolean.toString(otherwise)), ConfigDef.Type.BOOLEAN);
     }
 
     int atLeast(String key, int otherwise, int least) {

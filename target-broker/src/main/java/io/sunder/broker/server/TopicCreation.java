@@ -2,10 +2,9 @@ package io.sunder.broker.server;
 
 import io.sunder.broker.network.Call;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
@@ -23,23 +22,17 @@ public final class TopicCreation {
     private static final Logger LOG = LoggerFactory.getLogger(TopicCreation.class);
 
     private final int brokerId;
-    private final OffsetsTopic offsets;
+    private final Map<String, InternalTopic> internal;
     private final ControllerClient controller;
     private final Set<String> underWay = ConcurrentHashMap.newKeySet();
 
-    /**
-     * How {@code __consumer_offsets} is made.
-     *
-     * @param partitions {@code offsets.topic.num.partitions}
-     * @param replicas {@code offsets.topic.replication.factor}
-     * @param segmentBytes {@code offsets.topic.segment.bytes}
-     */
-    public record OffsetsTopic(int partitions, short replicas, int segmentBytes) {}
+    /** How a coordinators' topic is made. */
+    public record InternalTopic(int partitions, short replicas, Map<String, String> settings) {}
 
     /** Through the controller. */
-    public TopicCreation(int brokerId, OffsetsTopic offsets, ControllerClient controller) {
+    public TopicCreation(int brokerId, Map<String, InternalTopic> internal, ControllerClient controller) {
         this.brokerId = brokerId;
-        this.offsets = offsets;
+        this.internal = internal;
         this.controller = controller;
     }
 
@@ -68,19 +61,15 @@ public final class TopicCreation {
 
     private CreatableTopic topic(String name) {
         CreatableTopic topic = new CreatableTopic().setName(name);
-        if (!name.equals(Topic.GROUP_METADATA_TOPIC_NAME)) {
+        InternalTopic shape = internal.get(name);
+        if (shape == null) {
             return topic.setNumPartitions(CreateTopicsRequest.NO_NUM_PARTITIONS)
                     .setReplicationFactor(CreateTopicsRequest.NO_REPLICATION_FACTOR);
         }
-        topic.configs()
-                .add(new CreatableTopicConfig()
-                        .setName(TopicConfig.CLEANUP_POLICY_CONFIG)
-                        .setValue(TopicConfig.CLEANUP_POLICY_COMPACT));
-        topic.configs()
-                .add(new CreatableTopicConfig()
-                        .setName(TopicConfig.SEGMENT_BYTES_CONFIG)
-                        .setValue(Integer.toString(offsets.segmentBytes())));
-        return topic.setNumPartitions(offsets.partitions()).setReplicationFactor(offsets.replicas());
+        shape.settings()
+                .forEach((key, value) -> topic.configs()
+                        .add(new CreatableTopicConfig().setName(key).setValue(value)));
+        return topic.setNumPartitions(shape.partitions()).setReplicationFactor(shape.replicas());
     }
 
     private static void warn(AbstractResponse answer) {

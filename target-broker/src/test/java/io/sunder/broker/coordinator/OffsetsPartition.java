@@ -26,6 +26,7 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
+import org.slf4j.helpers.NOPLogger;
 
 /**
  * A partition of {@code __consumer_offsets} on broker 1 of three, which leads it at first, with a log on disk; a test tells
@@ -46,13 +47,14 @@ final class OffsetsPartition implements Peers, AutoCloseable {
         directory = LogDirectory.open(
                 path, new MetaProperties("cluster", 1, new Uuid(5, 6)), topic -> config, () -> WALL_MS);
         replicas = new Replicas(
-                new ReplicaSettings(1, 10_000, 200, 1, 1000, 10_000, 50, 2),
+                new ReplicaSettings(1, 10_000, 200, 1, 1000, 10_000, 50, 2, Map.of()),
                 Behaviour.correct(),
                 () -> nowMs,
                 new DiskLogs(directory, config, () -> image),
                 this,
                 image,
-                () -> 11);
+                () -> 11,
+                NOPLogger.NOP_LOGGER);
         for (int id : ALL) {
             image.apply(
                     new MetadataRecord.Broker(new BrokerState(id, 10 + id, "life", "rack", List.of(), false, false)));
@@ -91,8 +93,8 @@ final class OffsetsPartition implements Peers, AutoCloseable {
     }
 
     /** The log as it is seen in the epoch of this moment. */
-    ReplicatedOffsetsLog log(int timeoutMs) {
-        return new ReplicatedOffsetsLog(replicas, partition(), timeoutMs);
+    ReplicatedLog log(int timeoutMs) {
+        return new ReplicatedLog(replicas, partition(), timeoutMs);
     }
 
     /** A follower has everything before the offset. */

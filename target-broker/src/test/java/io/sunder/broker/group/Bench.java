@@ -5,6 +5,7 @@ import io.sunder.broker.group.GroupCoordinator.CommittedOffset;
 import io.sunder.broker.group.GroupCoordinator.GroupClock;
 import io.sunder.broker.group.GroupCoordinator.JoinCall;
 import io.sunder.broker.group.GroupCoordinator.JoinCall.Protocol;
+import io.sunder.broker.replica.MemoryCoordinatorLog;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,18 +27,18 @@ final class Bench implements GroupClock {
     static final String GROUP = "readers";
     static final int SESSION_MS = 10_000;
     static final int REBALANCE_MS = 30_000;
-    static final GroupSettings SETTINGS = new GroupSettings(6000, 60_000, 3000, 3, 10, 100_000, 5000);
+    static final GroupSettings SETTINGS = new GroupSettings(6000, 60_000, 3000, 3, 10, 100_000, 5000, 45_000, 5000);
 
-    final MemoryOffsetsLog log;
+    final MemoryCoordinatorLog log;
     final GroupCoordinator coordinator;
     private long now = 1000;
     private int drawn;
 
     Bench() {
-        this(new MemoryOffsetsLog(), SETTINGS);
+        this(new MemoryCoordinatorLog(), SETTINGS);
     }
 
-    Bench(MemoryOffsetsLog log, GroupSettings settings) {
+    Bench(MemoryCoordinatorLog log, GroupSettings settings) {
         this.log = log;
         this.coordinator = new GroupCoordinator(settings, this, () -> "id" + ++drawn);
         coordinator.lead(0, 1, log);

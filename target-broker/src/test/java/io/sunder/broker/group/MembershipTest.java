@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.broker.group.GroupCoordinator.JoinCall;
+import io.sunder.broker.replica.MemoryCoordinatorLog;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -167,7 +168,8 @@ class MembershipTest {
 
     @Test
     void takesTheProtocolThatAllHaveAndMostLike() {
-        Bench four = new Bench(new MemoryOffsetsLog(), new GroupSettings(6000, 60_000, 0, 9, 10, 100_000, 5000));
+        Bench four = new Bench(
+                new MemoryCoordinatorLog(), new GroupSettings(6000, 60_000, 0, 9, 10, 100_000, 5000, 45_000, 5000));
         for (String[] liked : new String[][] {{"a", "b"}, {"b", "a"}, {"c", "b", "a"}}) {
             String id = now(four.join(call("", Optional.empty(), liked))).memberId();
             assertFalse(four.join(call(id, Optional.empty(), liked)).isDone());

@@ -11,6 +11,7 @@ import io.sunder.broker.group.GroupCoordinator.JoinCall;
 import io.sunder.broker.group.GroupCoordinator.JoinCall.Protocol;
 import io.sunder.broker.group.GroupLog.GroupRecords;
 import io.sunder.broker.group.GroupLog.GroupRecords.Entry;
+import io.sunder.broker.replica.MemoryCoordinatorLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,8 +149,8 @@ class RetentionTest {
 
     @Test
     void countsTheRetentionTimeToTheMillisecond() {
-        GroupSettings often = new GroupSettings(6000, 60_000, 3000, 3, 10, KEPT_MS, 1);
-        Bench close = new Bench(new MemoryOffsetsLog(), often);
+        GroupSettings often = new GroupSettings(6000, 60_000, 3000, 3, 10, KEPT_MS, 1, 45_000, 5000);
+        Bench close = new Bench(new MemoryCoordinatorLog(), often);
         now(close.commit("", -1, 42));
         close.pass(KEPT_MS - 1);
         assertEquals(Optional.of(42L), close.committed());

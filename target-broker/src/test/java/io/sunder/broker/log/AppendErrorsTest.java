@@ -18,7 +18,6 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.InvalidTimestampException;
-import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
@@ -63,10 +62,7 @@ class AppendErrorsTest {
                 Map.of(),
                 MemoryRecords.withEndTransactionMarker(
                         1, (short) 0, new EndTransactionMarker(ControlRecordType.COMMIT, 0)));
-        refused(
-                InvalidTxnStateException.class,
-                Map.of(),
-                MemoryRecords.withTransactionalRecords(Compression.NONE, 1, (short) 0, 0, Batches.records(1, "a")));
+
         refused(InvalidRecordException.class, Map.of(), Batches.joined(Batches.plain(1, "a"), Batches.plain(1, "b")));
         refused(InvalidRecordException.class, Map.of(), MemoryRecords.EMPTY);
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.broker.defect.Behaviour;
 import io.sunder.broker.defect.Defect;
+import io.sunder.broker.replica.LeaderEpochs.EpochEnd;
 import io.sunder.broker.replica.Peers.AlterIsr;
 import io.sunder.broker.replica.Peers.AlterIsrReply;
 import io.sunder.broker.replica.Peers.EpochCall;
@@ -13,16 +14,19 @@ import io.sunder.broker.replica.Peers.EpochReply;
 import io.sunder.broker.replica.Peers.FetchCall;
 import io.sunder.broker.replica.Peers.FetchReply;
 import io.sunder.broker.replica.Peers.Outcome;
+import io.sunder.broker.replica.ReplicaLog.LogSlice;
 import io.sunder.broker.replica.ReplicaLog.ReplicaLogs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.helpers.NOPLogger;
 
 /** Broker 1 of three, spoken to by hand: partition 0 is led by it, partition 1 by broker 2. */
 class ReplicasTest {
@@ -42,7 +46,7 @@ class ReplicasTest {
 
     private Replicas replicas(Behaviour behaviour) {
         return new Replicas(
-                new ReplicaSettings(1, 500, 200, 1, 1000, 10_000, 50, 2),
+                new ReplicaSettings(1, 500, 200, 1, 1000, 10_000, 50, 2, Map.of()),
                 behaviour,
                 () -> nowMs,
                 new ReplicaLogs() {
@@ -79,7 +83,8 @@ class ReplicasTest {
                     }
                 },
                 image,
-                () -> 11);
+                () -> 11,
+                NOPLogger.NOP_LOGGER);
     }
 
     @BeforeEach
@@ -265,5 +270,29 @@ class ReplicasTest {
         assertEquals(OptionalInt.empty(), led().preferredReplica("rack-1", 0));
         assertFalse(led().lags().isEmpty());
         assertTrue(led().leads());
+    }
+
+    @Test
+    void aHighWatermarkThatHasMovedEndsNoFetchBeforeItsBytesOrItsTime() {
+        write(1);
+        fetchOf(3, 1, 0);
+        replies.clear();
+        replicas.fetch(
+                new FetchCall(2, 12, 500, 300, 10_000, List.of(new FetchCall.Part(LED, 0, 1, -1, 0, 1000))),
+                replies::add);
+        assertEquals(1, led().highWatermark());
+        write(2);
+        assertEquals(List.of(), replies);
+        write(1);
+        assertEquals(300, replies.get(0).partitions().get(0).records().sizeInBytes());
+    }
+
+    @Test
+    void aFollowerThatDivergesBeforeItsLeadersLogStartBeginsAnewThere() {
+        answer(0, 20, 5);
+        outcomes.get(1)
+                .reply(new FetchReply(List.of(new FetchReply.Part(
+                        FOLLOWED, Errors.NONE, 20, 15, Optional.of(new EpochEnd(0, 15)), LogSlice.EMPTY))));
+        assertEquals(15, logs.get(FOLLOWED).startOffset());
     }
 }

@@ -42,7 +42,15 @@ class KcatIT {
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "kcat"))),
                 "there is no kcat on the path; Debian has it: apt-get install kcat");
         cluster = new TestCluster(
-                directory, 3, Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "3"));
+                directory,
+                3,
+                Map.of(
+                        "group.initial.rebalance.delay.ms",
+                        "0",
+                        "offsets.topic.num.partitions",
+                        "3",
+                        "transaction.state.log.num.partitions",
+                        "3"));
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
             admin.createTopics(Stream.of("piped", "listed", "grouped")
                             .map(name -> new NewTopic(name, 3, (short) 3))
@@ -131,5 +139,25 @@ class KcatIT {
         kcat("v0\n", "-P", "-t", "listed", "-p", "0", "-X", "acks=all");
         String said = kcat("", "-Q", "-t", "listed:0:1");
         assertTrue(said.contains("listed [0] offset 0"), said);
+    }
+
+    @Test
+    void writesInATransaction() throws Exception {
+        String said = kcat(piped(20), "-P", "-t", "piped", "-p", "0", "-X", "transactional.id=kcat", "-m", "30");
+        assertTrue(said.contains("Transaction successfully committed"), said);
+        Clients.soon()
+                .untilAsserted(() -> assertEquals(
+                        values(20),
+                        lines(kcat(
+                                "",
+                                "-C",
+                                "-t",
+                                "piped",
+                                "-p",
+                                "0",
+                                "-X",
+                                "isolation.level=read_committed",
+                                "-e",
+                                "-q"))));
     }
 }

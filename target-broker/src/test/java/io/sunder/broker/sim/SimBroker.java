@@ -16,6 +16,7 @@ import io.sunder.broker.replica.Peers.FetchReply;
 import io.sunder.broker.replica.Peers.Outcome;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.helpers.NOPLogger;
 
 /** A broker of the simulation: a disk that stays, and a node that comes and goes. */
 final class SimBroker {
@@ -85,7 +86,8 @@ final class SimBroker {
                 world::nowMs,
                 disk,
                 links,
-                links));
+                links,
+                NOPLogger.NOP_LOGGER));
         tick(life());
     }
 

@@ -76,7 +76,15 @@ final class World {
 
     ReplicaSettings replicaSettings(int broker) {
         return new ReplicaSettings(
-                broker, options.lagTimeMs(), 200, 1, options.fetchBytes(), ALL_BYTES, 50, options.minInsync());
+                broker,
+                options.lagTimeMs(),
+                200,
+                1,
+                options.fetchBytes(),
+                ALL_BYTES,
+                50,
+                options.minInsync(),
+                Map.of());
     }
 
     Behaviour behaviour() {

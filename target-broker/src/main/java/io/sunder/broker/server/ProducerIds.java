@@ -1,53 +1,38 @@
 package io.sunder.broker.server;
 
 import io.sunder.broker.network.BrokerCore;
-import io.sunder.broker.network.Call;
-import io.sunder.broker.network.RequestHandler;
 import io.sunder.broker.server.ControllerClient.ProducerIdBlock;
 import java.util.ArrayDeque;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
-import org.apache.kafka.common.message.InitProducerIdResponseData;
-import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.InitProducerIdRequest;
-import org.apache.kafka.common.requests.InitProducerIdResponse;
 
-/** Gives idempotent producers their ids, out of blocks that come from the controller. There are no transactions. */
-public final class InitProducerIdHandler implements RequestHandler {
+/** Gives producers their ids, out of blocks that come from the controller. On the core thread. */
+final class ProducerIds {
     private final BrokerCore core;
     private final ControllerClient controller;
-    private final Queue<CompletableFuture<Optional<AbstractResponse>>> waiting = new ArrayDeque<>();
+    private final Queue<CompletableFuture<Long>> waiting = new ArrayDeque<>();
     private ProducerIdBlock block = new ProducerIdBlock(0, 0);
     private boolean asking;
 
-    /** Over the broker's thread, on which it also keeps its block. */
-    public InitProducerIdHandler(BrokerCore core, ControllerClient controller) {
+    ProducerIds(BrokerCore core, ControllerClient controller) {
         this.core = core;
         this.controller = controller;
     }
 
-    @Override
-    public CompletionStage<Optional<AbstractResponse>> answer(Call call) {
-        if (((InitProducerIdRequest) call.request()).data().transactionalId() != null) {
-            return CompletableFuture.failedFuture(new UnsupportedVersionException("there are no transactions here"));
-        }
-        return core.begin(answer -> {
-            waiting.add(answer);
-            serve();
-        });
+    CompletionStage<Long> next() {
+        CompletableFuture<Long> answer = new CompletableFuture<>();
+        waiting.add(answer);
+        serve();
+        return answer;
     }
 
     private void serve() {
         while (!waiting.isEmpty() && block.count() > 0) {
-            waiting.poll()
-                    .complete(Optional.of(new InitProducerIdResponse(new InitProducerIdResponseData()
-                            .setProducerId(block.first())
-                            .setProducerEpoch((short) 0))));
-            block = new ProducerIdBlock(block.first() + 1, block.count() - 1);
+            long id = block.first();
+            block = new ProducerIdBlock(id + 1, block.count() - 1);
+            waiting.poll().complete(id);
         }
         if (!waiting.isEmpty() && !asking) {
             asking = true;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.broker.group.OffsetsLog.Chunk;
 import io.sunder.broker.log.KafkaBatches;
+import io.sunder.broker.replica.CoordinatorLog.Chunk;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -26,14 +26,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ReplicatedOffsetsLogTest {
+class ReplicatedLogTest {
     private static final int TIMEOUT_MS = 5000;
 
     @TempDir
     private Path directory;
 
     private OffsetsPartition offsets;
-    private ReplicatedOffsetsLog log;
+    private ReplicatedLog log;
 
     @BeforeEach
     void lead() {
@@ -46,10 +46,8 @@ class ReplicatedOffsetsLogTest {
         offsets.close();
     }
 
-    private static CompletableFuture<Void> append(ReplicatedOffsetsLog to, String... values) {
-        return to.append(Arrays.stream(values)
-                        .map(ReplicatedOffsetsLogTest::record)
-                        .toList())
+    private static CompletableFuture<Void> append(ReplicatedLog to, String... values) {
+        return to.append(Arrays.stream(values).map(ReplicatedLogTest::record).toList())
                 .toCompletableFuture();
     }
 
@@ -170,7 +168,7 @@ class ReplicatedOffsetsLogTest {
         CompletableFuture<Void> append = append(log, "c");
         offsets.elect(1);
         assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, failure(append));
-        ReplicatedOffsetsLog next = offsets.log(TIMEOUT_MS);
+        ReplicatedLog next = offsets.log(TIMEOUT_MS);
         Chunk first = next.read(0);
         assertEquals(List.of("a", "b"), values(first));
         assertFalse(first.whole(), "c may be lost still");
@@ -187,7 +185,7 @@ class ReplicatedOffsetsLogTest {
     @Test
     void readsAboutAMegabyteAtATime() {
         committed("a".repeat(700_000), "b".repeat(700_000));
-        ReplicatedOffsetsLog next = offsets.log(TIMEOUT_MS);
+        ReplicatedLog next = offsets.log(TIMEOUT_MS);
         Chunk first = next.read(0);
         assertEquals(List.of("a".repeat(700_000)), values(first));
         assertEquals(1, first.nextOffset());
@@ -241,7 +239,7 @@ class ReplicatedOffsetsLogTest {
         try (FileChannel file = FileChannel.open(offsets.segment(), StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.wrap(new byte[] {1, 2, 3}), 50);
         }
-        ReplicatedOffsetsLog next = offsets.log(TIMEOUT_MS);
+        ReplicatedLog next = offsets.log(TIMEOUT_MS);
         assertEquals(new Chunk(List.of(), 0, false), next.read(0));
         assertEquals(new Chunk(List.of(), 0, false), next.read(0));
     }

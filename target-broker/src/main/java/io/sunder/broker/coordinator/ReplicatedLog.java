@@ -1,8 +1,8 @@
 package io.sunder.broker.coordinator;
 
-import io.sunder.broker.group.OffsetsLog;
-import io.sunder.broker.group.OffsetsLog.Chunk;
 import io.sunder.broker.log.KafkaBatches;
+import io.sunder.broker.replica.CoordinatorLog;
+import io.sunder.broker.replica.CoordinatorLog.Chunk;
 import io.sunder.broker.replica.Partition;
 import io.sunder.broker.replica.Replicas;
 import java.io.UncheckedIOException;
@@ -11,18 +11,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A partition of {@code __consumer_offsets} that this broker leads, in one leader epoch. On the core thread. */
-final class ReplicatedOffsetsLog implements OffsetsLog {
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicatedOffsetsLog.class);
+/** A partition of a coordinator's topic that this broker leads, in one leader epoch. On the core thread. */
+final class ReplicatedLog implements CoordinatorLog {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicatedLog.class);
     private static final int READ_BYTES = 1 << 20;
 
     private final Replicas replicas;
@@ -38,7 +35,7 @@ final class ReplicatedOffsetsLog implements OffsetsLog {
      * @param partition leads
      * @param timeoutMs how long an append waits for its replication
      */
-    ReplicatedOffsetsLog(Replicas replicas, Partition partition, int timeoutMs) {
+    ReplicatedLog(Replicas replicas, Partition partition, int timeoutMs) {
         this.replicas = replicas;
         this.partition = partition;
         this.leaderEpoch = partition.state().leaderEpoch();
@@ -47,14 +44,14 @@ final class ReplicatedOffsetsLog implements OffsetsLog {
     }
 
     @Override
-    public CompletionStage<Void> append(List<SimpleRecord> records) {
+    public CompletionStage<Void> append(MemoryRecords batch) {
         if (!leads()) {
             return CompletableFuture.failedFuture(Errors.NOT_LEADER_OR_FOLLOWER.exception());
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
-        MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE, records.toArray(SimpleRecord[]::new));
+
         try {
-            replicas.produce(partition.id(), new KafkaBatches(batch), true, timeoutMs, error -> {
+            replicas.produce(partition.id(), new KafkaBatches(batch, true), true, timeoutMs, error -> {
                 if (error == Errors.NONE) {
                     done.complete(null);
                 } else {
@@ -68,7 +65,7 @@ final class ReplicatedOffsetsLog implements OffsetsLog {
     }
 
     /** What was decided in this epoch must not be written in a later one: another broker may have led between them. */
-    private boolean leads() {
+    boolean leads() {
         return partition.leads()
                 && partition.state().leaderEpoch() == leaderEpoch
                 && replicas.partition(partition.id())
@@ -87,21 +84,19 @@ final class ReplicatedOffsetsLog implements OffsetsLog {
             return chunk(from, committed);
         } catch (KafkaException | UncheckedIOException e) {
             unreadable = true;
-            LOG.error("the groups of {} can't be loaded, broken at offset {}", partition.id(), from, e);
+            LOG.error("{} can't be loaded, broken at offset {}", partition.id(), from, e);
             return new Chunk(List.of(), from, false);
         }
     }
 
     private Chunk chunk(long from, long committed) {
         KafkaBatches stored = (KafkaBatches) partition.log().read(from, READ_BYTES, committed, true);
-        List<Record> found = new ArrayList<>();
+        List<RecordBatch> found = new ArrayList<>();
         long next = from;
-        for (RecordBatch batch : stored.forResponse().batches()) {
+        for (RecordBatch batch : stored.inMemory().batches()) {
             batch.ensureValid();
             next = batch.nextOffset();
-            if (!batch.isControlBatch()) {
-                batch.forEach(found::add);
-            }
+            found.add(batch);
         }
         return new Chunk(found, next, next >= target);
     }
