@@ -27,7 +27,7 @@ public final class NodeJar {
 
     private NodeJar() {}
 
-    static Path in(Path cacheDirectory) {
+    static synchronized Path in(Path cacheDirectory) {
         byte[] content = content();
         CRC32 sum = new CRC32();
         sum.update(content);
