@@ -3,7 +3,7 @@ package io.sunder.harness.fault;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
@@ -35,23 +35,23 @@ abstract class KafkaMachineFaults {
     Path directory;
 
     private final RunningKafka.Starter starter;
+    private boolean clocked = true;
 
     KafkaMachineFaults(RunningKafka.Starter starter) {
         this.starter = starter;
     }
 
     @Test
-    void aBrokerWhoseDiskIsFullEndsAndComesBackWithItsData() throws Exception {
-        ClusterSpec spec = ClusterSpec.of(Target.parse("kafka"))
-                .withFaultSupport(new FaultSupport(List.of(), OptionalLong.of(BYTES), false));
-        try (RunningKafka running = starter.start(spec, directory)) {
+    void aFullDiskEndsABrokerAndAFastClockStampsItsRecords() throws Exception {
+        try (RunningKafka running = start()) {
             BrokerCluster cluster = running.cluster();
             assertTrue(!cluster.checkMesh().isEmpty());
             Map<String, Object> reach = Map.of("bootstrap.servers", cluster.bootstrapServers(), "acks", "all");
             try (Admin admin = Admin.create(reach);
                     KafkaProducer<String, String> producer =
                             new KafkaProducer<>(reach, new StringSerializer(), new StringSerializer())) {
-                admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(1, 2, 3)))))
+                admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(1, 2, 3)))
+                                .configs(Map.of("message.timestamp.type", "LogAppendTime"))))
                         .all()
                         .get(20, TimeUnit.SECONDS);
                 AskedRoles roles = new AskedRoles(admin, "orders");
@@ -72,55 +72,44 @@ abstract class KafkaMachineFaults {
                 assertTrue(full.witness().orElseThrow().startsWith("the disk of broker-3 was filled to its last byte"));
                 await().atMost(SOON).until(() -> roles.isr("orders-0").size() == 3);
                 send(producer, 5);
+                assumeTrue(clocked, "there is no libfaketime, see .ci/faketime");
+                aFastClockStampsRecords(running, roles, producer);
             }
         }
         assertTrue(Files.exists(directory.resolve("nodes/broker-3/data/orders-0")), "its data were copied out");
     }
 
     /** The broker itself stamps the records of a topic with LogAppendTime, by its own clock. */
-    @Test
-    void aBrokerWhoseClockIsFastStampsRecordsByIt() throws Exception {
-        ClusterSpec spec = ClusterSpec.of(Target.parse("kafka"))
-                .withFaultSupport(new FaultSupport(List.of(), OptionalLong.empty(), true));
-        try (RunningKafka running = clockedCluster(spec)) {
-            BrokerCluster cluster = running.cluster();
-            Map<String, Object> reach = Map.of("bootstrap.servers", cluster.bootstrapServers(), "acks", "all");
-            try (Admin admin = Admin.create(reach);
-                    KafkaProducer<String, String> producer =
-                            new KafkaProducer<>(reach, new StringSerializer(), new StringSerializer())) {
-                NewTopic topic = new NewTopic("orders", Map.of(0, List.of(1, 2, 3)))
-                        .configs(Map.of("message.timestamp.type", "LogAppendTime"));
-                admin.createTopics(List.of(topic)).all().get(20, TimeUnit.SECONDS);
-                AskedRoles roles = new AskedRoles(admin, "orders");
-                await().atMost(SOON).until(() -> roles.isr("orders-0").size() == 3);
-                assertEquals(1, roles.leader("orders-0").orElseThrow());
-                assertTrue(Math.abs(aheadMs(producer)) < 5000, "it begins with the true time");
-                Injection skew = running.prepare(
-                        new ClockSkewFault(new Selector.ById(1), Duration.ofMinutes(10)),
-                        roles,
-                        new FakeAdministrator());
-                skew.begin();
-                await().atMost(SOON).until(() -> skew.witness().isPresent());
+    private static void aFastClockStampsRecords(
+            RunningKafka running, AskedRoles roles, KafkaProducer<String, String> producer) throws Exception {
+        int leader = roles.leader("orders-0").orElseThrow();
+        assertTrue(Math.abs(aheadMs(producer)) < 5000, "it begins with the true time");
+        Injection skew = running.prepare(
+                new ClockSkewFault(new Selector.ById(leader), Duration.ofMinutes(10)), roles, new FakeAdministrator());
+        skew.begin();
+        await().atMost(SOON).until(() -> skew.witness().isPresent());
 
-                assertTrue(Math.abs(aheadMs(producer) - 600_000) < 5000, "ten minutes fast");
-                String witness = skew.witness().orElseThrow();
-                assertTrue(witness.matches("broker-1 told a time (599|600)\\d{3} ms ahead"), witness);
-                skew.heal();
-                skew.heal();
-                await().atMost(SOON).until(() -> Math.abs(aheadMs(producer)) < 5000);
-            }
-        }
+        assertTrue(Math.abs(aheadMs(producer) - 600_000) < 5000, "ten minutes fast");
+        String witness = skew.witness().orElseThrow();
+        assertTrue(witness.matches("broker-" + leader + " told a time (599|600)\\d{3} ms ahead"), witness);
+        skew.heal();
+        skew.heal();
+        await().atMost(SOON).until(() -> Math.abs(aheadMs(producer)) < 5000);
     }
 
     /** Where there is no libfaketime, the run is refused before anything is started. */
-    private RunningKafka clockedCluster(ClusterSpec spec) {
+    private RunningKafka start() {
         try {
-            return starter.start(spec, directory);
+            return starter.start(
+                    ClusterSpec.of(Target.parse("kafka"))
+                            .withFaultSupport(new FaultSupport(List.of(), OptionalLong.of(BYTES), clocked)),
+                    directory);
         } catch (ClusterException e) {
-            assumeFalse(
-                    String.valueOf(e.getMessage()).contains("there is no libfaketime"),
-                    "see .ci/faketime: " + e.getMessage());
-            throw e;
+            if (!clocked || !String.valueOf(e.getMessage()).contains("there is no libfaketime")) {
+                throw e;
+            }
+            clocked = false;
+            return start();
         }
     }
 

@@ -2,6 +2,7 @@ package io.sunder.harness.fault;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,11 +29,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Faults of real nodes: each bites, and what was written survives it. */
-@Execution(ExecutionMode.CONCURRENT)
 abstract class KafkaNodeFaults {
     private static final int RECORDS = 50;
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
@@ -51,49 +49,92 @@ abstract class KafkaNodeFaults {
         this.starter = starter;
     }
 
+    /** One cluster for all, since its start costs more than most of them. */
     @Test
-    void kafkaNodesAreStoppedCorruptedAndRestartedInTurn() throws Exception {
-        with(ClusterSpec.of(Target.parse("kafka")), () -> {
-            aStoppedLeaderHandsItsPartitionOver();
-            aCorruptedFollowerFindsItAndCopiesAgain("flip");
-            aCorruptedFollowerFindsItAndCopiesAgain("truncate");
-            allNodesRestartInTurn();
-        });
-    }
-
-    @Test
-    void anOlderKafkaIsUpgradedWhileItServes() throws Exception {
+    void anOlderKafkaIsUpgradedAndItsNodesAreStoppedDamagedAndRestartedInTurn() throws Exception {
         Target latest = Target.parse("kafka:4.4.0");
         ClusterSpec spec = ClusterSpec.of(Target.parse("kafka:4.3.1"))
                 .withFaultSupport(new FaultSupport(List.of(latest), OptionalLong.empty(), false));
         with(spec, () -> {
-            assertTrue(cluster.checkMesh().containsKey(LinkId.parse("1>101")));
-            assertTrue(Files.readString(cluster.nodeDirectory(1).resolve("server.log"))
-                    .contains("Kafka version: 4.3.1"));
-            short before = metadataVersion();
-            Injection upgrade = build("upgrade: {to: kafka:4.4.0, finalize: true}");
-            upgrade.begin();
-            await().atMost(SOON.multipliedBy(2)).until(upgrade::isDone);
-
-            assertEquals(Optional.empty(), upgrade.problem());
-            String witness = upgrade.witness().orElseThrow();
-            for (int id : List.of(101, 1, 2, 3)) {
-                assertTrue(witness.contains(NodeInjection.name(id) + " was asked to end"), witness);
-                assertEquals(latest, cluster.life(id).target());
-            }
-            assertTrue(witness.contains("Kafka version: 4.4.0"), witness);
-            assertTrue(metadataVersion() > before, witness);
-            write();
-            assertEquals(written, end());
+            aBrokerLosesWhatItHasNotFlushed();
+            allAreUpgradedTo(latest);
+            aStoppedLeaderHandsItsPartitionOver();
+            aCorruptedFollowerFindsItAndCopiesAgain("flip");
+            aCorruptedFollowerFindsItAndCopiesAgain("truncate");
+            aBrokerLosesItsDisk();
+            allNodesRestartInTurn();
         });
     }
 
+    private void aBrokerLosesWhatItHasNotFlushed() throws Exception {
+        await().atMost(SOON).until(() -> logBytes(3) == logBytes(leader()));
+        Injection fault = build("lose-unflushed: 3");
+        fault.begin();
+        assertEquals(NodeState.STOPPED, cluster.state(3));
+        String witness = fault.witness().orElseThrow();
+        assertTrue(witness.contains("orders-0 (" + RECORDS + " records from offset 0, "), witness);
+        assertEquals(0, logBytes(3));
+        copiesAllAgain(fault, 3);
+    }
+
+    private void aBrokerLosesItsDisk() throws Exception {
+        String before = Files.readString(running.data().apply(2).resolve("meta.properties"));
+        Injection fault = build("wipe: 2");
+        fault.begin();
+        assertTrue(
+                fault.witness().orElseThrow().contains("orders-0 ("),
+                fault.witness().toString());
+        assertFalse(Files.exists(running.data().apply(2).resolve("meta.properties")));
+        copiesAllAgain(fault, 2);
+        assertNotEquals(
+                before, Files.readString(running.data().apply(2).resolve("meta.properties")), "it was formatted anew");
+    }
+
+    private void copiesAllAgain(Injection fault, int broker) throws Exception {
+        fault.heal();
+        fault.heal();
+        cluster.awaitBrokerReady(broker, SOON);
+        awaitWhole();
+        assertTrue(logBytes(broker) > written, "it copied the records again");
+        assertEquals(written, end());
+    }
+
+    private long logBytes(int broker) {
+        return running.data()
+                .apply(broker)
+                .resolve("orders-0/00000000000000000000.log")
+                .toFile()
+                .length();
+    }
+
+    private void allAreUpgradedTo(Target latest) throws Exception {
+        assertTrue(cluster.checkMesh().containsKey(LinkId.parse("1>101")));
+        assertTrue(
+                Files.readString(cluster.nodeDirectory(1).resolve("server.log")).contains("Kafka version: 4.3.1"));
+        short before = metadataVersion();
+        Injection upgrade = build("upgrade: {to: kafka:4.4.0, finalize: true}");
+        upgrade.begin();
+        await().atMost(SOON.multipliedBy(2)).until(upgrade::isDone);
+
+        assertEquals(Optional.empty(), upgrade.problem());
+        String witness = upgrade.witness().orElseThrow();
+        for (int id : List.of(101, 1, 2, 3)) {
+            assertTrue(witness.contains(NodeInjection.name(id) + " was asked to end"), witness);
+            assertEquals(latest, cluster.life(id).target());
+        }
+        assertTrue(witness.contains("Kafka version: 4.4.0"), witness);
+        assertTrue(metadataVersion() > before, witness);
+        write();
+        assertEquals(written, end());
+    }
+
     private void aStoppedLeaderHandsItsPartitionOver() throws Exception {
-        Injection stop = build("stop: 1");
+        int leader = leader();
+        Injection stop = build("stop: " + leader);
         stop.begin();
 
-        assertEquals(NodeState.STOPPED, cluster.state(1));
-        assertNotEquals(1, leader());
+        assertEquals(NodeState.STOPPED, cluster.state(leader));
+        assertNotEquals(leader, leader());
         String witness = stop.witness().orElseThrow();
         assertTrue(witness.contains("ended by itself after its leaderships had moved, with status 143"), witness);
         write();
@@ -126,7 +167,7 @@ abstract class KafkaNodeFaults {
         assertEquals(Optional.empty(), rolling.problem());
         assertTrue(rolling.witness().isPresent());
         assertEquals(before + 1, cluster.life(2).number());
-        assertEquals(2, cluster.life(101).number());
+        assertEquals(3, cluster.life(101).number());
         rolling.heal();
         awaitWhole();
         assertEquals(written, end());
