@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Faults of many links and of administrators bite on a real Kafka, each with its witness. */
+/** Faults of administrators bite on a real Kafka, and those of many links on the target broker, each with its witness. */
 @Execution(ExecutionMode.CONCURRENT)
 class AdminFaultsIT {
     private static final Duration LIMIT = Duration.ofMinutes(6);
@@ -26,13 +26,9 @@ class AdminFaultsIT {
     @TempDir
     private Path folder;
 
-    private Ended run(String scenario) throws IOException, InterruptedException {
-        return SunderProcess.run(folder, LIMIT, "run", scenario);
-    }
-
     @Test
     void whatAnAdministratorDoesBitesAndTheOrderedLossIsAllowed() throws IOException, InterruptedException {
-        Ended ended = run("admin-faults");
+        Ended ended = SunderProcess.run(folder, LIMIT, "run", "admin-faults");
 
         Map<String, String> witnesses = witnesses(ended);
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
@@ -49,7 +45,8 @@ class AdminFaultsIT {
 
     @Test
     void partitionsOfEveryShapeBiteAndLoseNothing() throws IOException, InterruptedException {
-        Ended ended = run("partition-shapes");
+        Ended ended = SunderProcess.run(
+                folder, LIMIT, "run", "partition-shapes", SunderProcess.LIGHT, "--target", "target-broker");
 
         Map<String, String> witnesses = witnesses(ended);
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());

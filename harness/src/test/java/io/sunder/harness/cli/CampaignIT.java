@@ -27,6 +27,7 @@ class CampaignIT {
             target: target-broker
             brokers: 1
             topics: [{name: orders, partitions: 1, replication-factor: 1}]
+            workload: {name: log, rate: 50}
             min-acknowledged: 10
             time-limit: 5s
             """;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -21,7 +22,7 @@ import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Runs on real Kafka whose verdict is known beforehand: they prove that the harness sees a loss, and when it is one. */
+/** Runs, on real Kafka where that matters, whose verdict is known beforehand: they prove that the harness sees a loss, and when it is one. */
 @Execution(ExecutionMode.CONCURRENT)
 class ControlRunsIT {
     private static final Duration LIMIT = Duration.ofMinutes(4);
@@ -38,7 +39,7 @@ class ControlRunsIT {
     void findsTheLossAndJudgesItByTheContract(
             String scenario, String allowed, String field, String promise, String violation)
             throws IOException, InterruptedException {
-        Ended ended = SunderProcess.run(folder, LIMIT, "run", scenario);
+        Ended ended = SunderProcess.run(folder, LIMIT, "run", scenario, SunderProcess.LIGHT);
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
         assertFound(verdict(), allowed, "allowed");
@@ -59,7 +60,8 @@ class ControlRunsIT {
     @ParameterizedTest
     @CsvSource("vacuous")
     void aRunWhoseFaultsHitNothingIsUnknown(String scenario) throws IOException, InterruptedException {
-        Ended ended = SunderProcess.run(folder, LIMIT, "run", scenario);
+        Ended ended =
+                SunderProcess.run(folder, LIMIT, "run", scenario, SunderProcess.LIGHT, "--target", "target-broker");
 
         assertEquals(ExitCode.UNKNOWN, ended.exitCode(), ended.output());
         assertTrue(verdict().path("unknown").toString().contains("nothing-there"), ended.output());
@@ -73,7 +75,7 @@ class ControlRunsIT {
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
         assertTrue(
-                verdict().path("operations").path("send").path("ok").asLong() >= 10_000,
+                verdict().path("operations").path("send").path("ok").asLong() >= 5000,
                 "acknowledged: " + verdict().path("operations"));
         assertEquals(5, verdict().path("faults").size());
         assertEveryFaultWitnessed(ended);
@@ -82,15 +84,15 @@ class ControlRunsIT {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "alter-partition-held, shrink-held, 1 AlterPartition request delayed 10.0 s",
-        "metadata-withheld, metadata-withheld, Fetch response",
-        "fetch-released-late, fetch-held, 1 Fetch response held",
-        "produce-response-lost, response-lost, 2 Produce responses dropped",
-        "commit-refused, refused, answered with INVALID_TXN_STATE",
+        "alter-partition-held, kafka, shrink-held, 1 AlterPartition request delayed 10.0 s",
+        "metadata-withheld, target-broker, metadata-withheld, Fetch response",
+        "fetch-released-late, kafka, fetch-held, 1 Fetch response held",
+        "produce-response-lost, target-broker, response-lost, 2 Produce responses dropped",
+        "commit-refused, target-broker, refused, answered with INVALID_TXN_STATE",
     })
-    void nothingIsLostWhateverHappensToSingleFrames(String scenario, String fault, String witness)
+    void nothingIsLostWhateverHappensToSingleFrames(String scenario, String target, String fault, String witness)
             throws IOException, InterruptedException {
-        Ended ended = SunderProcess.run(folder, LIMIT, "run", scenario);
+        Ended ended = SunderProcess.run(folder, LIMIT, "run", scenario, SunderProcess.LIGHT, "--target", target);
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
         assertEveryFaultWitnessed(ended);
@@ -103,13 +105,23 @@ class ControlRunsIT {
     @CsvSource("produce-response-lost-without-idempotence")
     void aLostResponseMakesDuplicatesThatAProducerWithoutIdempotenceMayMake(String scenario)
             throws IOException, InterruptedException {
-        Ended ended = SunderProcess.run(folder, LIMIT, "run", scenario);
+        Ended ended =
+                SunderProcess.run(folder, LIMIT, "run", scenario, SunderProcess.LIGHT, "--target", "target-broker");
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
         assertWitness("response-lost", "2 Produce responses dropped");
         JsonNode duplicates = verdict().path("anomalies").path("duplicate");
         assertEquals("allowed", duplicates.path("class").asString(), ended.output());
         assertTrue(duplicates.path("count").asLong() > 0, ended.output());
+    }
+
+    @Test
+    void transactionsOnTheTargetBrokerOutliveTheirCoordinators() throws IOException, InterruptedException {
+        Ended ended = SunderProcess.run(
+                folder, LIMIT, "run", "transactions-coordinator-killed", "--rate=120", "--target", "target-broker");
+
+        assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
+        assertTrue(verdict().path("operations").path("txn").path("ok").asLong() > 50, ended.output());
     }
 
     private void assertWitness(String fault, String part) throws IOException {

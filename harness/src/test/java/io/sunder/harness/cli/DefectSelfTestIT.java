@@ -27,7 +27,7 @@ class DefectSelfTestIT {
                 Duration.ofMinutes(4),
                 "selftest",
                 "--only",
-                "rp-3003,KAFKA-9835",
+                "rp-3003,KAFKA-9807",
                 "--jobs",
                 "2",
                 "--keep",

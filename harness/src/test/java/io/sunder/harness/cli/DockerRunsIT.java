@@ -6,14 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.github.dockerjava.api.model.ExposedPort;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Ports;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.docker.DockerDaemon;
+import io.sunder.harness.docker.Leftovers;
+import io.sunder.harness.target.BrokerProbe;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -74,25 +82,35 @@ class DockerRunsIT {
                 Ended ended = each.await(Duration.ofMinutes(5));
                 assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
                 assertTrue(ended.output().contains("runtime   docker"), ended.output());
+                assertTrue(ended.output().contains("nodes sunder/target-broker:local"), ended.output());
             }
         }
     }
 
     @Test
-    void theQuickstartIsValidOnTheTargetBroker() throws IOException, InterruptedException {
-        Ended ended = SunderProcess.run(
-                folder,
-                Duration.ofMinutes(6),
-                "run",
-                "quickstart",
-                "--target",
-                "target-broker",
-                "--runtime",
-                "docker",
-                "--ready-timeout",
-                "3m");
-        assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
-        assertTrue(ended.output().contains("nodes sunder/target-broker:local"), ended.output());
+    void theTargetBrokersImageServesByItself() throws Exception {
+        var docker = daemon.client();
+        ExposedPort port = ExposedPort.tcp(9092);
+        String id = docker.createContainerCmd("sunder/target-broker:local")
+                .withHostConfig(
+                        HostConfig.newHostConfig().withPortBindings(new Ports(port, Ports.Binding.bindIp("127.0.0.1"))))
+                .exec()
+                .getId();
+        try {
+            docker.startContainerCmd(id).exec();
+            String outside = docker.inspectContainerCmd(id)
+                    .exec()
+                    .getNetworkSettings()
+                    .getPorts()
+                    .getBindings()
+                    .get(port)[0]
+                    .getHostPortSpec();
+            BrokerProbe probe = new BrokerProbe(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(outside)), 2000);
+            await().atMost(1, MINUTES).until(() -> probe.knownBrokers().equals(Optional.of(Set.of(1))));
+        } finally {
+            Leftovers.removeContainer(daemon, id);
+        }
     }
 
     private static String[] with(List<String> arguments, String last) {

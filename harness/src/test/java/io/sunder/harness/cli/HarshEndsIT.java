@@ -54,8 +54,8 @@ class HarshEndsIT {
         for (int i = 0; i < ENDS; i++) {
             String signal = SIGNALS.get(i % SIGNALS.size());
             Path place = Files.createDirectory(folder.resolve(i + "-" + signal));
-            try (SunderProcess sunder =
-                    SunderProcess.start(place, "run", "quickstart", "--target", TARGET, "--time-limit", "8s")) {
+            try (SunderProcess sunder = SunderProcess.start(
+                    place, "run", "quickstart", "--target", TARGET, "--time-limit", "8s", "--rate=200")) {
                 boolean atWork = random.nextInt(4) > 0;
                 if (atWork) {
                     await().atMost(90, SECONDS)

@@ -29,6 +29,7 @@ class InterruptedRunIT {
     private static final String SCENARIO = """
             name: interrupted
             topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
+            workload: {name: log, rate: 50}
             min-acknowledged: 10
             time-limit: 5m
             faults:
@@ -61,7 +62,7 @@ class InterruptedRunIT {
     @Test
     void aHarnessThatWasStoppedSaysSo() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("still.yaml"), "{name: still, target: target-broker, time-limit: 9s}");
-        try (SunderProcess sunder = SunderProcess.start(folder, "run", "still.yaml")) {
+        try (SunderProcess sunder = SunderProcess.start(folder, "run", "still.yaml", SunderProcess.LIGHT)) {
             awaitOutput(sunder, "acked");
             sunder.signal("STOP");
             SECONDS.sleep(4);
@@ -89,7 +90,8 @@ class InterruptedRunIT {
 
     @Test
     void aKilledHarnessLeavesAReadableHistoryAndNoNodes() throws IOException, InterruptedException {
-        try (SunderProcess sunder = SunderProcess.start(folder, "run", "--target", "target-broker")) {
+        try (SunderProcess sunder =
+                SunderProcess.start(folder, "run", "--target", "target-broker", SunderProcess.LIGHT)) {
             awaitOutput(sunder, "begin ");
             List<ProcessHandle> nodes = sunder.handle().descendants().toList();
 

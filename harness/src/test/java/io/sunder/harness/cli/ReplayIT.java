@@ -21,8 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A run of the target broker with a bug, run again and made small. */
+@Isolated("a replay strikes by the clock, and a shrink has a budget of time")
 class ReplayIT {
     /** The bug needs the first two faults. */
     private static final String BUGGY = """

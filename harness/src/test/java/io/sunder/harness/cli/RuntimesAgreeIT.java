@@ -34,13 +34,32 @@ class RuntimesAgreeIT {
     private static final Set<String> FAULTS =
             Set.of("lost-responses", "stalled-fetches", "leader-cut-off", "then-killed", "leader-stands-still");
 
+    /** The quickstart's faults one after the other: on a busy machine the system's counts take longer than its leader has to live. */
+    private static final String IN_TURN = """
+            name: in-turn
+            target: target-broker
+            topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
+            workload: {name: log, producers: 2, consumers: 2}
+            min-acknowledged: 50
+            time-limit: 25s
+            faults:
+              - {id: lost-responses, at: 2s, blackhole: {from: follower(orders-0), to: leader(orders-0), direction: response}, for: 4s}
+              - {id: stalled-fetches, at: 7s, stall: {from: follower(orders-1), to: leader(orders-1)}, for: 4s}
+              - {id: leader-cut-off, at: 12s, isolate: leader(orders-0), for: 5s}
+              - {id: leader-stands-still, at: 18s, pause: leader(orders-1), for: 2s}
+              - {id: then-killed, at: 22s, kill: leader(orders-0), restart-after: 1s}
+            """;
+
     @TempDir
     private Path folder;
 
     @ParameterizedTest(name = "{0}, {1}")
-    @CsvSource({"process, program", "auto, embedded", "docker, container"})
-    void theQuickstartEndsAlike(String runtime, String engine) throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of("run", "--runtime", runtime, "--ready-timeout", "3m"));
+    @CsvSource({"process, program, in-turn.yaml", "auto, embedded, quickstart", "docker, container, in-turn.yaml"})
+    void theQuickstartEndsAlike(String runtime, String engine, String scenario)
+            throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("in-turn.yaml"), IN_TURN);
+        List<String> arguments =
+                new ArrayList<>(List.of("run", scenario, "--rate=80", "--runtime", runtime, "--ready-timeout", "3m"));
         arguments.addAll(List.of("--toxiproxy", engine.equals("program") ? program() : engine));
         if (engine.equals("container")) {
             program();

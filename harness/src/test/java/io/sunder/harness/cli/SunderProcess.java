@@ -1,16 +1,24 @@
 package io.sunder.harness.cli;
 
+import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assertions;
 
 /** The {@code sunder} command in a JVM of its own, as users start it: with real exit codes and signals. */
 final class SunderProcess implements AutoCloseable {
+    /** Sends a second where the load is not the point: a cluster takes half a processor with it, and nearly two with 500. */
+    static final String LIGHT = "--rate=50";
+
+    private static final List<String> CLASSES = classes();
+
     private final Process process;
     private final Path output;
 
@@ -34,17 +42,60 @@ final class SunderProcess implements AutoCloseable {
 
     /** What starts the command in a JVM of its own. */
     static List<String> command(List<String> arguments) {
+        return command(CLASSES, arguments);
+    }
+
+    private static List<String> command(List<String> options, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(
                 ProcessHandle.current().info().command().orElse("java"),
                 "-Xmx512m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
-                "-Dsunder.home=" + Path.of("..").toAbsolutePath().normalize(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.sunder.harness.cli.Main"));
+                "-Dsunder.home=" + Path.of("..").toAbsolutePath().normalize()));
+        command.addAll(options);
+        command.add(Main.class.getName());
         command.addAll(arguments);
         return command;
+    }
+
+    /** The class path; once the harness is a jar, with the class data of a short run, which spare each later run three seconds. */
+    private static List<String> classes() {
+        String all = System.getProperty("java.class.path");
+        if (!Main.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .getPath()
+                .endsWith(".jar")) {
+            return List.of("-cp", all);
+        }
+        List<String> jars = Arrays.stream(all.split(":", -1))
+                .filter(entry -> entry.endsWith(".jar"))
+                .toList();
+        File archive = new File("target/tests.jsa").getAbsoluteFile();
+        if (jars.stream().anyMatch(jar -> new File(jar).lastModified() > archive.lastModified())) {
+            List<String> training = command(
+                    List.of("-cp", String.join(":", jars), "-XX:ArchiveClassesAtExit=" + archive),
+                    List.of(
+                            "run",
+                            "vacuous",
+                            "--target=target-broker",
+                            "--time-limit=1s",
+                            "--store=target/training",
+                            LIGHT));
+            try {
+                new ProcessBuilder(training)
+                        .redirectErrorStream(true)
+                        .redirectOutput(new File("target/training.log"))
+                        .start()
+                        .onExit()
+                        .orTimeout(3, TimeUnit.MINUTES)
+                        .join();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return List.of("-cp", String.join(":", jars), "-XX:SharedArchiveFile=" + archive, "-Xlog:disable");
     }
 
     /** A build in the background has signals of the terminal ignored, and its children inherit that; a user's commands don't. */

@@ -9,7 +9,7 @@ final class AbandonedHarness {
     private AbandonedHarness() {}
 
     public static void main(String[] args) throws Exception {
-        ClusterSpec spec = ClusterSpec.of(Target.parse("kafka")).withBrokers(1);
+        ClusterSpec spec = ClusterSpec.of(Target.parse("target-broker")).withBrokers(1);
         ProcessCluster cluster = RunningCluster.start(spec, Path.of(args[0])).cluster();
         cluster.pause(1);
         System.out.println();

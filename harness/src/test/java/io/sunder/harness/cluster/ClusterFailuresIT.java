@@ -50,7 +50,7 @@ class ClusterFailuresIT {
 
     @Test
     void aClusterThatTalksPastTheMeshIsRefused() throws Exception {
-        ClusterSpec spec = SMALL.withBrokers(2);
+        ClusterSpec spec = ClusterSpec.of(Target.parse("target-broker")).withBrokers(2);
         try (RunningCluster prepared = RunningCluster.prepare(spec, directory)) {
             ProcessCluster cluster = prepared.cluster();
             String own = cluster.links().stream()

@@ -14,6 +14,7 @@ import io.sunder.harness.target.Target;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterShapesIT {
     private static final ClusterSpec SMALL =
             ClusterSpec.of(Target.parse("kafka")).withBrokers(1);
+
+    private static final ClusterSpec OWN =
+            ClusterSpec.of(Target.parse("target-broker")).withBrokers(1);
 
     @TempDir
     Path directory;
@@ -40,7 +44,18 @@ class ClusterShapesIT {
 
     @Test
     void threeControllersFormOneQuorumThroughTheMesh() throws Exception {
-        try (RunningCluster running = RunningCluster.start(SMALL.withControllers(3), directory)) {
+        // Patient, for on a busy machine the first leader may be deposed before it has committed anything; brokers of
+        // 4.4.0 that
+        // have fetched from it then forget the voters, and never register.
+        ClusterSpec spec = SMALL.withControllers(3)
+                .withProperties(Map.of(
+                        "controller.quorum.election.timeout.ms",
+                        "3000",
+                        "controller.quorum.fetch.timeout.ms",
+                        "10000",
+                        "controller.quorum.request.timeout.ms",
+                        "5000"));
+        try (RunningCluster running = RunningCluster.start(spec, directory)) {
             ProcessCluster cluster = running.cluster();
             BrokerProbe probe = new BrokerProbe(cluster.directAddress(1), 1000);
             assertEquals(Optional.of(Set.of(101, 102, 103)), probe.liveVoters());
@@ -69,7 +84,7 @@ class ClusterShapesIT {
     @Test
     void aDamagedClassDataArchiveIsPassedOver() throws Exception {
         Path damaged = Files.writeString(directory.resolve("damaged.jsa"), "no archive");
-        ClusterSpec spec = SMALL.withJvmOptions(List.of("-XX:SharedArchiveFile=" + damaged));
+        ClusterSpec spec = OWN.withJvmOptions(List.of("-XX:SharedArchiveFile=" + damaged));
         try (RunningCluster running = RunningCluster.start(spec, directory.resolve("run"))) {
             assertEquals(NodeState.RUNNING, running.cluster().state(1));
         }

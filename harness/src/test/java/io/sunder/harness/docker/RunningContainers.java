@@ -14,9 +14,9 @@ import java.util.Optional;
 
 /** A cluster in containers with the mesh that carries it. */
 public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, LinkMesh mesh) implements AutoCloseable {
-    /** All but started. The images are those that the environment names, or that are there. */
+    /** Of the target broker, all but started. The images are those that the environment names, or that are there. */
     static RunningContainers prepare(int brokers, Path runDirectory) {
-        return prepare(ClusterSpec.of(Target.parse("kafka")).withBrokers(brokers), runDirectory);
+        return prepare(ClusterSpec.of(Target.parse("target-broker")).withBrokers(brokers), runDirectory);
     }
 
     /** The same for any cluster. */
@@ -36,7 +36,8 @@ public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, Link
     }
 
     static RunningContainers start(int brokers, Path runDirectory) {
-        RunningContainers running = prepare(brokers, runDirectory);
+        RunningContainers running =
+                prepare(ClusterSpec.of(Target.parse("kafka")).withBrokers(brokers), runDirectory);
         running.cluster.start();
         return running;
     }

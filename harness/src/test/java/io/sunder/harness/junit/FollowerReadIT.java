@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @SunderTest(target = "kafka", settings = """
         racks: [a, b, c]
         topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
-        workload: {name: follower-read, producers: 2, consumers: 3, rate: 300}
+        workload: {name: follower-read, producers: 2, consumers: 3, rate: 150}
         """)
 @ResourceLock("Kafka clients of this JVM")
 class FollowerReadIT {

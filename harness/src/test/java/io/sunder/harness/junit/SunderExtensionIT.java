@@ -38,8 +38,8 @@ class SunderExtensionIT {
 
     /** What stands at a method replaces what stands at the class. */
     @Test
-    @SunderTest(target = "kafka", brokers = 1, seed = 5)
-    void kafkaIsServedAsWell(Cluster cluster, Nemesis nemesis, Run run) throws InterruptedException {
+    @SunderTest(target = "target-broker", brokers = 1, seed = 5)
+    void aMethodHasSettingsOfItsOwn(Cluster cluster, Nemesis nemesis, Run run) throws InterruptedException {
         run.awaitAcknowledged(200, LIMIT);
         assertEquals(java.util.List.of(1), cluster.brokers());
         nemesis.pause("1");

@@ -44,6 +44,7 @@ class GoneTopicIT {
             topics:
               - {name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}
               - {name: audit, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}
+            workload: {name: log, rate: 50}
             recovery-limit: 60s
             """;
 

@@ -7,12 +7,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /** A program that nobody here wrote, run to its end: what it said, and whether it was content. */
 final class OwnProcess {
     private static final int LIMIT_SECONDS = 90;
+    private static final AtomicBoolean ARCHIVED = new AtomicBoolean();
 
     private OwnProcess() {}
 
@@ -38,8 +42,13 @@ final class OwnProcess {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+                // The first one leaves its classes for the others, which halves their start.
+                (ARCHIVED.getAndSet(true) ? "-XX:SharedArchiveFile" : "-XX:ArchiveClassesAtExit") + "=target/tools.jsa",
+                "-Xlog:disable",
                 "-cp",
-                System.getProperty("java.class.path"),
+                Arrays.stream(System.getProperty("java.class.path").split(":", -1))
+                        .filter(entry -> entry.endsWith(".jar"))
+                        .collect(Collectors.joining(":")),
                 "org.apache.kafka.tools." + mainClass));
         command.addAll(List.of(arguments));
         return run(input, command);

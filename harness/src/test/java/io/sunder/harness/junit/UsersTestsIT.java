@@ -28,7 +28,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Test classes of a user, run by JUnit's engine, and what a user gets to see of them. */
 @ResourceLock("Kafka clients of this JVM")
-class TestEngineIT {
+class UsersTestsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     @TempDir
