@@ -12,12 +12,15 @@ import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -61,9 +64,23 @@ final class ListCommand implements Callable<Integer> {
                 : words.stream().map(this::subject).toList();
         for (Subject subject : subjects) {
             System.out.println(subject);
-            lines(subject).forEach((name, about) -> System.out.printf(Locale.ROOT, "  %-30s %s%n", name, about));
+            print(lines(subject));
         }
         return ExitCode.VALID;
+    }
+
+    /** On a terminal long lines are wrapped in their column; elsewhere each stays one line, for grep. */
+    private static void print(Map<String, String> lines) {
+        int names = widest(lines.keySet()) + 4;
+        int screen = Integer.getInteger("sunder.columns", 0);
+        int rest = screen > 2 * names ? screen - names : widest(lines.values()) + 1;
+        TextTable table = TextTable.forColumnWidths(Help.defaultColorScheme(Help.Ansi.OFF), names, rest);
+        lines.forEach((name, about) -> table.addRowValues("  " + name, about));
+        System.out.print(table);
+    }
+
+    private static int widest(Collection<String> texts) {
+        return texts.stream().mapToInt(String::length).max().orElse(0);
     }
 
     private Subject subject(String word) {
