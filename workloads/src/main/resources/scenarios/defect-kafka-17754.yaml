@@ -11,6 +11,8 @@ workload: {name: txn, producers: 1, in-flight: 2, consumers: 2, transactors: 6, 
            producer: {request.timeout.ms: 700, linger.ms: 0}}
 time-limit: 22s
 faults:
+  # So that most of the time a transaction is open and has records.
+  - {id: slow-writes, at: 2s, delay: {links: client, api: Produce, message: response, count: all, latency: 100ms}}
   - {id: late-1, at: 4s, hold: {from: client, to: txn-coordinator(sunder-transactor-1), api: EndTxn, message: request, count: 5}, for: 1500ms, optional: true}
   - {id: late-2, at: 6s, hold: {from: client, to: txn-coordinator(sunder-transactor-1), api: EndTxn, message: request, count: 5}, for: 1500ms, optional: true}
   - {id: late-3, at: 8s, hold: {from: client, to: txn-coordinator(sunder-transactor-1), api: EndTxn, message: request, count: 5}, for: 1500ms, optional: true}
