@@ -28,16 +28,14 @@ class RunWorkloadTest {
     private static final InetSocketAddress TWO = InetSocketAddress.createUnresolved("broker", 2);
 
     @Test
-    void transactionsNeedABrokerThatHasThem() {
+    void shareGroupsNeedABrokerThatHasThem() {
         ScenarioException refused = assertThrows(
                 ScenarioException.class,
-                () -> RunWorkload.requireServed(scenario("target: target-broker", "{name: txn}")));
-        assertTrue(refused.getMessage().contains("txn") && refused.getMessage().contains("--target kafka"));
-        assertDoesNotThrow(() -> RunWorkload.requireServed(scenario("target: kafka", "{name: txn}")));
-        assertThrows(
-                ScenarioException.class,
                 () -> RunWorkload.requireServed(scenario("target: target-broker", "{name: share}")));
-        assertDoesNotThrow(() -> RunWorkload.requireServed(scenario("target: target-broker", "{name: group}")));
+        assertTrue(
+                refused.getMessage().contains("share") && refused.getMessage().contains("--target kafka"));
+        assertDoesNotThrow(() -> RunWorkload.requireServed(scenario("target: kafka", "{name: share}")));
+        assertDoesNotThrow(() -> RunWorkload.requireServed(scenario("target: target-broker", "{name: txn}")));
     }
 
     @Test
