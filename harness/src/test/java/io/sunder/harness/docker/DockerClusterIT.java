@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One cluster of three brokers in containers serves all tests; each leaves it as it found it. */
+/** One cluster of three brokers in containers serves all tests; each leaves it as it found it. Kafka is in the tests of faults. */
 @Tag("docker")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DockerClusterIT {
@@ -80,7 +80,7 @@ class DockerClusterIT {
         assertFalse(RunningContainers.networks(running.daemon()).contains(name), "nor does its network");
         assertTrue(Files.exists(cluster.nodeDirectory(1).resolve("data/meta.properties")), "the data were copied out");
         assertTrue(Files.readString(cluster.nodeDirectory(101).resolve("server.log"))
-                .contains("Kafka Server started"));
+                .contains("controller 101 of cluster"));
     }
 
     @Test
@@ -184,7 +184,7 @@ class DockerClusterIT {
         cluster.stop(2);
         assertEquals(NodeState.STOPPED, cluster.state(2));
         String log = Files.readString(cluster.nodeDirectory(2).resolve("server.log"));
-        assertTrue(log.contains("[BrokerServer id=2] shut down completed"), "the log shows an orderly shutdown");
+        assertTrue(log.contains("broker 2 has stopped"), "the log shows an orderly shutdown");
     }
 
     @Test

@@ -36,8 +36,7 @@ public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, Link
     }
 
     static RunningContainers start(int brokers, Path runDirectory) {
-        RunningContainers running =
-                prepare(ClusterSpec.of(Target.parse("kafka")).withBrokers(brokers), runDirectory);
+        RunningContainers running = prepare(brokers, runDirectory);
         running.cluster.start();
         return running;
     }

@@ -14,8 +14,10 @@ import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,6 +38,7 @@ final class ReferenceChecker {
     private final List<Finding> findings = new ArrayList<>();
     private final List<Pass> passes = new ArrayList<>();
     private final Set<Long> values = new TreeSet<>();
+    private final Map<Long, List<Long>> valuesByOffset = new HashMap<>();
     private final Set<Long> gone = new HashSet<>();
     /** Those of them that the log's policy may have deleted. */
     private final Set<Long> deletedOnes = new HashSet<>();
@@ -299,6 +302,10 @@ final class ReferenceChecker {
 
     /** The values seen at an offset, in the order in which they were. */
     List<Long> valuesAt(long offset) {
+        return valuesByOffset.computeIfAbsent(offset, this::findValuesAt);
+    }
+
+    private List<Long> findValuesAt(long offset) {
         record Seen(long event, long value) {}
         return values.stream()
                 .flatMap(v -> story.sightings(v).stream()
