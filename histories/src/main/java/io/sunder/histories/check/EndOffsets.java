@@ -117,6 +117,7 @@ final class EndOffsets {
         long acked = records.completed(row);
         Optional<String> clause = stable.heldBack(answer.endOffset(), answer.asked(), answer.event(), acked)
                 .or(() -> key.allowances().staleEndOffset(acked, answer.asked(), answer.event()))
+                .or(() -> openAtOldLeader(key, stable, answer, acked))
                 .or(() -> key.allowances().lossOfCommitted(records.invoked(row), answer.event()));
         found.judged(
                 AnomalyKind.STALE_END_OFFSET,
@@ -132,5 +133,18 @@ final class EndOffsets {
                                 answer.asked(),
                                 answer.event())
                         .around(answer.asked(), answer.event()));
+    }
+
+    /**
+     * A commit is acknowledged before its markers are written. If only the next leader got the marker, the transaction stays
+     * open for the old one, whatever readers have seen since the election.
+     */
+    private static Optional<String> openAtOldLeader(
+            KeyCheck key, StableOffsets stable, KeyIndex.ShortEndOffset answer, long acked) {
+        long seenClosed = Math.min(key.log().committedAt(answer.endOffset()), answer.asked());
+        return stable.heldBack(answer.endOffset(), seenClosed, answer.event(), acked)
+                .flatMap(open -> key.allowances()
+                        .staleEndOffset(seenClosed, answer.asked(), answer.event())
+                        .map(old -> open + "; " + old));
     }
 }

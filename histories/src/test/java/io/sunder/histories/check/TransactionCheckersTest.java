@@ -285,6 +285,33 @@ class TransactionCheckersTest extends HistoryCases {
     }
 
     @TestFactory
+    Stream<DynamicTest> aDeposedLeaderWithoutTheMarker() {
+        String history = """
+                observer: a 2 epoch=4 isr=2,3
+                1: whole a 10 @ 0
+                %s
+                nemesis: isolate f1 begin 2 does deafens=%d
+                nemesis: isolate f1 witness 100 bytes held
+                @3s
+                observer: a 3 epoch=5 isr=3
+                4: read a 0=10
+                @5s
+                3: end a=0
+                nemesis: isolate f1 end 2
+                """;
+        return Stream.of(
+                drawn("takes the transaction for open", "valid stale-end-offset/allowed*1", history.formatted("#", 2)),
+                drawn(
+                        "unless it was read in its time",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted("5: read a 0=10", 2)),
+                drawn(
+                        "or nothing kept the news from it",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted("#", 1)));
+    }
+
+    @TestFactory
     Stream<DynamicTest> stableOffsets() {
         return Stream.of(
                 drawn("an open transaction holds the end offset back", "valid stale-end-offset/allowed*1", """
