@@ -70,10 +70,10 @@ public final class ControllerServer implements AutoCloseable {
         network.accept(table);
         ScheduledFuture<?> unused = background.scheduleWithFixedDelay(log::housekeep, 1, 1, TimeUnit.SECONDS);
         LOG.info(
-                "controller {} of cluster {} serves {} in its life {}, from record {} on",
+                "controller {} of cluster {} serves the ports {} in its life {}, from record {} on",
                 settings.nodeId(),
                 controller.clusterId(),
-                settings.controllerEndpoints(),
+                ports,
                 log.epoch(),
                 log.endOffset());
     }

@@ -38,9 +38,13 @@ final class Housekeeping implements AutoCloseable {
 
     void start() {
         every(1000, directory::housekeep);
-        every(settings.duration("replica.high.watermark.checkpoint.interval.ms", 5000), this::checkpoint);
-        every(settings.duration("log.retention.check.interval.ms", 300_000), this::enforceRetention);
-        every(settings.duration("log.cleaner.backoff.ms", 15_000), this::compact);
+        every(period("replica.high.watermark.checkpoint.interval.ms", 5000), this::checkpoint);
+        every(period("log.retention.check.interval.ms", 300_000), this::enforceRetention);
+        every(period("log.cleaner.backoff.ms", 15_000), this::compact);
+    }
+
+    private long period(String key, long otherwiseMs) {
+        return Math.max(1, settings.duration(key, otherwiseMs));
     }
 
     private void every(long periodMs, Runnable task) {

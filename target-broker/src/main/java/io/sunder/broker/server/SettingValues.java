@@ -52,7 +52,7 @@ final class SettingValues {
     }
 
     int number(String key, int otherwise) {
-        return Math.toIntExact(duration(key, otherwise));
+        return parsed(key, text(key, Integer.toString(otherwise)));
     }
 
     /** A whole number, most often of milliseconds. */

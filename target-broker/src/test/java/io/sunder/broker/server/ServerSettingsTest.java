@@ -115,6 +115,7 @@ class ServerSettingsTest {
         "controller.quorum.bootstrap.servers, 'a:1,b:1,c:1'",
         "controller.quorum.bootstrap.servers, a",
         "node.id, one",
+        "replica.fetch.min.bytes, 99999999999",
         "listeners, 'INTERNAL://:1,SSL://:2'",
         "listeners, 'INTERNAL://:1,SASL_PLAINTEXT://:2'",
         "listener.security.protocol.map, CONTROLLER:SSL",
