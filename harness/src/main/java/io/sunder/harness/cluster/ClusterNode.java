@@ -191,6 +191,7 @@ public abstract class ClusterNode {
             endNow();
             awaitEnd();
         }
+        awaitLog();
         LOG.info("{} stopped", node);
     }
 

@@ -22,11 +22,11 @@ import java.util.regex.Pattern;
  * with Java, and built without any registry.
  */
 final class JavaRuntime {
-    /** What Kafka and the engine need; a module too many costs little, one that is missing shows only in a run. */
+    /** What the brokers and the engine need; a module too many costs little, one that is missing shows only in a run. */
     private static final String MODULES = "java.base,java.logging,java.management,java.management.rmi,java.naming,"
             + "java.net.http,java.rmi,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.management,"
             + "jdk.management.agent,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.security.jgss,jdk.unsupported,jdk.zipfs,"
-            + "java.compiler,java.desktop,java.instrument,java.scripting,jdk.crypto.ec";
+            + "java.compiler,java.desktop,java.instrument,java.scripting,jdk.crypto.ec,jdk.httpserver";
 
     private static final List<Path> TOOLS = List.of(Path.of("/bin/sh"), Path.of("/bin/cat"));
 
