@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -113,7 +114,7 @@ public record CorruptFault(Selector nodes, String key, How how, Where where) imp
         private final RandomGenerator random;
         private final KillFault.Killing kill;
         private final Map<Integer, String> proofs = new LinkedHashMap<>();
-        private final Map<Integer, String> said = new LinkedHashMap<>();
+        private final Map<Integer, NodeLog> logs = new ConcurrentHashMap<>();
 
         Corrupting(FaultContext context, CorruptFault fault, RandomGenerator random) {
             super(context, fault.nodes());
@@ -153,23 +154,32 @@ public record CorruptFault(Selector nodes, String key, How how, Where where) imp
                 return Optional.empty();
             }
             List<String> words = new ArrayList<>();
-            proofs.forEach((id, proof) -> words.add(proof + said.getOrDefault(id, "")));
+            proofs.forEach((id, proof) -> words.add(proof + said(id)));
             return Optional.of(String.join("; ", words));
         }
 
         @Override
         public void heal() {
-            Map<Integer, NodeLog> logs = new LinkedHashMap<>();
-            proofs.keySet().forEach(id -> logs.put(id, NodeLog.ofNow(cluster, id)));
+            List<Integer> unwatched =
+                    proofs.keySet().stream().filter(id -> !logs.containsKey(id)).toList();
+            unwatched.forEach(id -> logs.put(id, NodeLog.ofNow(cluster, id)));
             kill.heal();
-            logs.forEach((id, log) -> said.computeIfAbsent(id, one -> listen(one, log)));
+            unwatched.forEach(this::awaitRecovery);
         }
 
-        private String listen(int id, NodeLog log) {
+        private void awaitRecovery(int id) {
             try {
                 cluster.awaitBrokerReady(id, RECOVERY);
             } catch (ClusterException e) {
                 LOG.info("{} is not ready {} s after its log was damaged", name(id), RECOVERY.toSeconds());
+            }
+        }
+
+        /** Read when it is asked for: on a busy machine a broker gets to its logs long after the heal. */
+        private String said(int id) {
+            NodeLog log = logs.get(id);
+            if (log == null) {
+                return "";
             }
             return log.first(line ->
                             line.contains(fault.key()) && (line.contains("] WARN ") || line.contains("] ERROR ")))

@@ -151,6 +151,7 @@ abstract class KafkaNodeFaults {
         assertEquals(NodeState.STOPPED, cluster.state(follower));
         corrupt.heal();
         corrupt.heal();
+        cluster.awaitBrokerReady(follower, SOON);
         String witness = corrupt.witness().orElseThrow();
         assertTrue(witness.contains("it says: WARN"), witness);
         assertTrue(witness.contains("in the batch of offsets "), witness);
