@@ -213,6 +213,8 @@
     <profile>
       <id>docker</id>
       <properties>
+        <!-- Three clusters of Kafka in containers starve each other on two processors. -->
+        <it.parallelism>2</it.parallelism>
         <it.groups>docker</it.groups>
         <it.excluded.groups/>
       </properties>
