@@ -6,9 +6,10 @@ import io.sunder.histories.check.ObservedLeaders.LeaderChange;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -52,7 +53,7 @@ final class ClusterContext {
 
     /** Seconds since start with three decimals, for instance {@code 12.400 s}. */
     static String seconds(long nanos) {
-        return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
+        return BigDecimal.valueOf(nanos, 9).setScale(3, RoundingMode.HALF_UP).toPlainString() + " s";
     }
 
     String when(long index) {

@@ -3,12 +3,13 @@ package io.sunder.histories.check;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 
 /**
- * When events happened, without keeping every time: all of a small history's, every 64th of a large one's, the rest by
- * interpolation, which is good to some milliseconds and serves explanations and grace periods only.
+ * When events happened, without keeping every time: all of a small history's, every 64th of a large one's and one in
+ * every 20 ms, the rest by interpolation, which is good to these 20 ms and serves explanations and grace periods only.
  */
 public final class EventTimes {
     private static final int EXACT = 4096;
     private static final int STEP = 64;
+    private static final long LONGEST_STEP_NANOS = 20_000_000;
 
     private final LongArrayList indexes = new LongArrayList();
     private final LongArrayList times = new LongArrayList();
@@ -16,7 +17,7 @@ public final class EventTimes {
     private long lastTime;
 
     void add(long index, long time) {
-        if (events < EXACT || events % STEP == 0) {
+        if (events < EXACT || events % STEP == 0 || time - times.getLong(times.size() - 1) > LONGEST_STEP_NANOS) {
             indexes.add(index);
             times.add(time);
         }
@@ -44,7 +45,7 @@ public final class EventTimes {
         }
         double share =
                 (double) (index - indexes.getLong(found)) / (indexes.getLong(found + 1) - indexes.getLong(found));
-        return base + (long) (share * (times.getLong(found + 1) - base));
+        return base + (long) (share * Math.min(LONGEST_STEP_NANOS, times.getLong(found + 1) - base));
     }
 
     /** Position of the last sample at or before an index, -1 if there is none. */

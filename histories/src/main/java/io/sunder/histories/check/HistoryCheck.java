@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -32,8 +33,10 @@ public final class HistoryCheck {
      * @param verdict the verdict, as any check gives it
      * @param history what the pass over the history collected
      * @param wanted the findings that were looked for, also those beyond the examples of the verdict
+     * @param places where all findings are, but for notes
      */
-    public record CheckedHistory(Verdict verdict, HistoryIndex history, List<Finding> wanted) {
+    public record CheckedHistory(
+            Verdict verdict, HistoryIndex history, List<Finding> wanted, List<AnomalyPlaces> places) {
         /** More wanted findings than this are counted in the verdict and not kept. */
         public static final int MOST_WANTED = 1_000;
 
@@ -106,13 +109,23 @@ public final class HistoryCheck {
 
     /** The same for a history whose index is known. */
     public static CheckedHistory examine(Path file, HistoryIndex history, Predicate<Finding> lookout) {
-        Checkers.Result checked = Checkers.run(history, () -> new Report(lookout));
+        return examined(file, history, () -> new Report(lookout));
+    }
+
+    /** Checks a history as {@link #check(Path)} does, and keeps what was learned of it. */
+    public static CheckedHistory examine(Path file) {
+        return examined(file, HistoryIndex.of(file), () -> new Report(Findings.DEFAULT_EXAMPLES));
+    }
+
+    private static CheckedHistory examined(Path file, HistoryIndex history, Supplier<Report> reports) {
+        Checkers.Result checked = Checkers.run(history, reports);
         Verdict verdict = verdict(HistorySource.of(file).name(), history, checked);
-        return new CheckedHistory(verdict, history, checked.report().wanted());
+        return new CheckedHistory(
+                verdict, history, checked.report().wanted(), checked.report().places());
     }
 
     private static Verdict verdict(String name, HistoryIndex history, Checkers.Result checked) {
-        List<Findings> findings = checked.report().findings();
+        List<Findings> findings = checked.report().findings(history);
         List<SilentGroup> silent = SilentGroup.of(history, checked.explained());
         List<String> unknown = new ArrayList<>(checked.crashes());
         unknown.addAll(UnknownReasons.of(history, findings));

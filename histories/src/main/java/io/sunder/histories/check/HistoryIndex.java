@@ -35,6 +35,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private final EventTimes times = new EventTimes();
     private final Faults faults = new Faults();
     private final ObservedLeaders leaders = new ObservedLeaders();
+    private final ReplicaTimeline replicas = new ReplicaTimeline();
     private final FinalReads finalReads = new FinalReads();
     private final OperationTally tally = new OperationTally();
     private Optional<HistoryHeader> header = Optional.empty();
@@ -286,6 +287,7 @@ public final class HistoryIndex implements HistoryVisitor {
     public void observed(Event event) {
         times.add(event.index(), event.time());
         leaders.row(event);
+        replicas.row(event);
     }
 
     @Override
@@ -344,6 +346,10 @@ public final class HistoryIndex implements HistoryVisitor {
 
     public Faults faults() {
         return faults;
+    }
+
+    public ReplicaTimeline replicas() {
+        return replicas;
     }
 
     public ObservedLeaders leaders() {

@@ -107,6 +107,7 @@ final class KeyFindings {
     private void add(
             AnomalyKind kind, AnomalyClass anomalyClass, Optional<String> clause, Supplier<AnomalyEvidence> evidence) {
         report.add(kind, anomalyClass, key.name(), () -> example(clause, evidence.get()));
+        report.place(kind, anomalyClass, key.name(), evidence);
     }
 
     private AnomalyExample example(Optional<String> clause, AnomalyEvidence evidence) {

@@ -1,6 +1,7 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.check.KeyFindings.AnomalyEvidence;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
@@ -11,6 +12,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -28,6 +30,7 @@ final class Report {
         private final Map<String, Long> byKey = new HashMap<>();
         private final Map<String, Long> around = new HashMap<>();
         private final List<AnomalyExample> examples = new ArrayList<>();
+        private final Map<String, AnomalyPlaces> places = new TreeMap<>();
     }
 
     private final Map<AnomalyKind, Map<AnomalyClass, Cell>> cells = new EnumMap<>(AnomalyKind.class);
@@ -67,6 +70,23 @@ final class Report {
         }
     }
 
+    /** Notes where a finding is that was added, and is more than a note. */
+    void place(AnomalyKind kind, AnomalyClass anomalyClass, String key, Supplier<AnomalyEvidence> evidence) {
+        if (anomalyClass != AnomalyClass.NOTE) {
+            cell(kind, anomalyClass)
+                    .places
+                    .computeIfAbsent(key, name -> new AnomalyPlaces(kind, anomalyClass, name))
+                    .add(evidence.get());
+        }
+    }
+
+    List<AnomalyPlaces> places() {
+        return cells.values().stream()
+                .flatMap(classes -> classes.values().stream())
+                .flatMap(cell -> cell.places.values().stream())
+                .toList();
+    }
+
     private void want(Finding finding) {
         if (wanted.size() < CheckedHistory.MOST_WANTED && lookout.test(finding)) {
             wanted.add(finding);
@@ -86,6 +106,7 @@ final class Report {
             cell.lookedAt += found.lookedAt;
             found.byKey.forEach((key, count) -> cell.byKey.merge(key, count, Long::sum));
             found.around.forEach((what, count) -> cell.around.merge(what, count, Long::sum));
+            found.places.forEach((key, more) -> cell.places.merge(key, more, AnomalyPlaces::and));
             int room = mostExamples - cell.examples.size();
             cell.examples.addAll(found.examples.subList(0, Math.min(room, found.examples.size())));
         }));
@@ -99,7 +120,7 @@ final class Report {
     }
 
     /** By kind, the gravest class first. */
-    List<Findings> findings() {
+    List<Findings> findings(HistoryIndex history) {
         List<Findings> findings = new ArrayList<>();
         cells.forEach((kind, classes) -> {
             List<AnomalyClass> found = new ArrayList<>(classes.keySet());
@@ -107,7 +128,16 @@ final class Report {
             for (AnomalyClass anomalyClass : found) {
                 Cell cell = cell(kind, anomalyClass);
                 findings.add(new Findings(
-                        kind, anomalyClass, cell.count, cell.byKey, cell.around, cell.lookedAt, cell.examples));
+                        kind,
+                        anomalyClass,
+                        cell.count,
+                        cell.byKey,
+                        cell.around,
+                        cell.lookedAt,
+                        cell.examples,
+                        cell.places.values().stream()
+                                .flatMap(places -> places.extents(history).stream())
+                                .toList()));
             }
         });
         return findings;

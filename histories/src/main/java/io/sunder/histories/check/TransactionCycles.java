@@ -10,6 +10,7 @@ import io.sunder.histories.check.CycleFinder.CycleStep;
 import io.sunder.histories.check.Dependencies.Place;
 import io.sunder.histories.check.Graph.Components;
 import io.sunder.histories.check.Graph.EdgeKind;
+import io.sunder.histories.check.KeyFindings.AnomalyEvidence;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
@@ -133,6 +134,17 @@ final class TransactionCycles {
                 : clause.isPresent() ? AnomalyClass.ALLOWED : AnomalyClass.VIOLATION;
         AnomalyExample example = example(cycle, clause);
         report.add(kind(cycle, misses), anomalyClass, example.key(), () -> example);
+        report.place(
+                kind(cycle, misses),
+                anomalyClass,
+                example.key(),
+                () -> new AnomalyEvidence(
+                        example.offset().orElse(Event.UNKNOWN_OFFSET),
+                        OptionalLong.empty(),
+                        example.events(),
+                        0,
+                        0,
+                        ""));
     }
 
     private static boolean has(List<CycleStep> cycle, EdgeKind kind) {

@@ -104,7 +104,7 @@ final class Collector implements HistoryVisitor {
         boolean changed = false;
         for (int key : proof.keys()) {
             JsonNode state = event.partitions().get(scan.key(key).name());
-            if (state != null && changed(key, state)) {
+            if (state != null && (state.has("replica") ? state.has("at") : changed(key, state))) {
                 changed = true;
             }
         }

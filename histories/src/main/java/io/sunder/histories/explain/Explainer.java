@@ -7,9 +7,12 @@ import io.sunder.histories.explain.RecordFinder.Subject;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.Keys;
 import io.sunder.histories.history.ValueNumbers;
+import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.RecordValue;
+import io.sunder.histories.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -125,7 +128,24 @@ public final class Explainer {
                 LongStream.of(subject.sortedOffsets()).boxed().toList(),
                 values(scan, subject),
                 RecordStory.merged(trace, scan, subject),
-                examination.wanted());
+                examination.wanted(),
+                extents(examination.verdict(), subject));
+    }
+
+    private static List<String> extents(Verdict verdict, Subject subject) {
+        Set<String> lines = new LinkedHashSet<>();
+        for (Findings found : verdict.findings()) {
+            for (Extent extent : found.extents()) {
+                boolean tellsMore = extent.count() > 1 || !extent.causes().isEmpty();
+                if (tellsMore
+                        && extent.key().equals(subject.keyName())
+                        && subject.offsets().longStream().anyMatch(extent::covers)) {
+                    lines.add(extent.headline(found.kind()));
+                    extent.causes().forEach(cause -> lines.add("    " + cause.text()));
+                }
+            }
+        }
+        return List.copyOf(lines);
     }
 
     private static List<RecordValue> values(HistoryIndex scan, Subject subject) {

@@ -4,6 +4,7 @@ import io.sunder.histories.explain.Explanation.Happening;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.RecordValue;
+import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.math.BigInteger;
 import java.util.List;
@@ -25,6 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param values the values that were seen there, the one asked about first
  * @param happenings what happened, in order
  * @param findings what the checkers found of it
+ * @param extents how far those findings reach, each with its causes, a sentence a line
  */
 public record Explanation(
         String history,
@@ -34,7 +36,8 @@ public record Explanation(
         List<Long> offsets,
         List<RecordValue> values,
         List<Happening> happenings,
-        List<Finding> findings) {
+        List<Finding> findings,
+        List<String> extents) {
     private static final int EVENT_WIDTH = 9;
     private static final int TIME_WIDTH = 12;
 
@@ -43,6 +46,7 @@ public record Explanation(
         values = List.copyOf(values);
         happenings = List.copyOf(happenings);
         findings = List.copyOf(findings);
+        extents = List.copyOf(extents);
     }
 
     /**
@@ -51,7 +55,7 @@ public record Explanation(
      */
     public String toText() {
         StringBuilder text = new StringBuilder();
-        text.append(headline()).append('\n');
+        text.append(Printable.line(headline())).append('\n');
         text.append(String.format(Locale.ROOT, "  %s, %,d events, verdict %s%n%n", history, events, outcome.json()));
         text.append(right("event", EVENT_WIDTH))
                 .append(right("time", TIME_WIDTH))
@@ -60,7 +64,7 @@ public record Explanation(
             text.append(right(Long.toString(happening.event()), EVENT_WIDTH))
                     .append(right(String.format(Locale.ROOT, "%.3f s", happening.time() / 1e9), TIME_WIDTH))
                     .append("  ")
-                    .append(happening.text())
+                    .append(Printable.line(happening.text()))
                     .append('\n');
         }
         text.append("\nWhat the checkers say\n");
@@ -68,6 +72,7 @@ public record Explanation(
             text.append("  nothing is wrong with it\n");
         }
         findings.forEach(finding -> finding(text, finding));
+        extents.forEach(line -> text.append("  ").append(Printable.line(line)).append('\n'));
         return text.toString();
     }
 
@@ -86,15 +91,16 @@ public record Explanation(
                 .append(" (")
                 .append(finding.anomalyClass().json())
                 .append("): ")
-                .append(finding.example().explanation())
+                .append(Printable.line(finding.example().explanation()))
                 .append('\n');
         finding.example()
                 .clause()
-                .ifPresent(clause ->
-                        text.append("      allowed by ").append(clause).append('\n'));
+                .ifPresent(clause -> text.append("      allowed by ")
+                        .append(Printable.line(clause))
+                        .append('\n'));
         if (!finding.example().around().isEmpty()) {
             text.append("      around it: ")
-                    .append(String.join("; ", finding.example().around()))
+                    .append(Printable.line(String.join("; ", finding.example().around())))
                     .append('\n');
         }
     }
@@ -130,6 +136,7 @@ public record Explanation(
         }
         ArrayNode found = node.putArray("findings");
         findings.forEach(finding -> finding(found.addObject(), finding));
+        extents.forEach(line -> node.withArrayProperty("extents").add(line.strip()));
         return node.toString();
     }
 
@@ -171,7 +178,8 @@ public record Explanation(
             END_OFFSET("end-offset"),
             FINAL_READ("final-read"),
             FAULT("fault"),
-            CLUSTER("cluster");
+            CLUSTER("cluster"),
+            REPLICA("replica");
 
             private final String json;
 

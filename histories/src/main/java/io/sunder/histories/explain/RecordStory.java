@@ -4,6 +4,9 @@ import io.sunder.histories.check.Faults.RecordedFault;
 import io.sunder.histories.check.FinalReads.KeyFinalRead;
 import io.sunder.histories.check.HistoryIndex;
 import io.sunder.histories.check.ObservedLeaders.LeaderChange;
+import io.sunder.histories.check.ReplicaTimeline;
+import io.sunder.histories.check.ReplicaTimeline.LogCut;
+import io.sunder.histories.check.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.explain.Explanation.Happening;
 import io.sunder.histories.explain.Explanation.Happening.Kind;
 import io.sunder.histories.explain.RecordFinder.Subject;
@@ -44,9 +47,12 @@ final class RecordStory {
         RecordStory surroundings = new RecordStory(trace, scan, subject);
         surroundings.faults();
         surroundings.cluster(trace.cluster());
+        surroundings.replicas();
         surroundings.all.removeIf(
                 happening -> happening.time() < surroundings.from && happening.kind() == Kind.END_OFFSET);
-        surroundings.all.sort(Comparator.comparingLong(Happening::event).thenComparing(Happening::kind));
+        surroundings.all.sort(Comparator.comparingLong(Happening::time)
+                .thenComparingLong(Happening::event)
+                .thenComparing(Happening::kind));
         return surroundings.all;
     }
 
@@ -107,6 +113,38 @@ final class RecordStory {
             }
         }
         before.ifPresent(all::add);
+        all.addAll(sample.happenings());
+    }
+
+    /** Each log that lost one of its offsets, and each leader that began without it. */
+    private void replicas() {
+        String key = subject.keyName();
+        Sample sample = new Sample(FIRST, LAST, "truncations and elections");
+        for (LogCut cut : scan.replicas().cuts(key)) {
+            if (cut.cause().time() >= from
+                    && subject.offsets().longStream().anyMatch(offset -> cut.takes(offset, offset))) {
+                sample.add(
+                        new Happening(
+                                cut.event(),
+                                cut.cause().time(),
+                                Kind.REPLICA,
+                                cut.cause().text()),
+                        Event.OBSERVER);
+            }
+        }
+        for (ReplicaReport role : scan.replicas().elections(key)) {
+            if (role.time() >= from
+                    && role.time() <= to
+                    && subject.offsets().longStream().anyMatch(offset -> role.logEnd() <= offset)) {
+                sample.add(
+                        new Happening(
+                                role.event(),
+                                role.time(),
+                                Kind.REPLICA,
+                                ReplicaTimeline.election(key, role).text()),
+                        Event.OBSERVER);
+            }
+        }
         all.addAll(sample.happenings());
     }
 

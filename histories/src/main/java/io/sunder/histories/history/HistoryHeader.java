@@ -2,6 +2,8 @@ package io.sunder.histories.history;
 
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param claim a stricter contract that is claimed instead; where present it decides
  * @param topics the run's topics
  * @param expectations what the run must show before it may be called valid
+ * @param started the wall clock at the history's time 0, if it is known
  */
 public record HistoryHeader(
         String run,
@@ -29,13 +32,31 @@ public record HistoryHeader(
         Contract contract,
         Optional<Contract> claim,
         List<HeaderTopic> topics,
-        Expectations expectations) {
+        Expectations expectations,
+        Optional<Instant> started) {
 
     /** The value of the header's {@code format} field. */
     public static final String FORMAT = "sunder-history/1";
 
     public HistoryHeader {
         topics = List.copyOf(topics);
+    }
+
+    /** The header of a history whose start is not known. */
+    public HistoryHeader(
+            String run,
+            long seed,
+            String target,
+            Contract contract,
+            Optional<Contract> claim,
+            List<HeaderTopic> topics,
+            Expectations expectations) {
+        this(run, seed, target, contract, claim, topics, expectations, Optional.empty());
+    }
+
+    /** The same for a history whose time 0 is at this time of the wall clock. */
+    public HistoryHeader startedAt(Instant start) {
+        return new HistoryHeader(run, seed, target, contract, claim, topics, expectations, Optional.of(start));
     }
 
     /** The contract by which anomalies are judged: the claimed one where there is a claim. */
@@ -54,6 +75,7 @@ public record HistoryHeader(
         node.put("run", run);
         node.put("seed", seed);
         node.put("target", target);
+        started.ifPresent(start -> node.put("started", start.toString()));
         node.set("contract", contract.toJson());
         claim.ifPresent(stricter -> node.set("claim", stricter.toJson()));
         ArrayNode all = node.putArray("topics");
@@ -97,7 +119,17 @@ public record HistoryHeader(
                 contract,
                 claim,
                 topics(node),
-                expectations(node));
+                expectations(node),
+                started(node));
+    }
+
+    /** Other tools may mean something else by the field, and no verdict depends on it. */
+    private static Optional<Instant> started(JsonNode node) {
+        try {
+            return Optional.of(Instant.parse(node.path("started").asString("")));
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
     }
 
     private static List<HeaderTopic> topics(JsonNode node) {

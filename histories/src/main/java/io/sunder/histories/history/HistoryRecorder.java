@@ -330,6 +330,11 @@ public final class HistoryRecorder implements AutoCloseable {
         return row("observer", "cluster", value);
     }
 
+    /** Records what one broker's replicas told of themselves, by key. */
+    public long observeReplicas(Map<String, ?> value) {
+        return row("observer", "replica", value);
+    }
+
     /** Returns when every event recorded before is with the operating system. */
     public void flush() {
         writer.flush();

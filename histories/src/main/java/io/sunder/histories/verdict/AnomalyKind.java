@@ -1,6 +1,7 @@
 package io.sunder.histories.verdict;
 
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -71,6 +72,25 @@ public enum AnomalyKind {
     /** One phrase for people. */
     public String meaning() {
         return meaning;
+    }
+
+    /** Whether it is about a record that was acknowledged and never read. */
+    public boolean losesAcknowledged() {
+        return this == LOST_WRITE || this == LEGAL_LOSS || this == UNSEEN;
+    }
+
+    /** Whether a log that got shorter can bring it about. */
+    public boolean followsTruncation() {
+        return losesAcknowledged()
+                || EnumSet.of(
+                                VANISHED_READ,
+                                INCONSISTENT_OFFSETS,
+                                TORN_TXN,
+                                END_OFFSET_REGRESSION,
+                                HIGH_WATERMARK_REGRESSION,
+                                COMMITTED_TRUNCATION,
+                                REPLICA_DIVERGENCE)
+                        .contains(this);
     }
 
     /** What an anomaly means under the contract, the gravest last. */

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param around how many of those that were looked at were around each fault and each election, in words
  * @param lookedAt how many were looked at for that; all, unless there are very many
  * @param examples the first of them, as many as were asked for
+ * @param extents all of them, put together by partition and cause; none for notes
  */
 public record Findings(
         AnomalyKind kind,
@@ -28,7 +29,8 @@ public record Findings(
         Map<String, Long> byKey,
         Map<String, Long> around,
         long lookedAt,
-        List<AnomalyExample> examples) {
+        List<AnomalyExample> examples,
+        List<Extent> extents) {
     /**
      * One finding by itself.
      *
@@ -92,6 +94,7 @@ public record Findings(
         byKey = Collections.unmodifiableMap(new TreeMap<>(byKey));
         around = Collections.unmodifiableMap(new TreeMap<>(around));
         examples = List.copyOf(examples);
+        extents = List.copyOf(extents);
         if (examples.size() > count) {
             throw new IllegalArgumentException(examples.size() + " examples of " + count + " findings");
         }

@@ -80,8 +80,31 @@ final class VerdictJson {
         if (findings.beyond(findings.examples().size()) > 0) {
             node.put("not-shown", findings.beyond(findings.examples().size()));
         }
+        findings.extents()
+                .forEach(extent -> extent(node.withArrayProperty("extents").addObject(), extent, findings.kind()));
         ArrayNode examples = node.putArray("examples");
         findings.examples().forEach(example -> example(examples.addObject(), example));
+    }
+
+    private static void extent(ObjectNode node, Extent extent, AnomalyKind kind) {
+        node.put("key", extent.key()).put("count", extent.count()).put("summary", extent.headline(kind));
+        if (!extent.offsets().isEmpty()) {
+            node.put("first-offset", extent.offsets().get(0).first());
+            node.put(
+                    "last-offset",
+                    extent.offsets().get(extent.offsets().size() - 1).last());
+        }
+        node.put("from-ms", extent.from() / 1_000_000)
+                .put("to-ms", extent.to() / 1_000_000)
+                .put("shown-ms", extent.shown() / 1_000_000);
+        for (Extent.Cause cause : extent.causes()) {
+            node.withArrayProperty("causes")
+                    .addObject()
+                    .put("kind", cause.election() ? "election" : "truncation")
+                    .put("broker", cause.broker())
+                    .put("at-ms", cause.time() / 1_000_000)
+                    .put("text", cause.text());
+        }
     }
 
     private static void example(ObjectNode node, AnomalyExample example) {

@@ -1,14 +1,18 @@
 package io.sunder.histories.verdict;
 
+import static io.sunder.histories.verdict.Extent.seconds;
+
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Verdict.Availability;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -22,6 +26,10 @@ public final class VerdictText {
 
     private final StringBuilder text = new StringBuilder();
     private final Paint paint;
+
+    /** Causes and surroundings that stand further up already. */
+    private final Set<List<?>> said = new HashSet<>();
+
     private final int examples;
 
     private VerdictText(boolean colours, int examples) {
@@ -57,29 +65,35 @@ public final class VerdictText {
 
     private void headline(Verdict verdict) {
         String word = paint.outcome(verdict.outcome());
-        line(word + "  " + verdict.history() + "  (" + grouped(verdict.events()) + " events)");
+        String meaning = switch (verdict.outcome()) {
+            case VALID -> "no guarantee was broken";
+            case INVALID -> "a guarantee was broken";
+            case UNKNOWN -> "too little was seen to tell";
+        };
+        painted(word + "  " + Printable.line(verdict.history()) + "  (" + grouped(verdict.events()) + " events): "
+                + meaning);
         warnings(verdict.warnings());
         verdict.operations().forEach((f, counts) -> {
-            line("  " + pad(f, 14) + right(grouped(counts.ok())) + " ok" + right(grouped(counts.fail())) + " fail"
-                    + right(grouped(counts.info())) + " info");
-            reasons("fail", counts.whyFail());
-            reasons("info", counts.whyInfo());
+            line("  " + pad(f, 14) + right(grouped(counts.ok())) + " ok" + right(grouped(counts.fail())) + " failed"
+                    + right(grouped(counts.info())) + " unknown");
+            reasons("failed ", counts.whyFail());
+            reasons("unknown", counts.whyInfo());
         });
     }
 
     private void reasons(String outcome, Map<String, Long> counts) {
         counts.entrySet().stream()
                 .limit(REASONS)
-                .forEach(reason -> line(
+                .forEach(reason -> painted(
                         paint.faint("    " + outcome + right(grouped(reason.getValue())) + "  " + reason.getKey())));
         if (counts.size() > REASONS) {
-            line(paint.faint("    " + outcome + "           and " + (counts.size() - REASONS) + " reasons more"));
+            painted(paint.faint("    " + outcome + "           and " + (counts.size() - REASONS) + " reasons more"));
         }
     }
 
     /** Above everything that was counted, for it may say that half of it is missing. */
     private void warnings(List<String> warnings) {
-        warnings.forEach(warning -> line(paint.bad("  warning: " + warning)));
+        warnings.forEach(warning -> painted(paint.bad("  warning: " + warning)));
     }
 
     private void contract(Verdict verdict) {
@@ -98,11 +112,15 @@ public final class VerdictText {
             line("  no anomalies");
             return;
         }
-        line("Anomalies");
+        line(
+                findings.stream().anyMatch(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                        ? "Anomalies"
+                        : "Seen, and no violation");
         for (Findings found : findings) {
-            line("  " + pad(found.kind().json(), KIND_WIDTH) + right(grouped(found.count())) + "  "
+            painted("  " + pad(found.kind().json(), KIND_WIDTH) + right(grouped(found.count())) + "  "
                     + paint.anomalyClass(found.anomalyClass()) + "  "
                     + found.kind().meaning());
+            extents(found);
             found.examples().stream().limit(examples).forEach(this::example);
             if (found.beyond(examples) > 0) {
                 line("      ... and " + grouped(found.beyond(examples)) + " more; 'sunder check --limit 0' shows all");
@@ -111,10 +129,27 @@ public final class VerdictText {
         }
     }
 
+    private void extents(Findings found) {
+        for (Extent extent :
+                found.extents().stream().limit(Math.max(PLACES, examples)).toList()) {
+            if (found.count() > 1 || !extent.causes().isEmpty()) {
+                painted("    " + paint.strong(extent.headline(found.kind())) + " (" + extent.when(found.kind()) + ")");
+            }
+            boolean told = !extent.causes().isEmpty() && !said.add(extent.causes());
+            if (told) {
+                line("      by the same truncations and election as above");
+            } else {
+                extent.causes().forEach(cause -> line("      " + cause.text()));
+            }
+        }
+    }
+
     /** Where findings are that are not shown. */
     private void places(Findings found) {
-        line("      by partition: " + counts(found.byKey()));
-        if (!found.around().isEmpty()) {
+        if (found.byKey().size() > 1 || found.extents().isEmpty()) {
+            line("      by partition: " + counts(found.byKey()));
+        }
+        if (found.around().values().stream().anyMatch(count -> count < found.lookedAt())) {
             String of = found.lookedAt() < found.count() ? " (of " + grouped(found.lookedAt()) + ")" : "";
             line("      around" + of + ": " + counts(found.around()));
         }
@@ -136,8 +171,8 @@ public final class VerdictText {
         String events = example.events().stream().map(String::valueOf).collect(Collectors.joining(", "));
         line("    - " + example.explanation() + " [events " + events + "]");
         example.clause().ifPresent(clause -> line("      allowed by " + clause));
-        if (!example.around().isEmpty()) {
-            line(paint.faint("      around it: " + String.join("; ", example.around())));
+        if (!example.around().isEmpty() && said.add(example.around())) {
+            painted(paint.faint("      around it: " + String.join("; ", example.around())));
         }
     }
 
@@ -160,7 +195,8 @@ public final class VerdictText {
             line("  " + pad(fault.id(), idWidth) + pad(hit(fault), targetWidth) + seconds(fault.beginNanos()) + " - "
                     + end);
             String missing = fault.optional() ? "no witness (the run could do without)" : paint.bad("no witness");
-            line("      " + fault.witness().map(w -> "witness: " + w).orElse(missing));
+            painted("      "
+                    + fault.witness().map(w -> "witness: " + Printable.line(w)).orElse(missing));
         }
     }
 
@@ -180,8 +216,13 @@ public final class VerdictText {
         if (verdict.availability().isEmpty()) {
             return;
         }
-        line("Availability (windows without an acknowledged send, longer than " + grouped(verdict.unavailableLimitMs())
-                + " ms)");
+        String limit = grouped(verdict.unavailableLimitMs()) + " ms";
+        if (verdict.availability().values().stream()
+                .allMatch(each -> each.windows().isEmpty())) {
+            line("Availability: no partition went longer than " + limit + " without an acknowledged send");
+            return;
+        }
+        line("Availability (times without an acknowledged send, longer than " + limit + ")");
         for (Map.Entry<String, Availability> entry : verdict.availability().entrySet()) {
             Availability value = entry.getValue();
             String windows = value.windows().stream()
@@ -197,11 +238,12 @@ public final class VerdictText {
     }
 
     private void line(String line) {
-        text.append(line).append('\n');
+        painted(Printable.line(line));
     }
 
-    private static String seconds(long nanos) {
-        return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+    /** A line of which all that comes from the history is printable already. */
+    private void painted(String line) {
+        text.append(line).append('\n');
     }
 
     private static String grouped(long number) {
@@ -244,12 +286,16 @@ public final class VerdictText {
             return painted("31", words);
         }
 
+        String strong(String words) {
+            return painted("1", words);
+        }
+
         String faint(String words) {
             return painted("2", words);
         }
 
         private String painted(String code, String words) {
-            return on ? "\u001B[" + code + "m" + words + "\u001B[0m" : words;
+            return on ? "\u001B[" + code + "m" + Printable.line(words) + "\u001B[0m" : Printable.line(words);
         }
     }
 }

@@ -1,0 +1,168 @@
+package io.sunder.histories.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.histories.explain.Explainer;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.VerdictText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Findings say how far they reach, and name the truncations and the election that took their offsets, and no others. */
+class ExtentsTest {
+    @TempDir
+    private Path folder;
+
+    private final List<String> rows = new ArrayList<>();
+    private long values = 100;
+
+    @Test
+    void theElectionThatMadeALossFinalIsTheFirstWhoseLeaderLackedTheOffset() throws IOException {
+        role(0, 1, "leader", 0, 0);
+        acknowledge(5, 0, 1, 2, 3);
+        role(9, 2, "leader", 1, 4);
+        role(9, 3, "follower", 1, 4);
+        replica(9, 3, "'truncated-to':1");
+        role(14, 3, "leader", 2, 1);
+        role(15, 1, "follower", 2, 4);
+        replica(19, 1, "'truncated-to':1,'leo':6");
+        read(25, "[0,100],[9,900]");
+        Extent extent = lost().get(0);
+        assertEquals("3 acknowledged records of k-0 are gone: offsets 1-3", extent.headline(AnomalyKind.LOST_WRITE));
+        assertEquals("acknowledged at 5.0 s, found missing at 25.0 s", extent.when(AnomalyKind.LOST_WRITE));
+        assertEquals(
+                List.of(
+                        "broker 3 truncated k-0 from 4 to 1 at 9.0 s, when it became follower in epoch 1",
+                        "broker 3 became leader of k-0 in epoch 2 at 14.0 s, with log end offset 1",
+                        "broker 1 truncated k-0 from 6 to 1 at 19.0 s, as follower in epoch 2"),
+                causes(extent));
+        String explained = Explainer.explain(file(), new Explainer.Question.AtOffset("k-0", 2))
+                .toText();
+        assertTrue(
+                explained.contains("9.000 s  broker 3 truncated k-0 from 4 to 1") && explained.contains("offsets 1-3"),
+                explained);
+        assertFalse(Explainer.explain(file(), new Explainer.Question.AtOffset("k-0", 0))
+                .toText()
+                .contains("truncated"));
+    }
+
+    @Test
+    void whatTookOtherOffsetsOrEarlierRecordsIsNotBlamed() throws IOException {
+        replica(1, 2, "'truncated-to':0,'leo':8");
+        role(2, 1, "leader", 1, 0);
+        acknowledge(5, 4);
+        replica(6, 2, "'truncated-to':5,'leo':8");
+        replica(6, 3, "'truncated-to':2,'leo':4");
+        role(7, 2, "leader", 2, 5);
+        read(25, "[9,900]");
+        assertEquals(List.of(), causes(lost().get(0)));
+    }
+
+    @Test
+    void twoLossesOfOnePartitionAreToldApartAndCountedBeyondTheExamples() throws IOException {
+        acknowledge(1, LongStream.range(0, 1500).toArray());
+        role(2, 2, "leader", 1, 0);
+        acknowledge(3, 2000, 2002);
+        role(4, 3, "leader", 2, 2000);
+        read(25, "[9000,9000]");
+        assertEquals(
+                List.of(
+                        "1,500 acknowledged records of k-0 are gone: offsets 0-1499",
+                        "2 acknowledged records of k-0 are gone: offsets 2000, 2002"),
+                lost().stream()
+                        .map(extent -> extent.headline(AnomalyKind.LOST_WRITE))
+                        .toList());
+    }
+
+    @Test
+    void whatADeposedLeaderTookWasLostByTheElectionBefore() throws IOException {
+        role(0, 1, "leader", 0, 0);
+        role(3, 2, "leader", 1, 0);
+        acknowledge(5, 0);
+        role(8, 1, "follower", 1, 1);
+        replica(8, 1, "'truncated-to':0");
+        read(25, "[9,900]");
+        assertEquals(
+                "broker 2 became leader of k-0 in epoch 1 at 3.0 s, with log end offset 0",
+                causes(lost().get(0)).get(0));
+    }
+
+    @Test
+    void aLogThatComesBackShorterIsNamedWithoutALineOfItsBroker() throws IOException {
+        acknowledge(1, 3);
+        replica(2, 1, "'leo':4");
+        replica(3, 1, "'hw':null");
+        role(6, 1, "leader", 1, 2);
+        read(25, "[9,900]");
+        assertEquals(
+                "broker 1 came back at 6.0 s with k-0 cut from 4 to 2",
+                causes(lost().get(0)).get(0));
+    }
+
+    @Test
+    void controlCodesOfAHistoryAreShownAndNotObeyed() throws IOException {
+        acknowledge(1, 0);
+        read(2, "[0,'\\u001b[2J\\nVALID\\u009b']");
+        for (String text : List.of(
+                VerdictText.render(HistoryCheck.check(file()), false),
+                Explainer.explain(file(), new Explainer.Question.AtOffset("k-0", 0))
+                        .toText())) {
+            assertTrue(text.contains("\\u001b[2J\\u000aVALID\\u009b"), text);
+            assertTrue(text.chars().noneMatch(c -> c != '\n' && Character.isISOControl(c)), text);
+        }
+    }
+
+    private void acknowledge(int second, long... offsets) {
+        for (long offset : offsets) {
+            row(second, "'process':0,'type':'invoke','f':'send','value':[['send','k-0'," + values + "]]");
+            row(
+                    second,
+                    "'process':0,'type':'ok','f':'send','value':[['send','k-0',[" + offset + "," + values++ + "]]]");
+        }
+    }
+
+    private void read(int second, String records) {
+        row(second, "'process':1,'type':'invoke','f':'poll','value':[['poll']]");
+        row(second, "'process':1,'type':'ok','f':'poll','value':[['poll',{'k-0':[" + records + "]}]]");
+    }
+
+    private void role(int second, int broker, String role, int epoch, long end) {
+        replica(second, broker, "'role':'" + role + "','epoch':" + epoch + ",'leo':" + end);
+    }
+
+    private void replica(int second, int broker, String fields) {
+        row(
+                second,
+                "'process':'observer','type':'info','f':'replica','value':{'k-0':{'replica':" + broker + "," + fields
+                        + "}}");
+    }
+
+    private void row(int second, String fields) {
+        rows.add(("{'index':" + rows.size() + ",'time':" + second * 1_000_000_000L + "," + fields + "}")
+                .replace('\'', '"'));
+    }
+
+    private Path file() throws IOException {
+        return Files.write(folder.resolve("history.jsonl"), rows);
+    }
+
+    private List<Extent> lost() throws IOException {
+        return HistoryCheck.check(file())
+                .findings(AnomalyKind.LOST_WRITE)
+                .get(0)
+                .extents();
+    }
+
+    private static List<String> causes(Extent extent) {
+        return extent.causes().stream().map(Extent.Cause::text).toList();
+    }
+}
