@@ -53,6 +53,8 @@ class ModuleDirectionsTest {
                 .definedBy("io.sunder.harness.nemesis")
                 .layer("scenario")
                 .definedBy("io.sunder.harness.scenario")
+                .layer("evidence")
+                .definedBy("io.sunder.harness.evidence")
                 .layer("report")
                 .definedBy("io.sunder.harness.report")
                 .layer("run")
@@ -83,8 +85,10 @@ class ModuleDirectionsTest {
                 .mayOnlyAccessLayers("yaml", "link", "fault")
                 .whereLayer("scenario")
                 .mayOnlyAccessLayers("yaml", "fault", "nemesis")
+                .whereLayer("evidence")
+                .mayOnlyAccessLayers("target", "cluster")
                 .whereLayer("report")
-                .mayNotAccessAnyLayer()
+                .mayOnlyAccessLayers("evidence")
                 .whereLayer("run")
                 .mayOnlyAccessLayers(
                         "toxiproxy",
@@ -95,10 +99,11 @@ class ModuleDirectionsTest {
                         "fault",
                         "scenario",
                         "nemesis",
+                        "evidence",
                         "report",
                         "yaml")
                 .whereLayer("campaign")
-                .mayOnlyAccessLayers("yaml", "link", "target", "cluster", "nemesis", "scenario", "run")
+                .mayOnlyAccessLayers("yaml", "link", "target", "cluster", "nemesis", "scenario", "report", "run")
                 .whereLayer("junit")
                 .mayOnlyAccessLayers(
                         "yaml", "link", "target", "cluster", "docker", "fault", "nemesis", "scenario", "report", "run")
@@ -113,6 +118,7 @@ class ModuleDirectionsTest {
                         "nemesis",
                         "scenario",
                         "report",
+                        "evidence",
                         "run",
                         "campaign")
                 .check(HARNESS);

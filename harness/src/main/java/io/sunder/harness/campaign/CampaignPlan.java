@@ -1,5 +1,6 @@
 package io.sunder.harness.campaign;
 
+import io.sunder.harness.report.Pages;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +16,6 @@ import java.util.stream.Stream;
  * @param options those that {@code sunder run} needs, too, to run a case alike, as words of a command line
  */
 public record CampaignPlan(List<CampaignCase> cases, String seeds, Map<String, String> settings, List<String> options) {
-    private static final String PLAIN = "[A-Za-z0-9_./:=,@%+-]+";
 
     public CampaignPlan {
         cases = List.copyOf(cases);
@@ -39,7 +39,7 @@ public record CampaignPlan(List<CampaignCase> cases, String seeds, Map<String, S
                 .findFirst()
                 .orElse(key.scenario());
         return Stream.concat(Stream.of("sunder", "run", source, "--seed", Long.toString(key.seed())), options.stream())
-                .map(word -> word.matches(PLAIN) ? word : "'" + word.replace("'", "'\\''") + "'")
+                .map(Pages::shellWord)
                 .collect(Collectors.joining(" "));
     }
 

@@ -3,6 +3,7 @@ package io.sunder.harness.campaign;
 import io.sunder.harness.campaign.CampaignPlan.CampaignCase;
 import io.sunder.harness.campaign.CampaignPlan.CaseKey;
 import io.sunder.harness.campaign.CaseResult.Meaning;
+import io.sunder.histories.verdict.Printable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -88,6 +89,15 @@ public record CampaignReport(
             }
         }
         return lines;
+    }
+
+    /** All that is known of a case that did not end as expected, as plain lines: the reason, what went on, how to look into it. */
+    String account(CaseResult result) {
+        List<String> lines = new ArrayList<>(List.of("seed " + result.key().seed() + ": " + result.reason()));
+        lines.addAll(result.details());
+        files.getOrDefault(result.key(), List.of()).stream().findFirst().ifPresent(file -> lines.add("see: " + file));
+        lines.add("try again: " + plan.command(result.key()));
+        return Printable.lines(String.join("\n  ", lines), false);
     }
 
     /**

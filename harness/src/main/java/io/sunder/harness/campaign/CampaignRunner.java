@@ -18,6 +18,7 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,7 +96,8 @@ public final class CampaignRunner {
                 violations(verdict),
                 message(verdict),
                 since(begun),
-                run.directory().path().toString());
+                run.directory().path().toString(),
+                details(verdict));
         return evidence.keep(result, run.directory());
     }
 
@@ -128,14 +130,26 @@ public final class CampaignRunner {
             case VALID -> "";
             case UNKNOWN -> String.join("; ", verdict.unknown());
             case INVALID ->
-                verdict.findings().stream()
-                        .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
-                        .map(Findings::examples)
-                        .flatMap(java.util.List::stream)
-                        .findFirst()
-                        .map(example -> example.explanation())
+                gravest(verdict)
+                        .map(found -> found.extents().get(0).headline(found.kind()))
                         .orElse("");
         };
+    }
+
+    private static Optional<Findings> gravest(Verdict verdict) {
+        return verdict.findings().stream()
+                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                .findFirst();
+    }
+
+    private static List<String> details(Verdict verdict) {
+        List<String> lines = new ArrayList<>();
+        gravest(verdict).ifPresent(found -> {
+            found.extents().get(0).causes().forEach(cause -> lines.add(cause.text()));
+            lines.add("for example, " + found.examples().get(0).explanation());
+            found.examples().get(0).around().forEach(what -> lines.add("around it: " + what));
+        });
+        return lines;
     }
 
     /**

@@ -4,6 +4,7 @@ import io.sunder.harness.campaign.CampaignPlan.CaseKey;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
  * @param message why it is not valid, in a sentence; empty if it is
  * @param seconds how long it took
  * @param folder the run's folder; empty if it was removed or never made
+ * @param details of its first violation: truncations and election, then the faults around it, a sentence each
  */
 public record CaseResult(
         CaseKey key,
@@ -26,10 +28,29 @@ public record CaseResult(
         Map<String, Long> violations,
         String message,
         double seconds,
-        String folder) {
+        String folder,
+        List<String> details) {
 
     public CaseResult {
         violations = Collections.unmodifiableMap(new LinkedHashMap<>(violations));
+        details = List.copyOf(details);
+    }
+
+    /** One without details. */
+    public CaseResult(
+            CaseKey key,
+            Ending ending,
+            Ending expected,
+            Map<String, Long> violations,
+            String message,
+            double seconds,
+            String folder) {
+        this(key, ending, expected, violations, message, seconds, folder, List.of());
+    }
+
+    /** {@code invalid, expected valid: ...}. */
+    String reason() {
+        return ending.json() + ", expected " + expected.json() + (message.isEmpty() ? "" : ": " + message);
     }
 
     /** {@code lost-write 12, duplicate 1}. */
@@ -45,7 +66,7 @@ public record CaseResult(
 
     /** The same of a run whose folder is gone. */
     CaseResult withoutFolder() {
-        return new CaseResult(key, ending, expected, violations, message, seconds, "");
+        return new CaseResult(key, ending, expected, violations, message, seconds, "", details);
     }
 
     /** The same as one that shows nothing. */

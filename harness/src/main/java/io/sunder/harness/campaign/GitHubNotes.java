@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,9 @@ import java.util.Optional;
 /** What GitHub Actions shows of a campaign: an annotation for each case that did not end as expected, and a step summary. */
 public final class GitHubNotes {
     private static final String SUMMARY = "GITHUB_STEP_SUMMARY";
+
+    /** GitHub drops a summary of more than 1 MiB. */
+    private static final int MOST_CASES = 50;
 
     private GitHubNotes() {}
 
@@ -27,9 +31,9 @@ public final class GitHubNotes {
         for (CaseResult result : results) {
             if (result.meaning() != Meaning.AS_EXPECTED) {
                 String level = result.meaning() == Meaning.FAILED ? "error" : "warning";
-                String text = result.ending().json() + ", expected "
-                        + result.expected().json() + ": " + result.message();
-                lines.add("::" + level + " title=" + property("sunder: " + result.key()) + "::" + data(text));
+
+                lines.add(
+                        "::" + level + " title=" + property("sunder: " + result.key()) + "::" + data(result.reason()));
             }
         }
         return lines;
@@ -56,6 +60,18 @@ public final class GitHubNotes {
     private static String markdown(CampaignReport report) {
         StringBuilder text = new StringBuilder("## Sunder campaign\n\n");
         text.append(CampaignReport.markdownTable(report.results())).append('\n');
+        List<CaseResult> unexpected = report.results().stream()
+                .filter(result -> result.meaning() != Meaning.AS_EXPECTED)
+                .sorted(Comparator.comparing(CaseResult::meaning))
+                .toList();
+        // Indented lines are code, whatever they hold.
+        unexpected.stream()
+                .limit(MOST_CASES)
+                .forEach(result -> text.append(
+                        "### " + result.key() + "\n\n" + report.account(result).indent(4) + "\n"));
+        if (unexpected.size() > MOST_CASES) {
+            text.append(unexpected.size() - MOST_CASES).append(" more are in summary.html.\n\n");
+        }
         report.notShown().forEach(line -> text.append(line).append("\n\n"));
         report.comparison().ifPresent(each -> text.append(each.markdown()).append('\n'));
         return text.toString();

@@ -1,8 +1,10 @@
 package io.sunder.harness.campaign;
 
-import io.sunder.harness.campaign.CampaignPlan.CaseKey;
+import io.sunder.harness.campaign.CampaignPlan.CampaignCase;
 import io.sunder.harness.campaign.CaseResult.Meaning;
 import java.io.StringWriter;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import javax.xml.stream.XMLOutputFactory;
@@ -10,24 +12,21 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * Results as {@code junit.xml}, in the form that Surefire writes and CI servers read: a test case for each scenario and
- * seed, a failure where the verdict is not the expected one, an error where there is no verdict to speak of. Cases that were not run are skipped.
+ * Results as {@code junit.xml}, in the form that Surefire writes and CI servers read: a test case for each scenario,
+ * whose name stays while seeds change from night to night. It fails if a seed's verdict is not the expected one, is an error if one has no
+ * verdict, and is skipped if seeds were not run. The reasons are in the element's text, since GitLab reads nothing else.
  */
 public final class JUnitXml {
     private JUnitXml() {}
 
-    /**
-     * The document.
-     *
-     * @param notRun the cases that have no result
-     */
-    public static String of(List<CaseResult> results, List<CaseKey> notRun) {
+    /** The document. */
+    public static String of(CampaignReport report) {
         StringWriter text = new StringWriter();
         try {
             XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(text);
             xml.writeStartDocument("UTF-8", "1.0");
             xml.writeCharacters("\n");
-            suite(xml, results, notRun);
+            suite(xml, report);
             xml.writeEndDocument();
             xml.close();
             return text + "\n";
@@ -36,56 +35,77 @@ public final class JUnitXml {
         }
     }
 
-    private static void suite(XMLStreamWriter xml, List<CaseResult> results, List<CaseKey> notRun)
-            throws XMLStreamException {
-        long failures = count(results, Meaning.FAILED);
-        long errors = results.size() - failures - count(results, Meaning.AS_EXPECTED);
+    /** @param unexpected the gravest first */
+    private record ScenarioTest(String name, List<CaseResult> results, List<CaseResult> unexpected, long notRun) {
+        static ScenarioTest of(String name, CampaignReport report) {
+            List<CaseResult> results = report.results().stream()
+                    .filter(result -> result.key().scenario().equals(name))
+                    .toList();
+            return new ScenarioTest(
+                    name,
+                    results,
+                    results.stream()
+                            .filter(result -> result.meaning() != Meaning.AS_EXPECTED)
+                            .sorted(Comparator.comparing(CaseResult::meaning))
+                            .toList(),
+                    report.plan().notRun(results).stream()
+                            .filter(key -> key.scenario().equals(name))
+                            .count());
+        }
+
+        /** Empty if it passed. */
+        String element() {
+            if (unexpected.isEmpty()) {
+                return notRun > 0 ? "skipped" : "";
+            }
+            return unexpected.get(0).meaning() == Meaning.FAILED ? "failure" : "error";
+        }
+    }
+
+    private static void suite(XMLStreamWriter xml, CampaignReport report) throws XMLStreamException {
+        List<ScenarioTest> tests = report.plan().cases().stream()
+                .map(CampaignCase::scenario)
+                .distinct()
+                .map(name -> ScenarioTest.of(name, report))
+                .toList();
+        List<String> elements = tests.stream().map(ScenarioTest::element).toList();
         xml.writeStartElement("testsuite");
         xml.writeAttribute("name", "sunder campaign");
-        xml.writeAttribute("tests", Integer.toString(results.size() + notRun.size()));
-        xml.writeAttribute("failures", Long.toString(failures));
-        xml.writeAttribute("errors", Long.toString(errors));
-        xml.writeAttribute("skipped", Integer.toString(notRun.size()));
-        xml.writeAttribute(
-                "time",
-                seconds(results.stream().mapToDouble(CaseResult::seconds).sum()));
-        for (CaseResult result : results) {
-            testCase(xml, result);
-        }
-        for (CaseKey key : notRun) {
-            begin(xml, key, 0);
-            xml.writeEmptyElement("skipped");
-            xml.writeAttribute("message", "not run");
-            xml.writeEndElement();
+        xml.writeAttribute("tests", Integer.toString(tests.size()));
+        xml.writeAttribute("failures", Integer.toString(Collections.frequency(elements, "failure")));
+        xml.writeAttribute("errors", Integer.toString(Collections.frequency(elements, "error")));
+        xml.writeAttribute("skipped", Integer.toString(Collections.frequency(elements, "skipped")));
+        xml.writeAttribute("time", seconds(report.results()));
+        for (ScenarioTest test : tests) {
+            testCase(xml, test, report);
         }
         xml.writeCharacters("\n");
         xml.writeEndElement();
     }
 
-    private static long count(List<CaseResult> results, Meaning meaning) {
-        return results.stream().filter(result -> result.meaning() == meaning).count();
-    }
-
-    private static void testCase(XMLStreamWriter xml, CaseResult result) throws XMLStreamException {
-        begin(xml, result.key(), result.seconds());
-        if (result.meaning() != Meaning.AS_EXPECTED) {
-            xml.writeCharacters("\n    ");
-            xml.writeStartElement(result.meaning() == Meaning.FAILED ? "failure" : "error");
-            xml.writeAttribute("type", plain(type(result)));
-            xml.writeAttribute("message", plain(message(result)));
-            xml.writeCharacters(plain(result.folder()));
-            xml.writeEndElement();
-            xml.writeCharacters("\n  ");
-        }
-        xml.writeEndElement();
-    }
-
-    private static void begin(XMLStreamWriter xml, CaseKey key, double seconds) throws XMLStreamException {
+    private static void testCase(XMLStreamWriter xml, ScenarioTest test, CampaignReport report)
+            throws XMLStreamException {
         xml.writeCharacters("\n  ");
         xml.writeStartElement("testcase");
-        xml.writeAttribute("classname", "sunder." + plain(key.scenario()));
-        xml.writeAttribute("name", "seed " + key.seed());
-        xml.writeAttribute("time", seconds(seconds));
+        xml.writeAttribute("classname", "sunder");
+        xml.writeAttribute("name", plain(test.name));
+        xml.writeAttribute("time", seconds(test.results));
+        if (!test.unexpected.isEmpty()) {
+            xml.writeStartElement(test.element());
+            xml.writeAttribute("type", plain(type(test.unexpected.get(0))));
+            xml.writeAttribute("message", plain(test.unexpected.get(0).reason()));
+            xml.writeCharacters(
+                    test.unexpected.size() + " of " + test.results.size() + " seeds did not end as expected\n");
+            for (CaseResult result : test.unexpected) {
+                xml.writeCharacters("\n" + plain(report.account(result)) + "\n");
+            }
+            xml.writeEndElement();
+        } else if (test.notRun > 0) {
+            xml.writeEmptyElement(test.element());
+            xml.writeAttribute(
+                    "message", test.notRun + " of " + (test.notRun + test.results.size()) + " seeds not run");
+        }
+        xml.writeEndElement();
     }
 
     private static String type(CaseResult result) {
@@ -94,13 +114,11 @@ public final class JUnitXml {
                 : result.violations().keySet().iterator().next();
     }
 
-    private static String message(CaseResult result) {
-        String text = result.ending().json() + ", expected " + result.expected().json();
-        return result.message().isEmpty() ? text : text + ": " + result.message();
-    }
-
-    private static String seconds(double seconds) {
-        return String.format(Locale.ROOT, "%.3f", seconds);
+    private static String seconds(List<CaseResult> results) {
+        return String.format(
+                Locale.ROOT,
+                "%.3f",
+                results.stream().mapToDouble(CaseResult::seconds).sum());
     }
 
     /** Without the characters that XML can't have at all. */

@@ -151,7 +151,8 @@ public final class ResultFile {
                     violations,
                     node.path("message").asString(""),
                     node.path("seconds").asDouble(0),
-                    node.path("folder").asString(""));
+                    node.path("folder").asString(""),
+                    node.path("details").valueStream().map(JsonNode::asString).toList());
         } catch (StreamReadException e) {
             // Its message can name a place in a source that it doesn't know.
             throw damaged(number, "not JSON", e);
@@ -177,6 +178,7 @@ public final class ResultFile {
                 .put("expected", result.expected().json());
         ObjectNode violations = node.putObject("violations");
         result.violations().forEach(violations::put);
+        result.details().forEach(line -> node.withArrayProperty("details").add(line));
         return node.put("message", result.message())
                 .put("seconds", Math.round(result.seconds() * 10) / 10.0)
                 .put("folder", result.folder())

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 
 /** The folders of a store of runs, of which only those are kept that are evidence. */
 public final class RunFolders {
-    /** What a person or a tool reads of a run, the shortest first. */
+    /** What a person or a tool reads of a run, the best first. */
     private static final List<String> READ =
-            List.of("verdict.json", "history.jsonl.zst", "schedule.yaml", "sunder.log");
+            List.of("report.html", "verdict.json", "history.jsonl.zst", "schedule.yaml", "sunder.log");
 
     private final Path root;
 
@@ -81,6 +81,20 @@ public final class RunFolders {
             RunDirectory.mendLatest(scenario);
         }
         RunDirectory.mendLatest(root);
+    }
+
+    /** Removes the links {@code latest}: whoever packs the folder as a CI artefact follows them, and packs a run three times. */
+    public void unlink() {
+        for (Path folder :
+                Stream.concat(Stream.of(root), folders(root).stream()).toList()) {
+            try {
+                if (Files.isSymbolicLink(folder.resolve("latest"))) {
+                    Files.delete(folder.resolve("latest"));
+                }
+            } catch (IOException e) {
+                throw new RunException(folder + " can't be changed: " + IoReason.of(e), e);
+            }
+        }
     }
 
     private static List<Path> folders(Path folder) {

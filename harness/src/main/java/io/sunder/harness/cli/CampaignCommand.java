@@ -8,6 +8,7 @@ import io.sunder.harness.campaign.CampaignRunner.KeepPolicy;
 import io.sunder.harness.campaign.CampaignSettings;
 import io.sunder.harness.campaign.CaseResult;
 import io.sunder.harness.campaign.Comparison;
+import io.sunder.harness.campaign.Nights;
 import io.sunder.harness.campaign.ResultFile;
 import io.sunder.harness.campaign.RunFolders;
 import io.sunder.harness.campaign.RunFolders.FolderLock;
@@ -190,8 +191,11 @@ final class CampaignCommand implements Callable<Integer> {
         CampaignSettings settings = new CampaignSettings(folder);
         RunFolders runs = new RunFolders(folder.resolve("runs"));
         runs.requireOwn(results.exists() || settings.exist());
+        Nights before = fresh ? Nights.read(folder).closed() : Nights.read(folder);
+        Nights nights = compare.map(Nights::read).map(before::after).orElse(before);
         if (fresh) {
             results.clear();
+            nights.write(folder);
         }
         if (!results.exists()) {
             settings.clear();
@@ -209,7 +213,8 @@ final class CampaignCommand implements Callable<Integer> {
             Optional<Comparison> comparison = compare.map(other -> Comparison.of(
                     other.toString(), earlier, all, new CampaignSettings(other).differences(plan.settings())));
             CampaignReport report = CampaignReport.of(plan, results, runs, comparison, Instant.now());
-            CampaignJobs.summarise(folder, report, console, System.getenv());
+            runs.unlink();
+            CampaignJobs.summarise(folder, report, nights.with(results.last(), report.at()), console, System.getenv());
             return end.exitWith(CampaignJobs.exitCode(all, plan.cases().size()));
         }
     }

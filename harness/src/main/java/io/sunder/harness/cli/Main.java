@@ -7,6 +7,7 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryRecorder.HistoryWriteException;
+import io.sunder.histories.verdict.Printable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,7 +28,11 @@ import picocli.CommandLine.UnmatchedArgumentException;
             ReplayCommand.class,
             ShrinkCommand.class,
             CheckCommand.class,
+            OpenCommand.class,
+            ReportCommand.class,
+            ServeCommand.class,
             ExplainCommand.class,
+            DumpCommand.class,
             SliceCommand.class,
             ImportCommand.class,
             ExportCommand.class,
@@ -103,14 +108,16 @@ public final class Main implements Runnable {
             error.printStackTrace(line.getErr());
         }
         if (error instanceof ScenarioException || error instanceof HistoryException) {
-            line.getErr().println("sunder: " + error.getMessage());
+            line.getErr().println(Printable.lines("sunder: " + error.getMessage(), false));
             return ExitCode.USAGE;
         }
         boolean ours = error instanceof RunException
                 || error instanceof ClusterException
                 || error instanceof LinkException
                 || error instanceof HistoryWriteException;
-        line.getErr().println("sunder: " + (ours ? error.getMessage() : "unexpected error: " + error));
+        line.getErr()
+                .println(Printable.lines(
+                        "sunder: " + (ours ? error.getMessage() : "unexpected error: " + error), false));
         if (!ours && !debug) {
             line.getErr().println("        (with --debug it says where)");
         }

@@ -88,6 +88,11 @@ final class RunCommand implements Callable<Integer> {
     private LinkEngine toxiproxy = new LinkEngine.Fitting();
 
     @Option(
+            names = "--keep-data",
+            description = "Keep the brokers' log segments however large they are, and dump them whole.")
+    private boolean keepData;
+
+    @Option(
             names = "--ready-timeout",
             paramLabel = "TIME",
             defaultValue = "60s",
@@ -178,17 +183,22 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** What happens in here is told and decided before the shutdown may go on, which ends the JVM at once. */
-    private static int conduct(RunSettings settings, Console console, Interruption stop, OrderlyEnd end)
+    private int conduct(RunSettings settings, Console console, Interruption stop, OrderlyEnd end)
             throws InterruptedException {
         try {
-            ScenarioRun.Result result = new ScenarioRun(settings, console, stop, Clock.system()).execute(Instant.now());
+            ScenarioRun.Result result = new ScenarioRun(settings, console, stop, Clock.system())
+                    .keepingData(keepData)
+                    .execute(Instant.now());
             console.say("");
             console.say(VerdictText.render(result.verdict(), StandardOutput.colours()));
             String expected = settings.scenario().expect();
             if (!result.verdict().outcome().json().equals(expected)) {
-                console.say("expected   " + expected + " (says the scenario)");
+                console.say("expected   " + expected + " (says the scenario, of a broker without bugs)");
             }
-            console.say("see        " + result.directory().path());
+            console.say("see        "
+                    + (Files.exists(result.directory().page())
+                            ? result.directory().page()
+                            : result.directory().path()));
             return end.exitWith(ExitCode.of(result.verdict().outcome()));
         } catch (StoppedException e) {
             console.say("sunder: " + e.getMessage());

@@ -1,6 +1,7 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.report.Console;
+import io.sunder.histories.verdict.Printable;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -13,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Standard output that knows whether anything was lost: a {@link PrintStream} tells nobody that the disk is full. */
 final class StandardOutput extends FilterOutputStream {
     private static final int STANDARD_COLUMNS = 160;
+    private static final int STANDARD_ROWS = 24;
     private static final Path SELF = Path.of("/proc/self/fd/1");
 
     private volatile Optional<IOException> failure = Optional.empty();
@@ -37,8 +40,24 @@ final class StandardOutput extends FilterOutputStream {
     /** Takes the place of {@link System#out}. */
     static StandardOutput install() {
         StandardOutput output = new StandardOutput();
-        System.setOut(new PrintStream(new BufferedOutputStream(output, 1 << 13), true, encoding()));
+        System.setOut(printable(new BufferedOutputStream(output, 1 << 13), colours()));
+        System.setErr(printable(System.err, false));
         return output;
+    }
+
+    /** Whatever text a command prints may come from a history. Bytes, as those of an export, pass as they are. */
+    private static PrintStream printable(OutputStream out, boolean colours) {
+        return new PrintStream(out, true, encoding()) {
+            @Override
+            public void print(@Nullable String text) {
+                super.print(Printable.lines(String.valueOf(text), colours));
+            }
+
+            @Override
+            public void print(@Nullable Object value) {
+                print(String.valueOf(value));
+            }
+        };
     }
 
     /** What the JVM has found out about the terminal, or else about the locale. */
@@ -123,8 +142,10 @@ final class StandardOutput extends FilterOutputStream {
 
     /** A console on this or another stream; what was found out about standard output holds for that only. */
     static Console console(PrintStream out) {
+        int rows = Integer.getInteger("sunder.rows", 0);
         boolean terminal = out == System.out && isTerminal();
-        return new Console(out, terminal, terminal && colours(), columns());
+        return new Console(
+                out, terminal, terminal && colours(), columns(), rows < 3 ? STANDARD_ROWS : rows, System::nanoTime);
     }
 
     private static int columns() {

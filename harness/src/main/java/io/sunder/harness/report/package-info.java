@@ -1,5 +1,3 @@
-/** What a person sees while a run goes on and when it is over. Needs no cluster: only what it is handed. */
-@NullMarked
+/** What people see of runs: the terminal while one goes on, and pages that need nothing but a browser. No report needs a cluster. */
+@org.jspecify.annotations.NullMarked
 package io.sunder.harness.report;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.report.LiveStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,11 +12,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The partitions' states put together from the answers of several brokers, with who said so. */
 public final class ClusterView {
-    private static final int MOST_IN_WORDS = 4;
 
     /** Nothing known. */
     public static final ClusterView EMPTY = new ClusterView(new TreeMap<>());
@@ -130,17 +129,10 @@ public final class ClusterView {
         return event;
     }
 
-    /** The first few partitions for people, such as {@code orders-0 L2 isr 2,3}. */
-    List<String> inWords() {
-        return partitions.entrySet().stream()
-                .limit(MOST_IN_WORDS)
-                .map(partition ->
-                        partition.getKey() + words(partition.getValue().state()))
-                .toList();
-    }
-
-    private static String words(PartitionView view) {
-        String leader = view.leader().isPresent() ? " L" + view.leader().getAsInt() : " no leader";
-        return leader + " isr " + view.isr().stream().map(String::valueOf).collect(Collectors.joining(","));
+    List<LiveStatus.PartitionNow> forPeople() {
+        List<LiveStatus.PartitionNow> all = new ArrayList<>();
+        partitions.forEach((key, said) -> all.add(new LiveStatus.PartitionNow(
+                key, said.state.leader, said.state.epoch, said.state.isr, said.state.replicas.size())));
+        return all;
     }
 }

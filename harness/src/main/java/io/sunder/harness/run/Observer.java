@@ -5,9 +5,11 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -25,6 +27,7 @@ public final class Observer implements AutoCloseable {
     /** Between two questions to one broker, and between two views. */
     public static final Duration INTERVAL = Duration.ofMillis(150);
 
+    private static final Duration OFFSETS_INTERVAL = Duration.ofMillis(400);
     private static final Duration DEADLINE = Duration.ofMillis(500);
     /** An answer older than this says nothing about now. */
     private static final long FRESH_NANOS = Duration.ofMillis(700).toNanos();
@@ -37,6 +40,7 @@ public final class Observer implements AutoCloseable {
     private final Map<Integer, Answer> answers = new ConcurrentHashMap<>();
     private final ScheduledExecutorService threads;
     private final LongSupplier nanoTime;
+    private final Map<Integer, InetSocketAddress> brokers;
     private volatile ClusterView view = ClusterView.EMPTY;
 
     /**
@@ -46,8 +50,9 @@ public final class Observer implements AutoCloseable {
      */
     public Observer(Map<Integer, InetSocketAddress> brokers, List<String> topics, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+        this.brokers = Map.copyOf(brokers);
         List<String> watched = List.copyOf(topics);
-        this.threads = Executors.newScheduledThreadPool(brokers.size() + 1, task -> {
+        this.threads = Executors.newScheduledThreadPool(2 * brokers.size() + 2, task -> {
             Thread thread = new Thread(task, "observer");
             thread.setDaemon(true);
             return thread;
@@ -55,14 +60,42 @@ public final class Observer implements AutoCloseable {
         brokers.forEach((id, address) -> {
             ObserverConnection probe = new ObserverConnection(address, DEADLINE);
             probes.add(probe);
-            repeat(() -> probe.describe(watched)
-                    .ifPresent(states -> answers.put(id, new Answer(nanoTime.getAsLong(), states))));
+            repeat(
+                    INTERVAL,
+                    () -> probe.describe(watched)
+                            .ifPresent(states -> answers.put(id, new Answer(nanoTime.getAsLong(), states))));
         });
     }
 
     /** Starts handing a view to {@code recorder} every {@link #INTERVAL}, the empty view too. */
     public void start(Consumer<ClusterView> recorder) {
-        repeat(() -> recorder.accept(refresh()));
+        repeat(INTERVAL, () -> recorder.accept(refresh()));
+    }
+
+    /** Starts asking each broker for the log end offsets and high watermarks of its replicas, and hands on what has changed. */
+    void watchOffsets(List<String> keys, Consumer<Map<String, ?>> recorder) {
+        brokers.forEach((id, address) -> {
+            ObserverConnection probe = new ObserverConnection(address, DEADLINE);
+            probes.add(probe);
+            Map<String, Map<String, Number>> last = new HashMap<>();
+            repeat(OFFSETS_INTERVAL, () -> {
+                Map<String, Long> ends = probe.endOffsets(keys);
+                Map<String, Long> marks = ends.isEmpty() ? Map.of() : probe.highWatermarks(ends);
+                Map<String, Map<String, Number>> changed = new TreeMap<>();
+                for (String key : keys) {
+                    Map<String, Number> row = new LinkedHashMap<>(Map.of("replica", id));
+                    Optional.ofNullable(ends.get(key))
+                            .ifPresent(end -> row.put("leo", Math.max(end, marks.getOrDefault(key, end))));
+                    Optional.ofNullable(marks.get(key)).ifPresent(mark -> row.put("hw", mark));
+                    if ((ends.containsKey(key) || last.containsKey(key)) && !row.equals(last.put(key, row))) {
+                        changed.put(key, row);
+                    }
+                }
+                if (!changed.isEmpty()) {
+                    recorder.accept(changed);
+                }
+            });
+        });
     }
 
     /** The newest view. */
@@ -93,7 +126,8 @@ public final class Observer implements AutoCloseable {
         return merged;
     }
 
-    private void repeat(Runnable task) {
+    /** Runs a task again and again until this is closed. */
+    void repeat(Duration interval, Runnable task) {
         // The result is kept by the pool, which close() ends. A task that throws would never be run again.
         var unused = threads.scheduleWithFixedDelay(
                 () -> {
@@ -104,7 +138,7 @@ public final class Observer implements AutoCloseable {
                     }
                 },
                 0,
-                INTERVAL.toMillis(),
+                interval.toMillis(),
                 TimeUnit.MILLISECONDS);
     }
 

@@ -9,18 +9,23 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
-import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
-import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
@@ -37,6 +42,7 @@ final class ObserverConnection implements Closeable {
     private static final short METADATA_VERSION = 9;
 
     private static final short LIST_OFFSETS_VERSION = 5;
+    private static final short FETCH_VERSION = 12;
     private static final int MAX_ANSWER_BYTES = 64 * 1024 * 1024;
 
     private final InetSocketAddress broker;
@@ -77,21 +83,58 @@ final class ObserverConnection implements Closeable {
      * partition or gave no answer before the deadline.
      */
     OptionalLong endOffset(String key) {
-        int dash = key.lastIndexOf('-');
+        return endOffsets(List.of(key)).values().stream()
+                .mapToLong(Long::longValue)
+                .findFirst();
+    }
+
+    /** The same for several partitions, without those for which it would be empty. */
+    Map<String, Long> endOffsets(Collection<String> keys) {
+        Map<TopicPartition, ListOffsetsPartition> asked = new HashMap<>();
+        keys.stream()
+                .map(ObserverConnection::partition)
+                .forEach(partition -> asked.put(
+                        partition,
+                        new ListOffsetsPartition()
+                                .setPartitionIndex(partition.partition())
+                                .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)));
         ListOffsetsRequest request = ListOffsetsRequest.Builder.forReplica(
                         LIST_OFFSETS_VERSION, ListOffsetsRequest.DEBUGGING_REPLICA_ID)
-                .setTargetTimes(List.of(new ListOffsetsTopic()
-                        .setName(key.substring(0, dash))
-                        .setPartitions(List.of(new ListOffsetsPartition()
-                                .setPartitionIndex(Integer.parseInt(key.substring(dash + 1)))
-                                .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)))))
+                .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(asked))
                 .build(LIST_OFFSETS_VERSION);
-        return ask(request, ApiKeys.LIST_OFFSETS).stream()
+        Map<String, Long> ends = new HashMap<>();
+        ask(request, ApiKeys.LIST_OFFSETS).stream()
                 .flatMap(answer -> ((ListOffsetsResponse) answer).topics().stream())
-                .flatMap(topic -> topic.partitions().stream())
-                .filter(partition -> partition.errorCode() == 0)
-                .mapToLong(ListOffsetsPartitionResponse::offset)
-                .findFirst();
+                .forEach(topic -> topic.partitions().stream()
+                        .filter(partition -> partition.errorCode() == 0)
+                        .forEach(partition ->
+                                ends.put(topic.name() + "-" + partition.partitionIndex(), partition.offset())));
+        return ends;
+    }
+
+    /** The high watermarks of the broker's own replicas, as far as it tells them to a fetch at these end offsets (KIP-392). */
+    Map<String, Long> highWatermarks(Map<String, Long> ends) {
+        Map<TopicPartition, FetchRequest.PartitionData> asked =
+                new TreeMap<>(Comparator.comparing(TopicPartition::toString));
+        ends.forEach((key, end) -> asked.put(
+                partition(key), new FetchRequest.PartitionData(Uuid.ZERO_UUID, end, -1, 1, Optional.empty())));
+        Map<String, Long> marks = new HashMap<>();
+        ask(
+                        FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, asked)
+                                .setMaxBytes(1)
+                                .build(FETCH_VERSION),
+                        ApiKeys.FETCH)
+                .stream()
+                .flatMap(answer -> ((FetchResponse) answer).responseData(Map.of(), FETCH_VERSION).entrySet().stream())
+                .filter(told -> told.getValue().highWatermark() >= 0)
+                .forEach(told ->
+                        marks.put(told.getKey().toString(), told.getValue().highWatermark()));
+        return marks;
+    }
+
+    private static TopicPartition partition(String key) {
+        int dash = key.lastIndexOf('-');
+        return new TopicPartition(key.substring(0, dash), Integer.parseInt(key.substring(dash + 1)));
     }
 
     /** Whatever a broker under test answers, it is asked again; a late answer on this connection would be taken for the next question's. */

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ public final class RunDirectory {
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
     private static final Pattern NAME = Pattern.compile("[0-9]{8}T[0-9]{6}\\.[0-9]{3}Z");
     private static final String LATEST = "latest";
+    private static final String LIVE = "live.txt";
     private static final int TRIES = 100;
 
     private final Path path;
@@ -107,9 +109,26 @@ public final class RunDirectory {
     public static Stream<RunDirectory> named(String name, Path store) {
         Path given = Path.of(name);
         return Stream.of(given, store.resolve(given))
-                .flatMap(path -> Stream.of(path, path.resolve(LATEST)))
+                .flatMap(path -> Stream.concat(
+                        Stream.of(path, path.resolve(LATEST)), Stream.of(path).flatMap(RunDirectory::unlinked)))
                 .filter(Files::isDirectory)
                 .map(RunDirectory::of);
+    }
+
+    /** What {@code latest} would lead to where there are no links: in a campaign's folder, or one that came out of an archive. */
+    private static Stream<Path> unlinked(Path path) {
+        Path above = path.endsWith(LATEST) ? path.resolveSibling("") : path;
+        Path folder = Files.isDirectory(above.resolve("runs")) ? above.resolve("runs") : above;
+        try {
+            return above.toString().isEmpty() ? Stream.empty() : newest(folder).map(folder::resolve).stream();
+        } catch (IOException e) {
+            return Stream.empty();
+        }
+    }
+
+    /** When the run began, as its folder's name tells. */
+    public Instant began() {
+        return STAMP.parse(fileName(path), Instant::from);
     }
 
     /** Whether a folder of this name, inside one of a scenario's name, is a run's. */
@@ -241,6 +260,34 @@ public final class RunDirectory {
     /** The verdict. */
     public Path verdict() {
         return path.resolve("verdict.json");
+    }
+
+    /** The page that shows what happened. */
+    public Path page() {
+        return path.resolve("report.html");
+    }
+
+    /** Tells whoever watches the store what goes on. Nothing depends on it, so a failure is only logged. */
+    void showLive(List<String> screen) {
+        try {
+            WholeFile.write(path.resolve(LIVE), ProcessHandle.current().pid() + "\n" + String.join("\n", screen));
+        } catch (IOException e) {
+            LoggerFactory.getLogger(RunDirectory.class).debug("the progress can't be shown", e);
+        }
+    }
+
+    void endLive() {
+        var unused = path.resolve(LIVE).toFile().delete();
+    }
+
+    /** What the run shows at the moment; empty if it is over, or its process is gone. */
+    public Optional<String> live() {
+        try {
+            String[] parts = Files.readString(path.resolve(LIVE)).split("\n", 2);
+            return ProcessHandle.of(Long.parseLong(parts[0])).map(alive -> parts[parts.length - 1]);
+        } catch (IOException | NumberFormatException e) {
+            return Optional.empty();
+        }
     }
 
     /** The harness's own log. */

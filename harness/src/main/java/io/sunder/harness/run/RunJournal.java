@@ -6,6 +6,7 @@ import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,14 +21,17 @@ final class RunJournal implements AutoCloseable {
     private final Console console;
     private final Clock clock;
     private final long origin;
+    private final Instant started;
     private final HistoryRecorder recorder;
+    private boolean closed;
 
     RunJournal(Path file, HistoryHeader header, Console console, Clock clock) {
         this.file = file;
         this.console = console;
         this.clock = clock;
         this.origin = clock.nanoTime();
-        this.recorder = HistoryRecorder.create(file, header, () -> clock.nanoTime() - origin);
+        this.started = Instant.now();
+        this.recorder = HistoryRecorder.create(file, header.startedAt(started), () -> clock.nanoTime() - origin);
     }
 
     /** Takes the operations of clients. */
@@ -40,13 +44,27 @@ final class RunJournal implements AutoCloseable {
         return clock.nanoTime() - origin;
     }
 
+    /** The wall clock at the run's beginning. */
+    Instant started() {
+        return started;
+    }
+
     Duration elapsed() {
         return Duration.ofNanos(nanos());
     }
 
     /** What the observer sees, several times a second. */
-    void observed(ClusterView view) {
-        recorder.observe(view.toEvent());
+    synchronized void observed(ClusterView view) {
+        if (!closed) {
+            recorder.observe(view.toEvent());
+        }
+    }
+
+    /** What replicas tell of themselves, by key. The observer outlives the journal by a moment. */
+    synchronized void replicas(Map<String, ?> rows) {
+        if (!closed) {
+            recorder.observeReplicas(rows);
+        }
     }
 
     /** The cluster says that it does not have a partition any more. */
@@ -92,7 +110,8 @@ final class RunJournal implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
         recorder.close();
     }
 }

@@ -1,19 +1,25 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.evidence.NodeData;
+import io.sunder.harness.evidence.ServerLogs;
 import io.sunder.harness.fault.Administrator;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.nemesis.FaultScheduler;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.report.LiveStatus;
+import io.sunder.harness.report.RunPage;
 import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.run.RunDirectory.RunLog;
 import io.sunder.harness.run.Script.LiveRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.Target;
+import io.sunder.harness.target.WholeFile;
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.client.ClientDefaults;
@@ -22,10 +28,13 @@ import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import io.sunder.workloads.client.Recording.Totals;
 import io.sunder.workloads.workload.RunningWorkload;
 import io.sunder.workloads.workload.Workload;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +55,7 @@ public final class ScenarioRun {
     private final Console console;
     private final Interruption stop;
     private final Clock clock;
+    private boolean keepData;
 
     /**
      * A run that is about to begin.
@@ -62,6 +72,12 @@ public final class ScenarioRun {
         this.console = console;
         this.stop = stop;
         this.clock = clock;
+    }
+
+    /** Says whether the nodes' logs stay in the run's folder however large they are; else only their dumps do. */
+    public ScenarioRun keepingData(boolean keep) {
+        keepData = keep;
+        return this;
     }
 
     /**
@@ -91,20 +107,24 @@ public final class ScenarioRun {
         script.created(directory);
         RunDirectory.write(directory.scenario(), text);
         RunLog log = new RunLog(directory.log());
+        directory.showLive(List.of("starting the cluster"));
         try {
             try (TestBed bed = setUp(directory)) {
                 experiment(bed, directory, script);
             } catch (StoppedException e) {
+                condense(directory, List.of());
                 throw e;
             } catch (RuntimeException e) {
                 LOG.error("the run broke off", e);
                 return salvage(directory, e);
             }
             console.working("checking " + directory.history());
-            Verdict verdict = HistoryCheck.check(directory.history());
-            keep(directory, verdict);
-            return new Result(directory, verdict);
+            CheckedHistory checked = HistoryCheck.examine(directory.history());
+            keep(directory, checked.verdict());
+            report(directory, checked);
+            return new Result(directory, checked.verdict());
         } finally {
+            directory.endLive();
             log.close();
         }
     }
@@ -149,7 +169,17 @@ public final class ScenarioRun {
                     scenario, directory, admin.configurations(scenario.topics()), keepsEligibleLeaders(admin));
             try (RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
                 observer.start(journal::observed);
+                observer.watchOffsets(scenario.keys(), journal::replicas);
+                ServerLogs logs = new ServerLogs(
+                        directory.path(),
+                        bed.cluster().nodes(),
+                        settings.cluster().target().logPatterns(),
+                        journal.started(),
+                        settings.cluster().faultSupport().movableClocks(),
+                        (key, row) -> journal.replicas(Map.of(key, row)));
+                observer.repeat(TICK, () -> logs.look(journal.elapsed()));
                 work(bed, admin, observer, journal, directory, script);
+                besides("the nodes' last log lines", () -> logs.look(journal.elapsed()));
             }
         }
     }
@@ -210,7 +240,8 @@ public final class ScenarioRun {
             Duration length = scenario.limits().time();
             boolean cutShort;
             try {
-                watch(workload, nemesis, observer, journal, script);
+                watch(workload, nemesis, observer, journal, directory, script);
+                directory.showLive(List.of("healing, reading everything, checking"));
                 length = script.length(length, journal.elapsed());
                 cutShort = stop.isAsked();
                 if (cutShort) {
@@ -228,24 +259,34 @@ public final class ScenarioRun {
     }
 
     private void watch(
-            RunningWorkload workload, FaultScheduler nemesis, Observer observer, RunJournal journal, Script script)
+            RunningWorkload workload,
+            FaultScheduler nemesis,
+            Observer observer,
+            RunJournal journal,
+            RunDirectory directory,
+            Script script)
             throws InterruptedException {
         while (!script.isOver(journal.elapsed()) && !stop.await(TICK)) {
             journal.requireWritable();
             workload.failure().ifPresent(problem -> {
                 throw new RunException("the workload broke down: " + problem, problem);
             });
-            List<String> active = nemesis.struck().stream()
+            List<LiveStatus.FaultNow> active = nemesis.struck().stream()
                     .filter(fault -> fault.ended().isEmpty())
-                    .map(fault -> fault.id() + " (" + fault.kind() + ")")
+                    .map(fault -> new LiveStatus.FaultNow(
+                            fault.id(),
+                            fault.kind(),
+                            fault.targets(),
+                            fault.began(),
+                            fault.witness().isPresent()))
                     .toList();
-            console.live(new LiveStatus(
+            directory.showLive(console.live(new LiveStatus(
                     journal.elapsed(),
                     scenario.limits().time(),
                     tally(workload.stats().send()),
                     tally(workload.stats().poll()),
-                    observer.view().inWords(),
-                    active));
+                    observer.view().forPeople(),
+                    active)));
         }
     }
 
@@ -275,6 +316,33 @@ public final class ScenarioRun {
         end.gone().forEach(journal::gone);
     }
 
+    private void report(RunDirectory directory, CheckedHistory checked) {
+        condense(directory, checked.verdict().findings());
+        besides(
+                "the page",
+                () -> WholeFile.write(
+                        directory.page(),
+                        RunPage.of(checked, directory.history(), Optional.of(directory.path()), directory.path())));
+    }
+
+    private void condense(RunDirectory directory, List<Findings> findings) {
+        besides("the replicas' logs", () -> NodeData.condense(directory.path(), findings, keepData));
+    }
+
+    private interface Gathering {
+        void run() throws IOException;
+    }
+
+    /** Evidence that can't be had is told of, and costs no verdict. */
+    private void besides(String what, Gathering gathering) {
+        try {
+            gathering.run();
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("{} could not be kept", what, e);
+            console.say("note      " + what + " could not be kept: " + e);
+        }
+    }
+
     private static void keep(RunDirectory directory, Verdict verdict) {
         RunDirectory.write(directory.verdict(), verdict.toPrettyJson() + "\n");
     }
@@ -286,8 +354,10 @@ public final class ScenarioRun {
     private Result salvage(RunDirectory directory, RuntimeException problem) {
         if (Files.exists(directory.history())) {
             try {
-                Verdict verdict = HistoryCheck.check(directory.history());
+                CheckedHistory checked = HistoryCheck.examine(directory.history());
+                Verdict verdict = checked.verdict();
                 keepIfPossible(directory, verdict, problem);
+                report(directory, checked);
                 if (verdict.outcome() == Outcome.INVALID) {
                     console.say("note      the run broke off: " + problem.getMessage());
                     return new Result(directory, verdict);
@@ -295,6 +365,8 @@ public final class ScenarioRun {
             } catch (HistoryException e) {
                 problem.addSuppressed(e);
             }
+        } else {
+            condense(directory, List.of());
         }
         throw problem;
     }

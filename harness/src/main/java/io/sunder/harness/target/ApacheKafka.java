@@ -56,6 +56,11 @@ public sealed interface ApacheKafka extends Target {
     }
 
     @Override
+    default LogPatterns logPatterns() {
+        return LogPatterns.KAFKA;
+    }
+
+    @Override
     default Server server() {
         return new Server("kafka.Kafka", List.of(), 256, 192);
     }

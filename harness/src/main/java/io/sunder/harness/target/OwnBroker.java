@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Our own broker, which can be made to have real bugs. It takes the settings of Kafka's, and is started from its build. */
 public record OwnBroker() implements Target {
@@ -56,6 +57,17 @@ public record OwnBroker() implements Target {
     public Server server() {
         return new Server(
                 "io.sunder.broker.TargetBroker", List.of("-Dorg.slf4j.simpleLogger.logFile=System.out"), 96, 96);
+    }
+
+    @Override
+    public LogPatterns logPatterns() {
+        LogPatterns kafka = LogPatterns.KAFKA;
+        return new LogPatterns(
+                kafka.stamp(),
+                kafka.role(),
+                kafka.truncation(),
+                kafka.decisive(),
+                Pattern.compile(kafka.trouble() + "(?!.* is not a setting of this broker)"));
     }
 
     @Override

@@ -104,6 +104,9 @@ public interface Target {
 
     Image image();
 
+    /** Which lines of its nodes' logs are evidence. */
+    LogPatterns logPatterns();
+
     /** The arguments with which its server is a cluster by itself on port 9092 of a container; empty if it needs more for that. */
     default List<String> aloneInContainer() {
         return List.of();

@@ -2,6 +2,7 @@ package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.CampaignPlan.CaseKey;
 import io.sunder.harness.campaign.CaseResult.Ending;
+import java.util.List;
 import java.util.Map;
 
 /** Results for tests. */
@@ -20,7 +21,8 @@ final class Results {
                 Map.of("lost-write", 3L),
                 "value 7 <lost> & \"gone\"\u0001",
                 61.25,
-                "store/" + scenario);
+                "store/" + scenario,
+                List.of("around it: fault f1 (kill broker-1)"));
     }
 
     static CaseResult control(long seed, Ending ending) {

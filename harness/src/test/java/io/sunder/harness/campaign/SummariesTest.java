@@ -60,28 +60,56 @@ class SummariesTest {
     void junitXmlTellsFailuresFromErrors() throws Exception {
         Document xml = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
-                .parse(new InputSource(new StringReader(JUnitXml.of(RESULTS, List.of(new CaseKey("late", 9))))));
+                .parse(new InputSource(new StringReader(JUnitXml.of(withMore()))));
         Element suite = xml.getDocumentElement();
         assertEquals("testsuite", suite.getTagName());
-        assertEquals("6", suite.getAttribute("tests"));
+        assertEquals("4", suite.getAttribute("tests"));
         assertEquals("1", suite.getAttribute("skipped"));
         assertEquals("1", suite.getAttribute("failures"));
-        assertEquals("2", suite.getAttribute("errors"));
-        assertEquals(6, suite.getElementsByTagName("testcase").getLength());
+        assertEquals("1", suite.getAttribute("errors"));
+        assertEquals(4, suite.getElementsByTagName("testcase").getLength());
         Element late = (Element) suite.getElementsByTagName("skipped").item(0).getParentNode();
-        assertEquals("sunder.late", late.getAttribute("classname"));
+        assertEquals("late", late.getAttribute("name"));
         Element failure = (Element) suite.getElementsByTagName("failure").item(0);
         assertEquals("lost-write", failure.getAttribute("type"));
         assertEquals("invalid, expected valid: value 7 <lost> & \"gone\"?", failure.getAttribute("message"));
         Element failed = (Element) failure.getParentNode();
-        assertEquals("sunder.quickstart", failed.getAttribute("classname"));
-        assertEquals("seed 2", failed.getAttribute("name"));
-        assertEquals("61.250", failed.getAttribute("time"));
+        assertEquals("quickstart", failed.getAttribute("name"), "no seed is in a test's name");
+        assertEquals("131.250", failed.getAttribute("time"));
+        assertTellsTheFailure(failure.getTextContent());
+    }
+
+    private static CampaignReport withMore() {
+        CampaignReport base = report(Optional.empty());
+        List<CampaignCase> cases = new ArrayList<>(base.plan().cases());
+        cases.addAll(List.of(new CampaignCase("late", "", 9), new CampaignCase("unsure", "", 1)));
+        List<CaseResult> results = new ArrayList<>(RESULTS);
+        results.add(Results.without("unsure", 1, Ending.UNKNOWN));
+        return new CampaignReport(
+                base.at(),
+                new CampaignPlan(cases, "", Map.of(), List.of()),
+                results,
+                base.files(),
+                List.of(),
+                Optional.empty());
+    }
+
+    private static void assertTellsTheFailure(String text) {
+        for (String words : List.of(
+                "seed 2: invalid, expected valid: value 7 <lost>",
+                "fault f1 (kill broker-1)",
+                "try again: sunder run 'my scenarios/quickstart.yaml' --seed 2")) {
+            assertTrue(text.contains(words), text);
+        }
+    }
+
+    private static String page(CampaignReport report) {
+        return CampaignPage.of(report, new Nights(List.of(), List.of()).with(RESULTS, report.at()));
     }
 
     @Test
     void thePageEscapesWhatItShows() {
-        String page = CampaignPage.of(report(Optional.empty()));
+        String page = page(report(Optional.empty()));
         assertTrue(page.contains("5 of 7 cases run"));
         assertTrue(page.contains("value 7 &lt;lost&gt; &amp; &quot;gone&quot;"));
         assertFalse(page.contains("<lost>"));
@@ -89,11 +117,12 @@ class SummariesTest {
 
     @Test
     void thePageTellsWhatWasRunAndHowToLookIntoAFailure() {
-        String page = CampaignPage.of(report(Optional.empty()));
+        String page = page(report(Optional.empty()));
         assertTrue(page.contains("<p>2026-12-04 22:00 UTC, seeds 1..6: 5 of 7 cases run.</p>"), page);
         assertTrue(page.contains("not shown: 1 failed case"), page);
         assertTrue(page.contains("<td>quickstart</td><td>kafka:4.4.0</td><td>runtime process, {a=1}</td>"), page);
-        assertTrue(page.contains("<td>invalid, expected valid</td><td>lost-write 3</td>"), page);
+        assertTrue(page.contains("invalid, expected valid</span> lost-write 3"), page);
+        assertTrue(page.contains(">2026-12-04</th>") && page.contains("1 of 4 failed"), page);
         assertTrue(
                 page.contains("<code>sunder run 'my scenarios/quickstart.yaml' --seed 2 --target kafka</code>"), page);
         assertTrue(page.contains("<a href=\"runs/quickstart/x/verdict.json\">verdict.json</a>"), page);
@@ -113,7 +142,7 @@ class SummariesTest {
                                 + " not found before: lost-write",
                         "  other settings (now <x>): quickstart"),
                 comparison.text().lines().toList());
-        String page = CampaignPage.of(report(Optional.of(comparison)));
+        String page = page(report(Optional.of(comparison)));
         assertTrue(page.contains("<h2>Compared with &lt;nightly&gt;</h2>"), page);
         assertTrue(page.contains("<tr><td>quickstart</td><td>new</td>"), page);
         assertTrue(page.contains("<p>other settings (now &lt;x&gt;): quickstart</p>"), page);
@@ -135,6 +164,7 @@ class SummariesTest {
         GitHubNotes.summarise(report(Optional.empty()), Map.of("GITHUB_STEP_SUMMARY", summary.toString()));
         assertTrue(Files.readString(summary).contains("| quickstart | 1 | 1 | 1 | 1 | 1 of 2"));
         assertTrue(Files.readString(summary).contains("\n\nnot shown: 1 failed case\n"));
+        assertTellsTheFailure(Files.readString(summary));
         GitHubNotes.summarise(report(Optional.empty()), Map.of());
     }
 }

@@ -102,10 +102,12 @@ class CampaignIT {
         assertEquals(ExitCode.INVALID, ended.exitCode(), ended.output());
         assertContains(
                 Files.readString(folder.resolve("nightly/junit.xml")),
-                "tests=\"4\" failures=\"" + failed + "\" errors=\"" + (4 - failed - ok) + "\"");
+                "tests=\"2\" failures=\"1\" errors=\"" + (ok == 2 ? 0 : 1) + "\"");
         String page = Files.readString(folder.resolve("nightly/summary.html"));
         assertContains(page, "in-vain");
         assertContains(page, "calm");
+        assertContains(page, "Z/report.html");
+        assertFalse(Files.exists(folder.resolve("nightly/runs/latest")), "an artefact would have the run twice");
         try (Stream<Path> kept = Files.list(folder.resolve("nightly/runs/in-vain"))) {
             // Neither case is as expected, and what was broken off is gone.
             assertEquals(2, kept.filter(CampaignIT::isRun).count());

@@ -72,7 +72,7 @@ abstract class KafkaMachineFaults {
                 assertTrue(full.witness().orElseThrow().startsWith("the disk of broker-3 was filled to its last byte"));
                 await().atMost(SOON).until(() -> roles.isr("orders-0").size() == 3);
                 send(producer, 5);
-                assumeTrue(clocked, "there is no libfaketime, see .ci/faketime");
+                assumeTrue(clocked, "there is no libfaketime, see .ci/install");
                 aFastClockStampsRecords(running, roles, producer);
             }
         }

@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.report.Console.Colour;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ConsoleTest {
@@ -16,7 +19,7 @@ class ConsoleTest {
     private final AtomicLong now = new AtomicLong(17);
 
     private Console console(boolean terminal) {
-        return new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8), terminal, false, 20, now::get);
+        return new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8), terminal, false, 20, 5, now::get);
     }
 
     private String printed() {
@@ -42,5 +45,20 @@ class ConsoleTest {
 
         assertFalse(printed().contains("all of it"), printed());
         assertTrue(printed().endsWith("\u001b[2Kready\n"), printed());
+    }
+
+    @Test
+    void aScreenFitsTheTerminalAndIsWipedWhole() {
+        Console console = console(true);
+        console.screen(
+                Stream.of("a\u001b[2J", "b", "c", "d", "e").map(Colour.RED::of).toList());
+        console.say("over");
+        assertEquals("a\\u001b[2J\nb\nc\nand 2 more\r\u001b[2K" + "\u001b[A\u001b[2K".repeat(3) + "over\n", printed());
+    }
+
+    @Test
+    void aLogGetsNoScreen() {
+        console(false).screen(List.of(Colour.RED.of("a")));
+        assertEquals("", printed());
     }
 }

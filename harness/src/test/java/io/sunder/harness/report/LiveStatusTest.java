@@ -2,28 +2,46 @@ package io.sunder.harness.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.sunder.harness.report.LiveStatus.Tally;
+import io.sunder.harness.report.Console.ScreenLine;
+import io.sunder.harness.report.LiveStatus.FaultNow;
+import io.sunder.harness.report.LiveStatus.PartitionNow;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class LiveStatusTest {
     @Test
     void showsRatesSinceTheLineBefore() {
-        LiveStatus before = status(10, 5_000, List.of());
-
         assertEquals(
-                "0:12/0:45  acked 6,000 (500/s) fail 1 info 2  polls 9 (0/s)  orders-0 L2 isr 2,3  ! f1 kill broker-1",
-                status(12, 6_000, List.of("f1 kill broker-1")).line(before));
+                "0:12/0:48  acked 6,000 (500/s) failed 1 unknown 2  polls 9 (0/s)  orders-0 L2 isr 2,3, orders-1 no leader isr 1  ! f1 (kill)",
+                status(12, 6_000).line(status(10, 5_000)));
     }
 
-    private static LiveStatus status(int seconds, long acknowledged, List<String> faults) {
+    @Test
+    void theScreenHasALineForEachFaultAndPartitionTroubleFirst() {
+        assertEquals(
+                List.of(
+                        "[######------------------] 0:12, 0:36 left",
+                        "sends     6,000 (500/s) failed 1 unknown 2",
+                        "polls     9 (0/s)",
+                        "fault     f1: kill broker-1, for 3 s",
+                        "orders-1  no leader, epoch 4, ISR 1 (1 of 3)",
+                        "orders-0  leader 2, epoch 1, ISR 2,3 (2 of 3)"),
+                status(12, 6_000).screen(status(10, 5_000)).stream()
+                        .map(ScreenLine::text)
+                        .toList());
+    }
+
+    private static LiveStatus status(int seconds, long acknowledged) {
         return new LiveStatus(
                 Duration.ofSeconds(seconds),
-                Duration.ofSeconds(45),
-                new Tally(acknowledged, 1, 2),
-                new Tally(9, 0, 0),
-                List.of("orders-0 L2 isr 2,3"),
-                faults);
+                Duration.ofSeconds(48),
+                new LiveStatus.Tally(acknowledged, 1, 2),
+                new LiveStatus.Tally(9, 0, 0),
+                List.of(
+                        new PartitionNow("orders-0", OptionalInt.of(2), 1, List.of(2, 3), 3),
+                        new PartitionNow("orders-1", OptionalInt.empty(), 4, List.of(1), 3)),
+                List.of(new FaultNow("f1", "kill", List.of("broker-1"), Duration.ofSeconds(9), true)));
     }
 }

@@ -1,0 +1,150 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.evidence.ReplicaDump;
+import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.yaml.Suggestion;
+import io.sunder.histories.history.IoReason;
+import io.sunder.histories.verdict.Extent.OffsetRange;
+import io.sunder.histories.verdict.Printable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code sunder dump}: what replicas had on disk when a run ended. */
+@Command(
+        name = "dump",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Shows the log of a partition as each broker had it on disk at the end of a run.",
+            "Of a large log a run keeps the batches around anomalies, elections and both ends; all with --keep-data.",
+            ""
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  sunder dump latest --node 2 orders-0",
+            "  sunder dump latest orders-0 --offset 1009"
+        })
+final class DumpCommand implements Callable<Integer> {
+    private static final String ROW = "%-15s %5s %10s %8s %10s  %-13s %s";
+    private static final int NEIGHBOURS = 3;
+    private static final int VALUES = 4;
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
+
+    @Parameters(index = "0", paramLabel = "RUN", description = "A run, such as latest.")
+    private String run = "";
+
+    @Parameters(index = "1", paramLabel = "PARTITION", description = "A topic-partition, such as orders-0.")
+    private String key = "";
+
+    @Option(names = "--node", paramLabel = "ID", description = "Only the replica of this node.")
+    private Optional<Integer> node = Optional.empty();
+
+    @Option(names = "--offset", paramLabel = "N", description = "Only the batches around this offset.")
+    private Optional<Long> offset = Optional.empty();
+
+    @Option(names = "--json", description = "Print one JSON object for each batch, with all values.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        Path folder = RunDirectory.named(run, Path.of("store"))
+                .filter(one -> Files.exists(one.scenario()))
+                .findFirst()
+                .orElseThrow(() -> wrong("there is no run " + run))
+                .path();
+        try {
+            for (Map.Entry<Integer, Path> file : replicas(folder).entrySet()) {
+                print(file.getKey(), ReplicaDump.read(file.getValue()));
+            }
+            return ExitCode.VALID;
+        } catch (IOException e) {
+            throw wrong(IoReason.of(e));
+        }
+    }
+
+    private Map<Integer, Path> replicas(Path folder) throws IOException {
+        Map<String, SortedMap<Integer, Path>> all = ReplicaDump.files(folder);
+        Map<Integer, Path> replicas = all.get(key);
+        if (replicas == null) {
+            throw wrong(
+                    all.isEmpty()
+                            ? folder + " has no replicas' logs; a run keeps them when it ends"
+                            : "the run has no partition " + key + "; " + Suggestion.of(key, all.keySet()) + "it has "
+                                    + String.join(", ", all.keySet()));
+        }
+        if (node.isPresent() && !replicas.containsKey(node.get())) {
+            throw wrong("node " + node.get() + " has no replica of " + key + "; these have: " + replicas.keySet());
+        }
+        return node.map(id -> Map.of(id, replicas.get(id))).orElse(replicas);
+    }
+
+    private void print(int id, ReplicaDump dump) {
+        List<DumpedBatch> batches = offset.map(at -> around(dump.batches(), at)).orElse(dump.batches());
+        if (json) {
+            batches.forEach(batch -> System.out.println(
+                    JsonMapper.shared().<ObjectNode>valueToTree(batch).put("node", id)));
+            return;
+        }
+        System.out.println(key + " on node " + id + ": first offset " + dump.start() + ", log end offset " + dump.end()
+                + ", " + dump.total() + " batches");
+        System.out.println("leader-epoch-checkpoint: "
+                + dump.epochs().stream().map(epoch -> "epoch " + epoch).collect(Collectors.joining(", ")));
+        dump.damage().forEach(damage -> System.out.println("damaged: " + damage));
+        System.out.println(ROW.formatted("offsets", "epoch", "producer", "sequence", "CRC", "transaction", "values"));
+        for (int i = 0; i < batches.size(); i++) {
+            long skipped =
+                    i == 0 ? 0 : batches.get(i).number() - batches.get(i - 1).number() - 1;
+            if (skipped > 0) {
+                System.out.println("... " + skipped + " batches were not kept ('sunder run --keep-data' keeps all)");
+            }
+            System.out.println(line(batches.get(i)).stripTrailing());
+        }
+        System.out.println();
+    }
+
+    private static List<DumpedBatch> around(List<DumpedBatch> all, long at) {
+        int before = (int) all.stream().takeWhile(batch -> batch.last() < at).count();
+        return all.subList(Math.max(0, before - NEIGHBOURS), Math.min(all.size(), before + NEIGHBOURS + 1));
+    }
+
+    private String line(DumpedBatch batch) {
+        String values = batch.values().values().stream()
+                        .limit(VALUES)
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(" "))
+                + (batch.values().size() > VALUES ? " ..." : "")
+                + offset.filter(batch.values()::containsKey)
+                        .map(at -> "  <- offset " + at + " is " + batch.values().get(at))
+                        .orElse("");
+        return ROW.formatted(
+                new OffsetRange(batch.first(), batch.last()),
+                batch.epoch(),
+                batch.producer() < 0 ? "-" : batch.producer() + "/" + batch.producerEpoch(),
+                batch.sequence() < 0 ? "-" : batch.sequence(),
+                batch.crc(),
+                batch.transaction().isEmpty() ? "-" : batch.transaction(),
+                batch.intact() ? values : "(the CRC does not match)");
+    }
+
+    private ParameterException wrong(String words) {
+        return new ParameterException(command.commandLine(), Printable.line(words));
+    }
+}

@@ -1,0 +1,99 @@
+package io.sunder.harness.evidence;
+
+import io.sunder.harness.cluster.DirectoryTree;
+import io.sunder.harness.cluster.NodeFiles;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Findings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Turns the data directories of a run's stopped nodes into evidence. As Kafka leaves them they take 200 MB in an archive, nearly all of
+ * it zeros in index files.
+ */
+public final class NodeData {
+    /** A node whose logs have fewer bytes keeps them, and their dumps are whole. */
+    private static final long SMALL = 300_000;
+
+    /** Of a long range of offsets with findings, so many at each end are dumped. */
+    private static final int EDGE = 200;
+
+    private static final int MOST_RANGES = 50;
+
+    private NodeData() {}
+
+    /**
+     * Writes a {@link ReplicaDump} of each replica, then removes index files, and logs that don't fit a small folder.
+     *
+     * @param run the run's folder
+     * @param findings what the dumps are to show
+     * @param keep whether all logs stay, and are dumped whole
+     */
+    public static void condense(Path run, List<Findings> findings, boolean keep) throws IOException {
+        for (Path node : list(run.resolve("nodes"))) {
+            long room = keep ? Long.MAX_VALUE : SMALL;
+            // By name the internal topics come early, of which a dump tells the least.
+            for (Path partition : list(new NodeFiles(node).data())) {
+                if (Files.isDirectory(partition)) {
+                    String key = partition.getFileName().toString();
+                    long bytes = dropIndexes(partition);
+                    boolean fits = bytes <= room;
+                    ReplicaDump.of(partition, fits ? (first, last) -> true : matters(key, findings))
+                            .write(run, node.getFileName().toString(), key);
+                    if (fits) {
+                        room -= bytes;
+                    } else {
+                        DirectoryTree.delete(partition);
+                    }
+                }
+            }
+        }
+    }
+
+    /** A broker builds them again. Returns the bytes of what is left. */
+    private static long dropIndexes(Path partition) throws IOException {
+        long bytes = 0;
+        for (Path file : list(partition)) {
+            if (file.getFileName().toString().matches("\\d+\\.(time)?index(\\.\\w+)?")) {
+                Files.delete(file);
+            } else {
+                bytes += Files.size(file);
+            }
+        }
+        return bytes;
+    }
+
+    private static BiPredicate<Long, Long> matters(String key, List<Findings> findings) {
+        NavigableSet<Long> offsets = new TreeSet<>();
+        findings.stream()
+                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION
+                        || found.kind().followsTruncation())
+                .flatMap(found -> found.extents().stream())
+                .filter(extent -> extent.key().equals(key))
+                .flatMap(extent -> extent.offsets().stream().limit(MOST_RANGES))
+                .forEach(range -> {
+                    for (long step = 0; step < EDGE && step <= range.last() - range.first(); step++) {
+                        offsets.add(range.first() + step);
+                        offsets.add(range.last() - step);
+                    }
+                });
+        return (first, last) ->
+                first <= last && !offsets.subSet(first, true, last, true).isEmpty();
+    }
+
+    /** What is in a folder, by name; nothing if it is none. */
+    static List<Path> list(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.sorted().toList();
+        }
+    }
+}

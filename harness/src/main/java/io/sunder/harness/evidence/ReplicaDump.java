@@ -1,0 +1,261 @@
+package io.sunder.harness.evidence;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What one replica had on disk when its run ended, without the records' bytes: {@code replicas/broker-2/orders-0.json.gz}.
+ *
+ * @param start its first offset
+ * @param end its log end offset
+ * @param total how many batches it had
+ * @param epochs the entries of its {@code leader-epoch-checkpoint}
+ * @param batches those that were kept, in order
+ * @param damage what could not be read, a sentence each
+ */
+public record ReplicaDump(
+        long start, long end, long total, List<EpochStart> epochs, List<DumpedBatch> batches, List<String> damage) {
+    private static final String FOLDER = "replicas";
+    private static final String SUFFIX = ".json.gz";
+
+    /** How many batches are kept on either side of one that matters. */
+    private static final int AROUND = 20;
+
+    /** A leader epoch and the offset at which it starts. */
+    public record EpochStart(long epoch, long offset) {
+        @Override
+        public String toString() {
+            return epoch + " from " + offset;
+        }
+    }
+
+    /**
+     * One record batch.
+     *
+     * @param number its place in the log, from 0
+     * @param epoch the leader epoch
+     * @param intact whether its bytes have its CRC
+     * @param transaction empty, {@code open}, {@code committed}, {@code aborted}, or what a control batch is: {@code COMMIT marker}
+     * @param values by offset, as the history has them; none in internal topics
+     */
+    public record DumpedBatch(
+            long number,
+            long first,
+            long last,
+            int epoch,
+            long producer,
+            int producerEpoch,
+            int sequence,
+            long crc,
+            boolean intact,
+            String transaction,
+            Map<Long, Long> values) {
+        private DumpedBatch ended(String outcome) {
+            return new DumpedBatch(
+                    number, first, last, epoch, producer, producerEpoch, sequence, crc, intact, outcome, values);
+        }
+    }
+
+    /** The batch that has an offset, if it was kept. */
+    public Optional<DumpedBatch> at(long offset) {
+        return batches.stream()
+                .filter(batch -> batch.first <= offset && offset <= batch.last)
+                .findFirst();
+    }
+
+    /**
+     * Reads a partition's folder in Kafka's format. Keeps the batches that matter, those around them, around each change of the
+     * leader epoch and at both ends, and the markers of their transactions.
+     *
+     * @param matters is asked with a batch's first and last offset
+     */
+    static ReplicaDump of(Path partition, BiPredicate<Long, Long> matters) throws IOException {
+        Excerpt excerpt =
+                new Excerpt(matters, !partition.getFileName().toString().startsWith("__"));
+        List<String> damage = new ArrayList<>();
+        for (Path segment : NodeData.list(partition)) {
+            if (segment.toString().endsWith(".log")) {
+                try (FileChannel file = FileChannel.open(segment)) {
+                    MemoryRecords records =
+                            MemoryRecords.readableRecords(file.map(FileChannel.MapMode.READ_ONLY, 0, file.size()));
+                    long read = 0;
+                    for (RecordBatch batch : records.batches()) {
+                        excerpt.add(batch);
+                        read += batch.sizeInBytes();
+                    }
+                    if (read < records.sizeInBytes()) {
+                        damage.add(segment.getFileName() + " ends with " + (records.sizeInBytes() - read)
+                                + " bytes that are no batch");
+                    }
+                } catch (KafkaException e) {
+                    damage.add(segment.getFileName() + " can't be read beyond offset " + excerpt.end + ": "
+                            + e.getMessage());
+                }
+            }
+        }
+        List<DumpedBatch> kept = excerpt.finish();
+        return new ReplicaDump(
+                kept.isEmpty() ? 0 : kept.get(0).first,
+                excerpt.end,
+                excerpt.total,
+                epochs(partition.resolve("leader-epoch-checkpoint")),
+                kept,
+                damage);
+    }
+
+    private static List<EpochStart> epochs(Path checkpoint) throws IOException {
+        String text = Files.isRegularFile(checkpoint) ? Files.readString(checkpoint, StandardCharsets.ISO_8859_1) : "";
+        return Pattern.compile("(?m)^(\\d{1,18}) (\\d{1,18})$")
+                .matcher(text)
+                .results()
+                .map(entry -> new EpochStart(Long.parseLong(entry.group(1)), Long.parseLong(entry.group(2))))
+                .toList();
+    }
+
+    private static final class Excerpt {
+        private final BiPredicate<Long, Long> matters;
+        private final boolean withValues;
+        private final NavigableMap<Long, DumpedBatch> kept = new TreeMap<>();
+        /** The newest batches, kept on trial: they go unless one that matters comes soon. */
+        private final Deque<Long> onTrial = new ArrayDeque<>();
+        /** By producer, the number of the first batch of its open transaction. */
+        private final Map<Long, Long> open = new HashMap<>();
+
+        private long keepUntil;
+        private long total;
+        private long end;
+        private int epoch = Integer.MIN_VALUE;
+
+        Excerpt(BiPredicate<Long, Long> matters, boolean withValues) {
+            this.matters = matters;
+            this.withValues = withValues;
+        }
+
+        void add(RecordBatch batch) {
+            DumpedBatch dumped = dump(batch, total++);
+            if (dumped.epoch != epoch || !dumped.intact || matters.test(dumped.first, dumped.last)) {
+                onTrial.clear();
+                keepUntil = dumped.number + AROUND;
+            }
+            boolean endsKept = batch.isControlBatch() && dumped.intact && endTransaction(dumped);
+            if (batch.isTransactional() && !batch.isControlBatch()) {
+                open.putIfAbsent(dumped.producer, dumped.number);
+            }
+            kept.put(dumped.number, dumped);
+            if (dumped.number > keepUntil && !endsKept) {
+                onTrial.add(dumped.number);
+            }
+            if (onTrial.size() > AROUND) {
+                kept.remove(onTrial.remove());
+            }
+            epoch = dumped.epoch;
+            end = dumped.last + 1;
+        }
+
+        /** Returns whether a batch of the transaction is kept for good. */
+        private boolean endTransaction(DumpedBatch marker) {
+            Long since = open.remove(marker.producer);
+            if (since == null) {
+                return false;
+            }
+            Map<Long, DumpedBatch> within = kept.tailMap(since);
+            String outcome = marker.transaction.startsWith("COMMIT") ? "committed" : "aborted";
+            within.replaceAll((number, batch) -> batch.producer == marker.producer ? batch.ended(outcome) : batch);
+            return within.values().stream()
+                    .anyMatch(batch -> batch.producer == marker.producer && !onTrial.contains(batch.number));
+        }
+
+        private DumpedBatch dump(RecordBatch batch, long number) {
+            boolean intact = batch.isValid();
+            String transaction = batch.isTransactional() ? "open" : "";
+            Map<Long, Long> values = new TreeMap<>();
+            if (intact) {
+                for (Record record : batch) {
+                    if (batch.isControlBatch()) {
+                        transaction = ControlRecordType.parse(record.key()) + " marker";
+                    } else if (withValues && record.valueSize() >= Long.BYTES) {
+                        values.put(record.offset(), record.value().getLong());
+                    }
+                }
+            }
+            return new DumpedBatch(
+                    number,
+                    batch.baseOffset(),
+                    batch.lastOffset(),
+                    batch.partitionLeaderEpoch(),
+                    batch.producerId(),
+                    batch.producerEpoch(),
+                    batch.baseSequence(),
+                    batch.checksum(),
+                    intact,
+                    transaction,
+                    values);
+        }
+
+        List<DumpedBatch> finish() {
+            return List.copyOf(kept.values());
+        }
+    }
+
+    void write(Path run, String node, String key) throws IOException {
+        Path file = Files.createDirectories(run.resolve(FOLDER).resolve(node)).resolve(key + SUFFIX);
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
+            out.write(JsonMapper.shared().writeValueAsBytes(this));
+        }
+    }
+
+    /** The files of a run's dumps, by partition and node id; none if it has none. */
+    public static SortedMap<String, SortedMap<Integer, Path>> files(Path run) throws IOException {
+        SortedMap<String, SortedMap<Integer, Path>> files = new TreeMap<>();
+        Pattern name = Pattern.compile("[a-z]+-(\\d{1,9})/(.+)" + Pattern.quote(SUFFIX));
+        for (Path node : NodeData.list(run.resolve(FOLDER))) {
+            for (Path file : NodeData.list(node)) {
+                Matcher parts = name.matcher(node.getFileName() + "/" + file.getFileName());
+                if (parts.matches()) {
+                    files.computeIfAbsent(parts.group(2), key -> new TreeMap<>())
+                            .put(Integer.valueOf(parts.group(1)), file);
+                }
+            }
+        }
+        return files;
+    }
+
+    /** Reads one of the {@link #files}. */
+    public static ReplicaDump read(Path file) throws IOException {
+        try (InputStream raw = Files.newInputStream(file);
+                InputStream in = new GZIPInputStream(raw)) {
+            return JsonMapper.shared().readValue(in, ReplicaDump.class);
+        } catch (JacksonException | ZipException | EOFException e) {
+            throw new IOException(file + " is damaged", e);
+        }
+    }
+}

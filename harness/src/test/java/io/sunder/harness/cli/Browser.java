@@ -1,0 +1,121 @@
+package io.sunder.harness.cli;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
+
+/** A headless Chromium from the PATH. */
+final class Browser implements AutoCloseable {
+    final ChromeDriver driver;
+
+    /** Skips the test where there is none; CI sees to it that there is. */
+    Browser() {
+        ChromeOptions options = new ChromeOptions()
+                .setBinary(onPath("chromium", "chromium-browser", "google-chrome"))
+                .addArguments(
+                        "--headless",
+                        "--disable-gpu",
+                        "--disable-dev-shm-usage",
+                        "--no-proxy-server",
+                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost");
+        if (System.getProperty("user.name").equals("root")) {
+            options.addArguments("--no-sandbox");
+        }
+        options.setCapability("goog:loggingPrefs", Map.of("browser", "WARNING"));
+        driver = new ChromeDriver(
+                new ChromeDriverService.Builder()
+                        .usingDriverExecutable(onPath("chromedriver"))
+                        .build(),
+                options);
+    }
+
+    private static File onPath(String... names) {
+        return Stream.of(names)
+                .flatMap(name -> Stream.of(System.getenv("PATH").split(":", -1)).map(folder -> new File(folder, name)))
+                .filter(File::canExecute)
+                .findFirst()
+                .orElseGet(() -> {
+                    String why = "the pages are not tested in a browser: no " + names[0]
+                            + " on the PATH (Debian: chromium-driver)";
+                    System.err.println("skipped: " + why);
+                    return Assumptions.abort(why);
+                });
+    }
+
+    void open(Path page) {
+        driver.get("about:blank");
+        driver.get(page.toUri().toString());
+        awaitDrawn();
+    }
+
+    void awaitDrawn() {
+        await().atMost(Duration.ofSeconds(30)).pollInSameThread().until(() -> {
+            assertEquals(List.of(), errors());
+            return !all("body[data-ready]").isEmpty();
+        });
+    }
+
+    void screen(int width, String scheme) {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", 1000, "deviceScaleFactor", 1, "mobile", false));
+        driver.executeCdpCommand(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+    }
+
+    WebElement one(String selector) {
+        return driver.findElement(By.cssSelector(selector));
+    }
+
+    List<WebElement> all(String selector) {
+        return driver.findElements(By.cssSelector(selector));
+    }
+
+    String text(String selector) {
+        return one(selector).getText();
+    }
+
+    /** Clicks where a canvas shows a colour, as a person would who sees it. */
+    void clickOn(String canvas, int red, int green, int blue) {
+        List<?> place = (List<?>) driver.executeScript("""
+                const [canvas, ...colour] = arguments;
+                canvas.scrollIntoView({block: 'center'});
+                const {data} = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+                const pixel = data.findIndex((_, i) => i % 4 === 0 && colour.every((part, j) => data[i + j] === part)) / 4;
+                const {left, top} = canvas.getBoundingClientRect();
+                return pixel < 0 ? [] : [left + pixel % canvas.width + 3, top + pixel / canvas.width + 3];
+                """, one(canvas), red, green, blue);
+        assertFalse(place.isEmpty(), "nothing has that colour");
+        new Actions(driver)
+                .moveToLocation(((Number) place.get(0)).intValue(), ((Number) place.get(1)).intValue())
+                .click()
+                .perform();
+    }
+
+    /** What the console has got since the last call. */
+    List<String> errors() {
+        return driver.manage().logs().get("browser").getAll().stream()
+                .map(Object::toString)
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        driver.quit();
+    }
+}

@@ -1,0 +1,192 @@
+package io.sunder.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sunder.harness.campaign.StoreServer;
+import io.sunder.histories.history.HistorySource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.interactions.Actions;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The page of a planted KIP-101 loss in a real browser. Alone on the machine, since the loss hangs on two seconds. */
+@Isolated
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RunPageIT {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final String TRUNCATED =
+            "broker 3 truncated orders-0 from \\d+ to %d at [\\d.]+ s, when it became follower in epoch 1";
+
+    private Path folder;
+    private Path run;
+    private Browser browser;
+    private StoreServer server;
+    private String output;
+    private long firstLost;
+
+    @BeforeAll
+    void loseRecordsWhileTheStoreIsWatched(@TempDir Path directory) throws IOException, InterruptedException {
+        folder = directory;
+        browser = new Browser();
+        server = new StoreServer(Files.createDirectory(folder.resolve("store")), 0);
+        browser.driver.get(server.address() + "live");
+        try (SunderProcess sunder = SunderProcess.start(folder, "run", "defect-kip-101", "--defect", "KIP-101")) {
+            await().atMost(LIMIT)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .ignoreExceptions()
+                    .until(() -> browser.text("pre").contains("kill broker-1"));
+            output = sunder.await(LIMIT).output();
+        }
+        run = folder.resolve("store/latest").toRealPath();
+        assertThat(output).contains("lost-write");
+        firstLost = JsonMapper.shared()
+                .readTree(run.resolve("verdict.json"))
+                .at("/anomalies/lost-write/extents/0/first-offset")
+                .asLong();
+    }
+
+    @BeforeEach
+    void open() {
+        browser.screen(1300, "light");
+        browser.open(run.resolve("report.html"));
+    }
+
+    @AfterEach
+    void theConsoleHasNoError() {
+        assertThat(browser.errors()).isEmpty();
+    }
+
+    @AfterAll
+    void close() {
+        if (server != null) {
+            server.close();
+        }
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    @Test
+    void itSaysWhoTruncatedWhat() {
+        assertThat(browser.text("h1"))
+                .matches("\\d+ acknowledged records? of orders-0 (is|are) gone: offsets? " + firstLost + ".*");
+        assertThat(browser.text("#what"))
+                .containsPattern(TRUNCATED.formatted(firstLost))
+                .contains("broker 3 became leader of orders-0 in epoch 2");
+        assertThat(browser.text(".who tbody tr:last-child")).contains("\u2192 " + firstLost, "another record");
+        assertThat(browser.text("#timeline"))
+                .contains("leader 1, epoch 0, ISR 1,2,3", "kill broker-2", "Log end offset of orders-0");
+    }
+
+    @Test
+    void theTerminalSaysTheSameAndTheFolderIsSmall() throws IOException, InterruptedException {
+        assertThat(output).containsPattern(TRUNCATED.formatted(firstLost)).endsWith("report.html\n");
+        assertThat(SunderProcess.run(folder, LIMIT, "dump", "latest", "--node", "3", "orders-0")
+                        .output())
+                .contains("epoch 2 from " + firstLost)
+                .containsPattern("\n" + firstLost + "\\S* +2 ");
+        try (Stream<Path> files = Files.walk(run)) {
+            assertThat(files.mapToLong(file -> file.toFile().length()).sum()).isLessThan(2_000_000);
+        }
+    }
+
+    @Test
+    void aClickOnALostRecordTellsItsStoryAndShowsTheLogLines() {
+        browser.one("#record").clear();
+        browser.one("#record").sendKeys(Long.toString(firstLost + 200), Keys.ENTER);
+        assertThat(browser.text("#told")).doesNotContain("lost-write");
+        browser.clickOn("#latencies canvas", 0xc4, 0x16, 0x2a);
+        assertThat(browser.text("#told")).contains("lost-write (violation)");
+        assertThat(browser.text("#steps"))
+                .contains("it is acknowledged at offset")
+                .containsPattern(TRUNCATED.formatted(firstLost));
+        assertThat(browser.all("#lines .hit"))
+                .anyMatch(line -> line.getDomProperty("textContent").contains("Truncating to offset " + firstLost));
+    }
+
+    @Test
+    void itZoomsByMouseAndToMillisecondsByKeyboard() {
+        double whole = shownSeconds();
+        new Actions(browser.driver)
+                .clickAndHold(browser.one("#latencies .u-over"))
+                .moveByOffset(100, 0)
+                .release()
+                .perform();
+        assertThat(shownSeconds()).isBetween(whole / 15, whole / 8);
+        browser.one("#timeline").sendKeys("+".repeat(12));
+        assertThat(shownSeconds()).isLessThan(0.004);
+        assertThat(browser.one(".anomaly").isDisplayed()).isFalse();
+        browser.one("#timeline").sendKeys("0");
+        assertThat(shownSeconds()).isEqualTo(whole);
+        assertThat(browser.all("#timeline button"))
+                .allMatch(bar -> bar.getAccessibleName().length() > 10);
+    }
+
+    private double shownSeconds() {
+        String[] words = browser.text("#range").split(" ", -1);
+        return Double.parseDouble(words[3]) - Double.parseDouble(words[0]);
+    }
+
+    @Test
+    void itFitsAPhoneAndFollowsDarkMode() {
+        browser.screen(360, "dark");
+        browser.driver.executeScript("document.querySelectorAll('details').forEach(part => part.open = true)");
+        await().ignoreExceptions().until(() -> browser.one("#latencies").getSize().width < 360);
+        assertThat((Long) browser.driver.executeScript("return document.documentElement.scrollWidth"))
+                .isLessThanOrEqualTo(360);
+        assertThat(browser.one("body").getCssValue("background-color")).contains("17, 22, 28");
+        await().ignoreExceptions().untilAsserted(() -> browser.clickOn("#latencies canvas", 0xff, 0x7b, 0x86));
+    }
+
+    @Test
+    void aNameLikeScriptStaysText() throws IOException {
+        String name = "</script><script>document.body.id='broken'</script><img src=x>\\\"'";
+        Path history = folder.resolve("hostile.jsonl");
+        try (InputStream in = HistorySource.of(run.resolve("history.jsonl.zst")).bytes()) {
+            Files.writeString(
+                    history,
+                    new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                            .replaceAll(
+                                    "orders|first-leader-dies|defect-kip-101|was killed",
+                                    Matcher.quoteReplacement(name)));
+        }
+        browser.open(ReportCommand.write(history, ReportCommand.pageOf(history)));
+        assertThat(List.of("header", "h1", "#who", "#told", "#steps"))
+                .allMatch(part -> browser.text(part).contains("</script><script>"));
+        assertThat(browser.all("#broken, img")).isEmpty();
+    }
+
+    @Test
+    void aValidHistoryHasAPageToo() {
+        browser.open(ReportCommand.write(
+                Path.of("../histories/examples/healed-partition.jsonl"), folder.resolve("valid.html")));
+        assertThat(browser.text("h1")).startsWith("No guarantee was broken");
+    }
+
+    @Test
+    void theStoreLeadsToIt() {
+        browser.driver.get(server.address().toString());
+        assertThat(browser.text(".nights")).contains("defect-kip-101 1 of 1 failed");
+        browser.one("td a").click();
+        browser.awaitDrawn();
+        assertThat(browser.one("#outages").getDomProperty("textContent"))
+                .contains("kill broker-1", "ISR below min.insync.replicas");
+    }
+}

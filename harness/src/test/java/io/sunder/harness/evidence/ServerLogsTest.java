@@ -1,0 +1,79 @@
+package io.sunder.harness.evidence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.cluster.NodeFiles;
+import io.sunder.harness.evidence.ServerLogs.LogLine;
+import io.sunder.harness.target.LogPatterns;
+import io.sunder.harness.target.Node;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServerLogsTest {
+    /** As Kafka 3.9.0 wrote them. */
+    private static final String LOG = """
+            [2026-12-25T05:00:01.519Z] INFO [Broker id=3] Leader orders-0 with topic id Some(UmYYyZ8LTDGq1h365xrIuQ) starts at leader epoch 2 from offset 109 with partition epoch 3, high watermark 105, ISR [2,3], adding replicas [] and removing replicas [] . (logger)
+            [2026-12-25T05:00:01.524Z] INFO [Broker id=3] Follower orders-0 starts at leader epoch 3 from offset 109 with partition epoch 5 and high watermark 109. Current leader is 2. (logger)
+            [2026-12-25T05:00:01.600Z] INFO [UnifiedLog partition=orders-1, dir=/data] Truncating to 0 has no effect as the largest offset in the log is -1 (UnifiedLog)
+            [2026-12-25T05:00:02.001Z] ERROR [ReplicaManager broker=3] Error processing append operation on partition orders-0 (ReplicaManager)
+            \tat kafka.server.ReplicaManager.append
+            [2026-12-25T05:00:02.002Z] ERROR [ReplicaManager broker=3] Error processing append operation on partition orders-1 (ReplicaManager)
+            [2026-12-25T05:00:02.899Z] INFO [UnifiedLog partition=orders-0, dir=/data] Truncating to offset 106 (UnifiedLog)
+            """;
+
+    private static final Node NODE = new Node(3, Node.Role.BROKER);
+
+    @TempDir
+    private Path run;
+
+    private final List<String> rows = new ArrayList<>();
+
+    @Test
+    void electionsAndTruncationsBecomeRowsOnceTheirLinesAreWhole() throws IOException {
+        ServerLogs logs = logs("2026-12-25T05:00:00Z", false);
+        print(LOG.substring(0, LOG.indexOf("6 (UnifiedLog)")));
+        logs.look(Duration.ofSeconds(3));
+        print(LOG);
+        logs.look(Duration.ofSeconds(4));
+        assertEquals(
+                List.of(
+                        "orders-0 {replica=3, at=1519000000, role=leader, epoch=2, leo=109, hw=105}",
+                        "orders-0 {replica=3, at=1524000000, role=follower, epoch=3, leo=109, hw=109}",
+                        "orders-0 {replica=3, at=2899000000, truncated-to=106}"),
+                rows);
+        assertEquals(
+                List.of(1519L, 1524L, 2001L, 2899L),
+                ServerLogs.kept(run).stream().map(LogLine::ms).toList());
+    }
+
+    @Test
+    void theTimeOfANodeWhoseClockWasSetIsNotBelieved() throws IOException {
+        print(LOG);
+        logs("2026-12-25T04:00:00Z", true).look(Duration.ofSeconds(3));
+        assertEquals(
+                List.of(3000L),
+                ServerLogs.kept(run).stream().map(LogLine::ms).distinct().toList());
+    }
+
+    private ServerLogs logs(String start, boolean skewed) {
+        return new ServerLogs(
+                run,
+                List.of(NODE),
+                LogPatterns.KAFKA,
+                Instant.parse(start),
+                skewed,
+                (key, row) -> rows.add(key + " " + row));
+    }
+
+    private void print(String text) throws IOException {
+        Files.createDirectories(NodeFiles.of(run, NODE).directory());
+        Files.writeString(NodeFiles.of(run, NODE).log(), text);
+    }
+}
