@@ -74,7 +74,7 @@ class ModuleDirectionsTest {
                 .whereLayer("yaml")
                 .mayNotAccessAnyLayer()
                 .whereLayer("target")
-                .mayNotAccessAnyLayer()
+                .mayOnlyAccessLayers("yaml")
                 .whereLayer("cluster")
                 .mayOnlyAccessLayers("link", "target")
                 .whereLayer("docker")

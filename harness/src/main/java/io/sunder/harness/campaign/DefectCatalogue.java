@@ -4,6 +4,7 @@ import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.OwnBroker;
+import io.sunder.harness.yaml.Suggestion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -79,14 +79,16 @@ public record DefectCatalogue(List<PlantedDefect> defects) {
     /**
      * The defect with this id; upper and lower case are the same.
      *
-     * @throws IllegalArgumentException naming all ids, if there is none
+     * @throws IllegalArgumentException naming the nearest id, if there is none
      */
     public PlantedDefect find(String id) {
         return defects.stream()
                 .filter(defect -> defect.id().equalsIgnoreCase(id))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no defect '" + id + "'; known are "
-                        + defects.stream().map(PlantedDefect::id).collect(Collectors.joining(", "))));
+                .orElseThrow(() -> new IllegalArgumentException("no defect '" + id + "'; "
+                        + Suggestion.of(
+                                id.toUpperCase(Locale.ROOT),
+                                defects.stream().map(PlantedDefect::id).toList()) + "'sunder list defects' shows all"));
     }
 
     /**

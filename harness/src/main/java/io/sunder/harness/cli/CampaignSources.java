@@ -4,6 +4,7 @@ import io.sunder.harness.campaign.CampaignPlan.CampaignCase;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +59,12 @@ final class CampaignSources {
             put(
                     source,
                     ofLibrary.orElseThrow(() -> new ScenarioException(
-                            source, 0, 0, "no such file or folder, and no scenario of that name in the library")));
+                            source,
+                            0,
+                            0,
+                            "no such file or folder, and no scenario of that name in the library; "
+                                    + Suggestion.of(source, ScenarioLibrary.names())
+                                    + "'sunder list scenarios' shows all")));
         }
     }
 

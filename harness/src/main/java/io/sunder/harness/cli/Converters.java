@@ -73,7 +73,7 @@ final class Converters {
     private static NemesisKind nemesis(String text) {
         return NemesisKind.of(text.trim())
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "'" + text + "' is no kind of random faults; known: " + NemesisKind.words()));
+                        NemesisKind.unknown(text)));
     }
 
     private static LinkEngine linkEngine(String text) {

@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.campaign.DefectCatalogue;
 import io.sunder.harness.campaign.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.fault.FaultKinds;
@@ -89,8 +90,7 @@ final class ListCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() -> new ParameterException(
                         command.commandLine(),
-                        "'" + word + "' can't be listed; one of " + Arrays.toString(Subject.values())
-                                + " was expected"));
+                        "'" + word + "' can't be listed; " + Suggestion.orAll(word, Arrays.stream(Subject.values()).map(Subject::toString).toList())));
     }
 
     private static Map<String, String> lines(Subject subject) {

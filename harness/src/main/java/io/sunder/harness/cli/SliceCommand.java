@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.explain.Slicer.HistorySlice;
@@ -114,10 +115,7 @@ final class SliceCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() -> new ParameterException(
                         command.commandLine(),
-                        "'" + parts[0] + "' is no anomaly; they are "
-                                + Arrays.stream(AnomalyKind.values())
-                                        .map(AnomalyKind::json)
-                                        .collect(Collectors.joining(", "))));
+                        "'" + parts[0] + "' is not an anomaly; " + Suggestion.orAll(parts[0], Arrays.stream(AnomalyKind.values()).map(AnomalyKind::json).toList())));
         try {
             return new FindingChoice.OfKind(kind, parts.length == 1 ? 1 : Integer.parseInt(parts[1]));
         } catch (IllegalArgumentException e) {

@@ -1,9 +1,9 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.yaml.YamlValue;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,13 +33,18 @@ public final class FaultKinds {
 
     /** All names, sorted, for messages. */
     public static String words() {
-        return ALL.stream().map(FaultKind::word).sorted().collect(Collectors.joining(", "));
+        return String.join(", ", sortedWords());
+    }
+
+    private static List<String> sortedWords() {
+        return ALL.stream().map(FaultKind::word).sorted().toList();
     }
 
     /** What stands at the name of a kind. */
     public static Fault read(String word, YamlValue value, ClusterNames names) {
         return find(word)
-                .orElseThrow(() -> value.error("unknown fault kind '" + word + "'; known: " + words()))
+                .orElseThrow(() ->
+                        value.error("unknown fault kind '" + word + "'; " + Suggestion.orAll(word, sortedWords())))
                 .reader()
                 .read(value, names);
     }

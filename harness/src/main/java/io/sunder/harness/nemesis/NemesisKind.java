@@ -27,6 +27,7 @@ import io.sunder.harness.link.SmallSegments;
 import io.sunder.harness.link.Stall;
 import io.sunder.harness.link.Throttle;
 import io.sunder.harness.nemesis.RandomDraws.Weighted;
+import io.sunder.harness.yaml.Suggestion;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -111,6 +112,13 @@ public enum NemesisKind {
     /** The family of this name. */
     public static Optional<NemesisKind> of(String word) {
         return Arrays.stream(values()).filter(kind -> kind.word.equals(word)).findFirst();
+    }
+
+    /** What to say of a word that names no family. */
+    public static String unknown(String word) {
+        return "'" + word + "' is not a kind of random faults; "
+                + Suggestion.orAll(
+                        word, Arrays.stream(values()).map(NemesisKind::word).toList());
     }
 
     /** All names, for messages and help. */

@@ -65,9 +65,7 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
     }
 
     private static NemesisKind kind(YamlValue word) {
-        return NemesisKind.of(word.text())
-                .orElseThrow(() ->
-                        word.error("'" + word.text() + "' is no kind of random faults; known: " + NemesisKind.words()));
+        return NemesisKind.of(word.text()).orElseThrow(() -> word.error(NemesisKind.unknown(word.text())));
     }
 
     /** What {@link #read} reads. */

@@ -1,5 +1,6 @@
 package io.sunder.harness.nemesis;
 
+import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
@@ -104,6 +105,13 @@ public final class ScheduleReader {
     private static String kind(YamlValue item, Map<String, YamlValue> entries, Set<String> others) {
         List<String> kinds =
                 entries.keySet().stream().filter(key -> !others.contains(key)).toList();
+        Set<String> known = new HashSet<>(others);
+        FaultKinds.ALL.forEach(kind -> known.add(kind.word()));
+        for (String key : kinds) {
+            if (kinds.size() > 1 && !known.contains(key) && Suggestion.nearest(key, known).isPresent()) {
+                throw item.key(key).unknownKey(known);
+            }
+        }
         if (kinds.size() != 1) {
             throw item.error(
                     kinds.isEmpty() ? "no fault kind; known: " + FaultKinds.words() : "several fault kinds: " + kinds);
@@ -114,7 +122,7 @@ public final class ScheduleReader {
     private static Duration lasts(Map<String, YamlValue> entries, String kind, YamlValue item) {
         YamlValue restart = entries.get("restart-after");
         if (restart != null
-                && !FaultKinds.find(kind).filter(FaultKind::endsNodes).isPresent()) {
+                && !FaultKinds.find(kind).map(FaultKind::endsNodes).orElse(true)) {
             throw restart.error(
                     "belongs to kill and other faults that end nodes; those that don't last as long as 'for' says");
         }

@@ -1,6 +1,7 @@
 package io.sunder.harness.scenario;
 
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import io.sunder.workloads.workload.Setting;
@@ -12,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Reads the {@code workload} of a scenario, and writes it so that it is read back equal. Which settings there are, {@link Workload}s
@@ -54,8 +54,10 @@ final class WorkloadParser {
         return Workload.all().stream()
                 .filter(workload -> workload.name().equals(word.text()))
                 .findFirst()
-                .orElseThrow(() -> word.error("unknown workload '" + word.text() + "'; known: "
-                        + Workload.all().stream().map(Workload::name).collect(Collectors.joining(", "))));
+                .orElseThrow(() -> word.error("unknown workload '" + word.text() + "'; "
+                        + Suggestion.orAll(
+                                word.text(),
+                                Workload.all().stream().map(Workload::name).toList())));
     }
 
     private static <T> WorkloadSettings with(WorkloadSettings settings, Setting<T> setting, YamlValue value) {

@@ -1,5 +1,6 @@
 package io.sunder.harness.target;
 
+import io.sunder.harness.yaml.Suggestion;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,8 +72,9 @@ public interface Target {
     static Target parse(String text) {
         return ApacheKafka.parse(text)
                 .or(() -> OwnBroker.parse(text))
-                .orElseThrow(() -> new IllegalArgumentException("unknown target '" + text
-                        + "'; expected kafka, kafka:VERSION, kafka-home:DIRECTORY or target-broker"));
+                .orElseThrow(() -> new IllegalArgumentException("unknown target '" + text + "'; "
+                        + Suggestion.of(text.split(":", 2)[0], List.of("kafka", "kafka-home", OwnBroker.NAME))
+                        + "expected kafka, kafka:VERSION, kafka-home:DIRECTORY or target-broker"));
     }
 
     /**

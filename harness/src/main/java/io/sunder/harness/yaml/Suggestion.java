@@ -25,6 +25,16 @@ public final class Suggestion {
                 .orElse("");
     }
 
+    /**
+     * The end of an error's message: the question alone where a word is near, since a long list would hide it.
+     *
+     * @return {@code did you mean 'kill'?}, or {@code known: kill, stop, pause}
+     */
+    public static String orAll(String typed, Collection<String> known) {
+        String question = of(typed, known).strip();
+        return question.isEmpty() ? "known: " + String.join(", ", known) : question;
+    }
+
     /** The word that is the fewest characters added, removed or replaced away; the longer a word, the more may differ. */
     public static Optional<String> nearest(String typed, Collection<String> known) {
         LevenshteinDistance edits =

@@ -126,8 +126,8 @@ public final class YamlValue {
 
     /** The error of a key that nobody knows. */
     public ScenarioException unknownKey(Set<String> known) {
-        return error("unknown key '" + text() + "'; " + Suggestion.of(text(), known) + "known here: "
-                + String.join(", ", known.stream().sorted().toList()));
+        return error("unknown key '" + text() + "'; "
+                + Suggestion.orAll(text(), known.stream().sorted().toList()));
     }
 
     public List<YamlValue> list() {

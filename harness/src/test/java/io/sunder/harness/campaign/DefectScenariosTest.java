@@ -73,12 +73,12 @@ class DefectScenariosTest {
     }
 
     @Test
-    void anUnknownIdIsAnsweredWithAllThatThereAre() throws IOException {
+    void anUnknownIdIsAnsweredWithTheNearestOne() throws IOException {
         DefectCatalogue catalogue = catalogue();
         assertEquals("KIP-101", catalogue.find("kip-101").id());
-        String message = assertThrows(IllegalArgumentException.class, () -> catalogue.find("KIP-1"))
+        String message = assertThrows(IllegalArgumentException.class, () -> catalogue.find("kip-102"))
                 .getMessage();
-        assertTrue(catalogue.defects().stream().allMatch(defect -> message.contains(defect.id())), message);
+        assertTrue(message.contains("did you mean 'KIP-101'?"), message);
         assertThrows(ClusterException.class, () -> DefectCatalogue.parse("KIP-101\tlost-write\n"));
     }
 

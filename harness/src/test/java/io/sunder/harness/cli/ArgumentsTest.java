@@ -54,15 +54,15 @@ class ArgumentsTest {
             run --target foo                      | unknown target 'foo'; expected kafka, kafka:VERSION
             run --target kafka --kafka-home /x    | --target and --kafka-home exclude each other
             run --kafka-home /nowhere             | /nowhere is no Kafka home
-            run --defect nope                     | no defect 'nope'; known are KIP-101, KIP-279
+            run --defect nope                     | no defect 'nope'; 'sunder list defects' shows all
             run --target kafka --defect KIP-101   | --defect needs --target target-broker
             run --kafka-home /x --defect KIP-101  | --defect needs --target target-broker
-            run --nemesis boom                    | 'boom' is no kind of random faults; known: kill, stop, pause
+            run --nemesis boom                    | 'boom' is not a kind of random faults; known: kill, stop, pause
             run --nemesis-interval 3s             | --nemesis-interval belongs to --nemesis
             run --nemesis kill --time-limit 4s    | random faults need a time limit of more than 4s, not 4s
             run --nemesis kill --nemesis-interval 3ms | a random nemesis's interval is at least 100 ms
             campaign quickstart --seed 7          | --seed is for one run; a campaign's seeds are named by --seeds 1..50
-            selftest --only nope                  | no defect 'nope'; known are KIP-101, KIP-279
+            selftest --only nope                  | no defect 'nope'; 'sunder list defects' shows all
             selftest --jobs 0                     | --jobs must be at least 1, not 0
             selftest --histories --only KIP-101   | --only names defects; --histories has none
             run --property listeners=x            | the property listeners can't be set
@@ -84,13 +84,19 @@ class ArgumentsTest {
             explain x.jsonl --event -1            | an event's index must not be negative
             slice /nowhere.jsonl --around 1       | /nowhere.jsonl: there is no such file
             slice x.jsonl                         | name the finding by one of --around and --anomaly
-            slice x.jsonl --anomaly lost          | 'lost' is no anomaly; they are lost-write
+            slice x.jsonl --anomaly lost          | 'lost' is not an anomaly; known: lost-write
             slice ../histories/examples/lost-write.jsonl --anomaly lost-write -o /nowhere/x.jsonl | /nowhere/x.jsonl: cannot be written: there is no folder /nowhere
             slice x.jsonl --anomaly lost-write:0  | 'lost-write:0' does not say which finding
             replay nothing                        | nothing: no run: neither a folder with a schedule.yaml nor the name of one in store
             replay nothing --times 0              | --times must be at least 1, not 0
             shrink nothing                        | nothing: no run: neither a folder with a schedule.yaml nor the name of one in store
             shrink nothing --times 2              | --times must be at least 3, not 2
+            run --nemesis kil                     | did you mean 'kill'?
+            run --defect KIP-102                  | did you mean 'KIP-101'?
+            run --target kafak:4.3.1              | did you mean 'kafka'?
+            campaign quikstart                    | did you mean 'quickstart'?
+            slice x.jsonl --anomaly lost-writes   | did you mean 'lost-write'?
+            list scenario                         | did you mean 'scenarios'?
             list everything                       | 'everything' can't be listed
             runn                                  | Did you mean: sunder run?
             """)

@@ -112,7 +112,7 @@ class ScenarioFileTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             brokers: 3                                                     | s.yaml:1:1: scenario: the key 'name' is missing
-            "name: x\\nbrokrs: 3"                                          | s.yaml:2:1: scenario.brokrs: unknown key 'brokrs'; did you mean 'brokers'? known here:
+            "name: x\\nbrokrs: 3"                                          | s.yaml:2:1: scenario.brokrs: unknown key 'brokrs'; did you mean 'brokers'?
             "name: x\\nbrokers: three"                                     | s.yaml:2:10: scenario.brokers: 'three' is not a whole number
             "name: x\\nbrokers: 0"                                         | s.yaml:2:10: scenario.brokers: 0 is out of range
             "name: x\\ntopics: [{name: a, config: {min.insync.replcas: 2}}]"  | s.yaml:2:29: scenario.topics[0].config.min.insync.replcas: no setting of topics; did you mean 'min.insync.replicas'?
@@ -148,7 +148,7 @@ class ScenarioFileTest {
             "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Fetch, message: request, partition: nope-0}}]" | no topic of this scenario has a partition 'nope-0'
             "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Fetch, message: request, nth: 0}}]" | 0 is out of range
             "name: x\\nfaults: [{at: 1s, delay: {link: 2>1, api: Fetch, message: request}}]" | the key 'latency' is missing
-            "name: x\\nimages: {zoo: a}"                                   | unknown key 'zoo'; known here: kafka, target-broker, toxiproxy
+            "name: x\\nimages: {zoo: a}"                                   | unknown key 'zoo'; known: kafka, target-broker, toxiproxy
             "name: x\\nimages: {kafka: ''}"                                | s.yaml:2:17: scenario.images.kafka: an image has a name
             "name: x\\nclaim: {ack: all}"                                  | unknown key 'ack'
             "name: x\\nworkload: {name: queue}"                            | unknown workload 'queue'
@@ -166,14 +166,14 @@ class ScenarioFileTest {
             "name: x\\nfaults: [{when: {acked: 5}, not-before: 9s, within: 9s, kill: 1}]" | 'not-before' is no earlier than 'within'
             "name: x\\nfaults: [{at: 1s, optional: perhaps, kill: 1}]"     | s.yaml:2:29: scenario.faults[0].optional
             "name: x\\nnemesis: {interval: 5s}"                            | s.yaml:2:10: scenario.nemesis: the key 'kinds' is missing; known: kill, stop, pause, disk, partition, link, controller, elect, topology, reassign, throttle-replication
-            "name: x\\nnemesis: {kinds: [kill, boom]}"                     | s.yaml:2:25: scenario.nemesis.kinds[1]: 'boom' is no kind of random faults
+            "name: x\\nnemesis: {kinds: [kill, boom]}"                     | s.yaml:2:25: scenario.nemesis.kinds[1]: 'boom' is not a kind of random faults
             "name: x\\ntime-limit: 3s\\nnemesis: {kinds: kill}"           | s.yaml:3:10: scenario.nemesis: random faults need a time limit of more than 4s, not 3s
             "name: x\\nnemesis: {kinds: []}"                               | a random nemesis needs at least one kind of fault
             "name: x\\nnemesis: {kinds: kill, interval: 50ms}"             | a random nemesis's interval is at least 100 ms
             "name: x\\nfaults: [{after: f9, kill: 1}]"                      | s.yaml:2:18: scenario.faults[0].after: there is no fault 'f9'
             "name: x\\nfaults: [{after: f1, kill: 1}]"                      | these wait for one another: f1
             "name: x\\nfaults: [{after: f2, kill: 1}, {when: {healed: f1}, kill: 1}]" | these wait for one another: f1, f2
-            "name: x\\nfaults: [{after: {fault: f1, dely: 1s}, kill: 1}]"   | unknown key 'dely'; did you mean 'delay'? known here: delay, fault
+            "name: x\\nfaults: [{after: {fault: f1, dely: 1s}, kill: 1}]"   | unknown key 'dely'; did you mean 'delay'?
             "name: x\\nfaults: [{when: {isr-shrunk: nope-0}, kill: 1}]"     | s.yaml:2:30: scenario.faults[0].when.isr-shrunk: no topic of this scenario has a partition 'nope-0'
             "name: x\\nfaults: [{when: {acked: 0}, kill: 1}]"               | 0 is out of range
             "name: x\\nfaults: [{when: {aked: 5}, kill: 1}]"                | unknown key 'aked'
