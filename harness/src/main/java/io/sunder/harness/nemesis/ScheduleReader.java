@@ -1,10 +1,11 @@
 package io.sunder.harness.nemesis;
 
-import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.Mistakes;
+import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import java.time.Duration;
@@ -72,15 +73,23 @@ public final class ScheduleReader {
     public List<FaultSpec> read(YamlValue list) {
         List<FaultSpec> faults = new ArrayList<>();
         Set<String> ids = new HashSet<>();
+        Mistakes mistakes = new Mistakes();
+        int number = 0;
         for (YamlValue item : list.list()) {
-            FaultSpec fault = fault(item, "f" + (faults.size() + 1));
-            if (!ids.add(fault.id())) {
-                throw item.error("the fault id '" + fault.id() + "' stands twice");
-            }
-            faults.add(fault);
+            String standardId = "f" + ++number;
+            mistakes.read(() -> withNewId(item, standardId, ids)).ifPresent(faults::add);
         }
+        mistakes.throwAny();
         checkAwaited(ids);
         return faults;
+    }
+
+    private FaultSpec withNewId(YamlValue item, String standardId, Set<String> ids) {
+        FaultSpec fault = fault(item, standardId);
+        if (!ids.add(fault.id())) {
+            throw item.error("the fault id '" + fault.id() + "' stands twice");
+        }
+        return fault;
     }
 
     private FaultSpec fault(YamlValue item, String standardId) {
@@ -108,7 +117,9 @@ public final class ScheduleReader {
         Set<String> known = new HashSet<>(others);
         FaultKinds.ALL.forEach(kind -> known.add(kind.word()));
         for (String key : kinds) {
-            if (kinds.size() > 1 && !known.contains(key) && Suggestion.nearest(key, known).isPresent()) {
+            if (kinds.size() > 1
+                    && !known.contains(key)
+                    && Suggestion.nearest(key, known).isPresent()) {
                 throw item.key(key).unknownKey(known);
             }
         }
@@ -121,8 +132,7 @@ public final class ScheduleReader {
 
     private static Duration lasts(Map<String, YamlValue> entries, String kind, YamlValue item) {
         YamlValue restart = entries.get("restart-after");
-        if (restart != null
-                && !FaultKinds.find(kind).map(FaultKind::endsNodes).orElse(true)) {
+        if (restart != null && !FaultKinds.find(kind).map(FaultKind::endsNodes).orElse(true)) {
             throw restart.error(
                     "belongs to kill and other faults that end nodes; those that don't last as long as 'for' says");
         }

@@ -5,8 +5,10 @@ import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.nemesis.ScheduleReader;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
+import io.sunder.harness.yaml.Mistakes;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.IoReason;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -97,29 +99,50 @@ public final class ScenarioFile {
      * @param asPlanned whether faults are taken as they were planned, where a run's schedule tells that besides what they were
      */
     static Scenario scenario(YamlValue root, UnaryOperator<ClusterSettings> changed, boolean asPlanned) {
-        Map<String, YamlValue> entries = root.map(KEYS);
-        ClusterSettings cluster = changed.apply(cluster(entries));
-        List<TopicSpec> topics = TopicSpec.parse(root, Optional.ofNullable(entries.get("topics")), cluster);
-        Limits limits = limits(entries);
-        ClusterNames names = new ClusterNames(
-                topics.stream().flatMap(TopicSpec::keys).toList(), cluster.brokers(), cluster.controllers());
+        Mistakes mistakes = new Mistakes();
+        Map<String, YamlValue> entries = mistakes.entries(root, KEYS);
+        Entries file = new Entries(root, entries);
+        var name = mistakes.read(() -> name(root, entries));
+        var about = mistakes.read(() -> file.find("about").map(YamlValue::text).orElse(""));
+        var target =
+                mistakes.read(() -> file.find("target").map(YamlValue::text).orElse("kafka"));
+        var cluster = mistakes.read(() -> changed.apply(cluster(entries)));
+        var topics = cluster.flatMap(nodes -> mistakes.read(() -> TopicSpec.parse(root, file.find("topics"), nodes)));
+        var limits = mistakes.read(() -> limits(entries));
+        var expect = mistakes.read(() -> expect(entries));
+        var workload = mistakes.read(() -> workload(file, expect.orElse("invalid")));
+        var seed = file.find("seed").flatMap(one -> mistakes.read(() -> one.number(Long.MIN_VALUE, Long.MAX_VALUE)));
+        var claim = file.find("claim").flatMap(one -> mistakes.read(() -> claim(one)));
+        var names = topics.map(all -> names(all, cluster.orElseThrow()));
+        var schedule = names.flatMap(all -> limits.map(limit -> new ScheduleReader(all, limit.time(), asPlanned)));
+        var faults = file.find("faults").flatMap(list -> schedule.flatMap(one -> mistakes.read(() -> one.read(list))));
+        var nemesis = file.find("nemesis")
+                .flatMap(one -> limits.flatMap(limit -> mistakes.read(() -> NemesisSpec.read(one, limit.time()))));
+        mistakes.throwAny();
         return new Scenario(
-                name(root, entries),
-                entries.containsKey("about") ? entries.get("about").text().strip() : "",
-                entries.containsKey("target") ? entries.get("target").text() : "kafka",
-                cluster,
-                topics,
-                entries.containsKey("workload")
-                        ? WorkloadParser.parse(entries.get("workload"), expect(entries))
-                        : WorkloadSettings.of(Workload.all().get(0)),
-                limits,
-                entries.containsKey("seed") ? entries.get("seed").number(Long.MIN_VALUE, Long.MAX_VALUE) : 1,
-                entries.containsKey("claim") ? claim(entries.get("claim")) : Map.of(),
-                entries.containsKey("faults")
-                        ? new ScheduleReader(names, limits.time(), asPlanned).read(entries.get("faults"))
-                        : List.of(),
-                Optional.ofNullable(entries.get("nemesis")).map(nemesis -> NemesisSpec.read(nemesis, limits.time())),
-                expect(entries));
+                name.orElseThrow(),
+                about.orElseThrow().strip(),
+                target.orElseThrow(),
+                cluster.orElseThrow(),
+                topics.orElseThrow(),
+                workload.orElseThrow(),
+                limits.orElseThrow(),
+                seed.orElse(1L),
+                claim.orElse(Map.of()),
+                faults.orElse(List.of()),
+                nemesis,
+                expect.orElseThrow());
+    }
+
+    private static WorkloadSettings workload(Entries file, String expected) {
+        return file.find("workload")
+                .map(workload -> WorkloadParser.parse(workload, expected))
+                .orElseGet(() -> WorkloadSettings.of(Workload.all().get(0)));
+    }
+
+    private static ClusterNames names(List<TopicSpec> topics, ClusterSettings cluster) {
+        return new ClusterNames(
+                topics.stream().flatMap(TopicSpec::keys).toList(), cluster.brokers(), cluster.controllers());
     }
 
     private static String name(YamlValue root, Map<String, YamlValue> entries) {

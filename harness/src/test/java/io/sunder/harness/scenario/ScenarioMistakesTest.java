@@ -5,13 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.sunder.harness.yaml.ScenarioException;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the author of a wrong scenario file reads. */
 class ScenarioMistakesTest {
     private static List<String> mistakes(String text) {
-        return assertThrows(ScenarioException.class, () -> ScenarioFile.parse("s.yaml", "name: x\n" + text)).getMessage().lines().map(String::strip).toList();
+        return assertThrows(ScenarioException.class, () -> ScenarioFile.parse("s.yaml", "name: x\n" + text))
+                .getMessage()
+                .lines()
+                .map(String::strip)
+                .toList();
     }
 
     @ParameterizedTest
@@ -24,5 +29,27 @@ class ScenarioMistakesTest {
             """)
     void aTypoGetsAQuestionAndNoList(String text, String meant) {
         assertThat(mistakes(text)).singleElement().asString().endsWith("did you mean '" + meant + "'?");
+    }
+
+    @Test
+    void allMistakesAreToldAtOnceInTheOrderOfTheFile() {
+        List<String> told = mistakes("""
+                faults:
+                  - {at: 1s, kil: 1}
+                  - {at: 2s, kill: 1}
+                  - {at: soon, kill: 1}
+                workload: {name: txns}
+                sed: 3
+                """);
+
+        assertThat(told).map(line -> line.split(":", -1)[1]).containsExactly("3", "5", "6", "7");
+    }
+
+    @Test
+    void aConsequenceOfAMistakeIsNotTold() {
+        assertThat(mistakes("brokrs: 5\nfaults: [{at: 1s, kill: 5}]")).hasSize(1);
+        assertThat(mistakes("brokers: five\nfaults: [{at: 1s, kill: 5}]")).hasSize(1);
+        assertThat(mistakes("faults: [{id: a, at: 1s, kil: 1}, {after: a, kill: 2}]"))
+                .hasSize(1);
     }
 }
