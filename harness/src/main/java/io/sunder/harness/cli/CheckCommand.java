@@ -102,11 +102,23 @@ final class CheckCommand implements Callable<Integer> {
         if (follow) {
             return follow(files.get(0));
         }
-        int code = ExitCode.VALID;
+        List<Integer> codes = new ArrayList<>();
         for (Path file : files) {
-            code = ExitCode.worse(code, check(file));
+            codes.add(check(file));
         }
-        return warmUp ? ExitCode.VALID : code;
+        if (files.size() > 1 && !json) {
+            System.out.println(total(codes));
+        }
+        return warmUp ? ExitCode.VALID : codes.stream().reduce(ExitCode.VALID, ExitCode::worse);
+    }
+
+    private static String total(List<Integer> codes) {
+        int valid = Collections.frequency(codes, ExitCode.VALID);
+        int invalid = Collections.frequency(codes, ExitCode.INVALID);
+        int unknown = Collections.frequency(codes, ExitCode.UNKNOWN);
+        int errors = codes.size() - valid - invalid - unknown;
+        return "Total: " + codes.size() + " histories, " + valid + " valid, " + invalid + " invalid, " + unknown
+                + " unknown" + (errors == 0 ? "" : ", " + errors + " could not be checked");
     }
 
     private void requireSensible() {

@@ -205,4 +205,14 @@ class HistoryCommandsTest {
                 ended.out.startsWith("so far  4 events  send 1 ok  poll 1 ok  no anomaly\nVALID  valid.jsonl"),
                 ended.out);
     }
+
+    @Test
+    void severalFilesEndWithATotal() throws IOException {
+        String valid = file("valid.jsonl", VALID);
+
+        String out = sunder("check", valid, valid, file("a", INVALID), file("b", ""), file("c", "{\n")).out;
+
+        assertTrue(out.endsWith("Total: 5 histories, 2 valid, 1 invalid, 1 unknown, 1 could not be checked\n"), out);
+        assertFalse(sunder("check", valid).out.contains("Total:"));
+    }
 }
