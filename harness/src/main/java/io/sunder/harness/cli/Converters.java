@@ -71,9 +71,7 @@ final class Converters {
     }
 
     private static NemesisKind nemesis(String text) {
-        return NemesisKind.of(text.trim())
-                .orElseThrow(() -> new IllegalArgumentException(
-                        NemesisKind.unknown(text)));
+        return NemesisKind.of(text.trim()).orElseThrow(() -> new IllegalArgumentException(NemesisKind.unknown(text)));
     }
 
     private static LinkEngine linkEngine(String text) {
@@ -150,8 +148,8 @@ final class Converters {
             return Files.isRegularFile(given)
                     ? given
                     : RunDirectory.named(text, STORE)
+                            .filter(run -> Files.isRegularFile(run.history()) || Files.isRegularFile(run.log()))
                             .map(RunDirectory::history)
-                            .filter(Files::isRegularFile)
                             .findFirst()
                             .orElse(given);
         }

@@ -215,4 +215,32 @@ class HistoryCommandsTest {
         assertTrue(out.endsWith("Total: 5 histories, 2 valid, 1 invalid, 1 unknown, 1 could not be checked\n"), out);
         assertFalse(sunder("check", valid).out.contains("Total:"));
     }
+
+    @Test
+    void aRunThatDidNotStartPointsToItsLog() throws IOException {
+        file("sunder.log", "");
+
+        Ended ended = sunder("check", folder.toString());
+
+        assertEquals(ExitCode.USAGE, ended.exitCode);
+        assertTrue(ended.err.contains("its cluster did not start") && ended.err.endsWith("sunder.log\n"), ended.err);
+    }
+
+    @Test
+    void aScenarioIsNotTakenForABrokenHistory() throws IOException {
+        for (String text : List.of("name: x\n", "# as run by: sunder run\nbrokers: 3\nname: x\n")) {
+            Ended ended = sunder("check", file("scenario.yaml", text));
+
+            assertEquals(ExitCode.USAGE, ended.exitCode);
+            assertTrue(ended.err.contains("this is a scenario, not a history"), ended.err);
+        }
+    }
+
+    @Test
+    void anUnknownOperationIsNamedWhereSendsAreMissing() throws IOException {
+        Ended ended = sunder("check", file("a", VALID.replace("send", "produce").replace("poll", "fetch")));
+
+        assertEquals(ExitCode.UNKNOWN, ended.exitCode);
+        assertTrue(ended.out.contains("unknown f were not checked: fetch, produce"), ended.out);
+    }
 }

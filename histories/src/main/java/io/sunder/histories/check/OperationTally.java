@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -84,6 +85,11 @@ public final class OperationTally {
         return kind == OperationKind.OTHER
                 ? others.computeIfAbsent(f, k -> new Cell())
                 : known.computeIfAbsent(kind, k -> new Cell());
+    }
+
+    /** Each {@code f} that no checker knows, sorted. */
+    List<String> unknownOperations() {
+        return List.copyOf(others.keySet());
     }
 
     public Map<String, CompletionCounts> counts() {

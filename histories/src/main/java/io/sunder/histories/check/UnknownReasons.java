@@ -26,6 +26,8 @@ import java.util.Optional;
  * unknown if some were not.
  */
 final class UnknownReasons {
+    private static final int MOST_NAMED = 5;
+
     private final HistoryIndex history;
     private final List<String> reasons = new ArrayList<>();
 
@@ -53,7 +55,14 @@ final class UnknownReasons {
                 .orElse(1L);
         boolean told =
                 history.header().map(header -> header.expectations().sends()).orElse(true);
-        if (told && history.acknowledged() < wanted) {
+        boolean tooFew = told && history.acknowledged() < wanted;
+        List<String> unknown = history.tally().unknownOperations();
+        if ((tooFew || history.okPolls() == 0) && !unknown.isEmpty()) {
+            reasons.add("operations with an unknown f were not checked: "
+                    + String.join(", ", unknown.subList(0, Math.min(MOST_NAMED, unknown.size())))
+                    + "; a write is called send, a read poll");
+        }
+        if (tooFew) {
             reasons.add("too few acknowledged sends: " + history.acknowledged() + " of at least " + wanted);
         }
         if (history.okPolls() == 0) {

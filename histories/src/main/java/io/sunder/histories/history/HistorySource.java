@@ -5,6 +5,7 @@ import io.sunder.histories.history.Compression.PeekStream;
 import io.sunder.histories.history.Rows.RowFeed;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -81,6 +82,13 @@ public final class HistorySource {
 
     RowFeed open() throws IOException {
         Opened opened = openRaw();
+        if (isScenario(opened.bytes)) {
+            opened.bytes.close();
+            throw new HistoryException(
+                    where,
+                    0,
+                    "this is a scenario, not a history; 'sunder run' runs it, 'sunder run --print' only checks it");
+        }
         return form(opened.bytes) == Form.EDN
                 ? new EdnFeed(where, new EdnRows(opened.bytes), opened.decompressed::isCut)
                 : new LineFeed(opened.bytes, opened.decompressed::isCut);
@@ -90,8 +98,7 @@ public final class HistorySource {
 
     private Opened openRaw() throws IOException {
         if (file.isPresent() && !Files.isReadable(file.get())) {
-            throw new HistoryException(
-                    where, 0, Files.exists(file.get()) ? "may not be read" : "there is no such file");
+            throw new HistoryException(where, 0, Files.exists(file.get()) ? "may not be read" : whyMissing(file.get()));
         }
         if (file.isPresent() && Files.isDirectory(file.get())) {
             throw new HistoryException(where, 0, "is not a file");
@@ -108,6 +115,22 @@ public final class HistorySource {
             raw.close();
             throw e;
         }
+    }
+
+    /** A run writes its log from the start, and its history only once the cluster serves. */
+    private static String whyMissing(Path file) {
+        Path log = file.resolveSibling("sunder.log");
+        return file.endsWith("history.jsonl.zst") && Files.exists(log)
+                ? "this run has no history: its cluster did not start, or is still starting; see " + log
+                : "there is no such file";
+    }
+
+    private static boolean isScenario(PeekStream bytes) {
+        String start = new String(bytes.peek(ENOUGH_TO_TELL), StandardCharsets.UTF_8);
+        return start.lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("# "))
+                .takeWhile(line -> "{[(#;".indexOf(line.charAt(0)) < 0)
+                .anyMatch(line -> line.startsWith("name: "));
     }
 
     /** JSON rows begin with a brace and a quote, EDN ones with a brace and a colon, maybe behind a bracket, tag or comment. */
