@@ -11,6 +11,7 @@ import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
@@ -116,16 +117,14 @@ final class RunCommand implements Callable<Integer> {
                             + " published ones or those of 'sunder images build'.")
     private List<NameValue> images = new ArrayList<>();
 
-    @Option(names = "--print", description = "Print the scenario's YAML, to start one of your own from, and end.")
+    @Option(
+            names = "--print",
+            description = "Check the scenario, apply the options, and print it as YAML. Starts nothing.")
     private boolean print;
 
     @Override
     public Integer call() throws InterruptedException {
         String text = text();
-        if (print) {
-            System.out.print(text);
-            return ExitCode.VALID;
-        }
         Scenario asWritten = ScenarioFile.parse(scenario, text, overrides::over);
         Scenario wanted = overrides.over(asWritten).withSeed(seed.orElse(asWritten.seed()));
         RunSettings settings =
@@ -134,6 +133,11 @@ final class RunCommand implements Callable<Integer> {
             settings.cluster();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(command.commandLine(), e.getMessage(), e);
+        }
+        if (print) {
+            // Only the text itself has its author's comments.
+            System.out.print(describes(text, wanted) ? text : ScenarioWriter.text(wanted));
+            return ExitCode.VALID;
         }
         Console console = StandardOutput.console();
         console.say("scenario  " + wanted.name() + " on " + settings.scenario().target() + ", seed " + wanted.seed());
@@ -147,6 +151,15 @@ final class RunCommand implements Callable<Integer> {
                     console,
                     stop,
                     end);
+        }
+    }
+
+    /** Whether no option has changed the scenario. */
+    private boolean describes(String text, Scenario wanted) {
+        try {
+            return ScenarioFile.parse(scenario, text).equals(wanted);
+        } catch (ScenarioException e) {
+            return false; // it needs the options, such as more brokers
         }
     }
 

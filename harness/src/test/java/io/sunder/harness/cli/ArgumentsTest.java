@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.scenario.Scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -97,6 +98,7 @@ class ArgumentsTest {
             campaign quikstart                    | did you mean 'quickstart'?
             slice x.jsonl --anomaly lost-writes   | did you mean 'lost-write'?
             list scenario                         | did you mean 'scenarios'?
+            run --print --brokers 2               | replication factor 3 needs as many brokers
             list everything                       | 'everything' can't be listed
             runn                                  | Did you mean: sunder run?
             """)
@@ -193,5 +195,14 @@ class ArgumentsTest {
                 new String[] {"quickstart", "blackhole", "log", "lost-write", "kafka[:VERSION]", "RP-3003"}) {
             assertTrue(ended.output().contains(word), ended.output());
         }
+    }
+
+    @Test
+    void printsWhatTheOptionsMakeOfAScenario() {
+        Scenario printed = ScenarioFile.parse("printed", sunder("run", "--print", "--seed", "7", "--target", "kafka:4.3.1").output());
+
+        assertEquals(7, printed.seed());
+        assertEquals("kafka:4.3.1", printed.target());
+        assertTrue(sunder("run", "defect-kip-101", "--print").output().contains("\n# "), "comments stay");
     }
 }
