@@ -1,6 +1,5 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.campaign.DefectCatalogue;
 import io.sunder.harness.campaign.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.fault.FaultKinds;
@@ -9,6 +8,7 @@ import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.workloads.workload.Workload;
 import java.util.ArrayList;
@@ -90,7 +90,12 @@ final class ListCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() -> new ParameterException(
                         command.commandLine(),
-                        "'" + word + "' can't be listed; " + Suggestion.orAll(word, Arrays.stream(Subject.values()).map(Subject::toString).toList())));
+                        "'" + word + "' can't be listed; "
+                                + Suggestion.orAll(
+                                        word,
+                                        Arrays.stream(Subject.values())
+                                                .map(Subject::toString)
+                                                .toList())));
     }
 
     private static Map<String, String> lines(Subject subject) {
@@ -113,9 +118,7 @@ final class ListCommand implements Callable<Integer> {
 
     private static Map<String, String> targets() {
         Map<String, String> lines = new LinkedHashMap<>();
-        lines.put(
-                "kafka[:VERSION]",
-                "Apache Kafka in KRaft mode, any published version; --kafka-home for a build of your own");
+        lines.put("kafka[:VERSION]", "Apache Kafka in KRaft mode, 3.9 or later; --kafka-home for a build of your own");
         lines.put("target-broker", "Sunder's own broker, which can be told to have real bugs: --defect");
         return lines;
     }

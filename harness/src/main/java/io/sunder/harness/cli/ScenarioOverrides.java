@@ -33,7 +33,7 @@ final class ScenarioOverrides {
     @Option(
             names = "--target",
             paramLabel = "TARGET",
-            description = "The broker under test: kafka, kafka:VERSION (any published version), target-broker.")
+            description = "The broker under test: kafka, kafka:VERSION (3.9 or later), target-broker.")
     private Optional<String> target = Optional.empty();
 
     @Option(names = "--kafka-home", paramLabel = "DIR", description = "Run this build of Kafka (a folder with libs/).")

@@ -94,6 +94,7 @@ public sealed interface ApacheKafka extends Target {
                 throw new IllegalArgumentException(
                         "'" + version + "' is no Kafka version; write for example kafka:" + DEFAULT_VERSION);
             }
+            requireDynamicQuorum(version);
         }
 
         @Override
@@ -103,19 +104,18 @@ public sealed interface ApacheKafka extends Target {
 
         @Override
         public List<Path> jars(Path cacheDirectory, ClusterProgress progress) {
-            requireDynamicQuorum();
             return new ClassPathCache(cacheDirectory)
                     .get(version, () -> new MavenClassPath(version, progress).resolve());
         }
 
-        private void requireDynamicQuorum() {
+        private static void requireDynamicQuorum(String version) {
             Matcher parts = MAJOR_MINOR.matcher(version);
             if (parts.matches()) {
                 int major = Integer.parseInt(parts.group(1));
                 int minor = Integer.parseInt(parts.group(2));
                 if (major < 3 || (major == 3 && minor < 9)) {
-                    throw new ClusterException("kafka:" + version
-                            + " is too old for this runtime, which needs a dynamic controller quorum: 3.9 or newer");
+                    throw new IllegalArgumentException("kafka:" + version
+                            + " is not supported: Sunder needs Kafka 3.9 or later, for its dynamic controller quorum");
                 }
             }
         }

@@ -99,6 +99,8 @@ class ArgumentsTest {
             slice x.jsonl --anomaly lost-writes   | did you mean 'lost-write'?
             list scenario                         | did you mean 'scenarios'?
             run --print --brokers 2               | replication factor 3 needs as many brokers
+            run --target kafka:3.8.1              | Sunder needs Kafka 3.9 or later
+            campaign quickstart --target kafka:3.8.1 | Sunder needs Kafka 3.9 or later
             list everything                       | 'everything' can't be listed
             runn                                  | Did you mean: sunder run?
             """)

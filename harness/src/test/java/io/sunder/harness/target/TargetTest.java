@@ -71,7 +71,8 @@ class TargetTest {
 
     @Test
     void aReleaseWithoutDynamicQuorumIsRefused() {
-        String message = refusal(Target.parse("kafka:3.8.1"));
+        String message = assertThrows(IllegalArgumentException.class, () -> Target.parse("kafka:3.8.1"))
+                .getMessage();
         assertTrue(message.contains("kafka:3.8.1") && message.contains("3.9"), message);
     }
 
