@@ -243,4 +243,11 @@ class HistoryCommandsTest {
         assertEquals(ExitCode.UNKNOWN, ended.exitCode);
         assertTrue(ended.out.contains("unknown f were not checked: fetch, produce"), ended.out);
     }
+
+    @Test
+    void aStaleEndOffsetIsSaidToBeExclusive() {
+        String out = sunder("check", "../histories/examples/stale-end-offset.jsonl").out;
+
+        assertTrue(out.contains("exclusive"), out);
+    }
 }

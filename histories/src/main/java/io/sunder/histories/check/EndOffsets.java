@@ -126,7 +126,8 @@ final class EndOffsets {
                                 records.offset(row),
                                 row,
                                 "process " + answer.process() + " got the end offset " + answer.endOffset() + " of "
-                                        + key.name() + " (" + key.at(answer.event()) + "), though value "
+                                        + key.name() + " (" + key.at(answer.event())
+                                        + "; exclusive: it covers only smaller offsets), though value "
                                         + key.value(row) + " had been acknowledged at offset " + records.offset(row)
                                         + " (" + key.at(acked) + ") before it asked",
                                 acked,
