@@ -275,6 +275,6 @@ final class CampaignCommand implements Callable<Integer> {
 
     private static Stream<String> words(OptionSpec option) {
         return option.originalStringValues().stream()
-                .flatMap(value -> Stream.of(option.longestName(), SecretSettings.masked(value)));
+                .flatMap(value -> Stream.of(option.names()[0], SecretSettings.masked(value)));
     }
 }

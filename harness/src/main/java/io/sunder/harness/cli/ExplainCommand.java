@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  sunder explain store/latest/history.jsonl.zst --key orders-0 --offset 1009",
+            "  sunder explain store/latest/history.jsonl.zst --partition orders-0 --offset 1009",
             "  sunder explain history.jsonl --value 317",
             "  sunder explain history.jsonl --event 4711 --json",
             "",
@@ -42,13 +42,19 @@ final class ExplainCommand implements Callable<Integer> {
             description = "The history file, or a run, such as latest.")
     private Path file = Path.of("");
 
-    @Option(names = "--key", paramLabel = "KEY", description = "The record's topic-partition, such as orders-0.")
+    @Option(
+            names = {"--partition", "--key"},
+            paramLabel = "PARTITION",
+            description = "The record's topic-partition, such as orders-0.")
     private Optional<String> key = Optional.empty();
 
-    @Option(names = "--offset", paramLabel = "N", description = "Its offset; needs --key.")
+    @Option(names = "--offset", paramLabel = "N", description = "Its offset; needs --partition.")
     private Optional<Long> offset = Optional.empty();
 
-    @Option(names = "--value", paramLabel = "VALUE", description = "Its value; with --key if several keys have it.")
+    @Option(
+            names = "--value",
+            paramLabel = "VALUE",
+            description = "Its value; with --partition if several partitions have it.")
     private Optional<String> value = Optional.empty();
 
     @Option(
@@ -76,12 +82,12 @@ final class ExplainCommand implements Callable<Integer> {
     private Question question() {
         int asked = (offset.isPresent() ? 1 : 0) + (value.isPresent() ? 1 : 0) + (event.isPresent() ? 1 : 0);
         if (asked != 1) {
-            throw wrong("name the record by one of --key with --offset, --value, or --event");
+            throw wrong("name the record by one of --partition with --offset, --value, or --event");
         }
         try {
             if (event.isPresent()) {
                 if (key.isPresent()) {
-                    throw wrong("--event needs no --key");
+                    throw wrong("--event needs no --partition");
                 }
                 return new Question.OfEvent(event.get());
             }
@@ -89,7 +95,8 @@ final class ExplainCommand implements Callable<Integer> {
                 return new Question.OfValue(value.get(), key);
             }
             return new Question.AtOffset(
-                    key.orElseThrow(() -> wrong("--offset needs --key: each topic-partition has offsets of its own")),
+                    key.orElseThrow(
+                            () -> wrong("--offset needs --partition: each topic-partition has offsets of its own")),
                     offset.get());
         } catch (IllegalArgumentException e) {
             throw wrong(e.getMessage());

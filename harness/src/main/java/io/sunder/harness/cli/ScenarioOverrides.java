@@ -66,8 +66,8 @@ final class ScenarioOverrides {
     @Option(names = "--rate", paramLabel = "N", description = "Sends per second in all; 0 is as fast as it goes.")
     private Optional<Integer> rate = Optional.empty();
 
-    @Option(names = "--concurrency", paramLabel = "N", description = "Number of producers.")
-    private Optional<Integer> concurrency = Optional.empty();
+    @Option(names = {"--producers", "--concurrency"}, paramLabel = "N", description = "Number of producers.")
+    private Optional<Integer> producers = Optional.empty();
 
     @Option(
             names = "--nemesis",
@@ -192,7 +192,7 @@ final class ScenarioOverrides {
         return given.with(Workload.RATE, atLeast(0, "--rate", rate).orElse(given.get(Workload.RATE)))
                 .with(
                         Workload.PRODUCERS,
-                        atLeast(1, "--concurrency", concurrency).orElse(given.get(Workload.PRODUCERS)));
+                        atLeast(1, "--producers", producers).orElse(given.get(Workload.PRODUCERS)));
     }
 
     private Optional<Integer> atLeast(int least, String option, Optional<Integer> value) {

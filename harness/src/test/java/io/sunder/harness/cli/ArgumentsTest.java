@@ -1,10 +1,10 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.scenario.Scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -79,9 +79,9 @@ class ArgumentsTest {
             check                                 | no history was named
             check /nowhere.jsonl                  | /nowhere.jsonl: there is no such file
             explain /nowhere.jsonl --event 1      | /nowhere.jsonl: there is no such file
-            explain x.jsonl --offset 3            | --offset needs --key
-            explain x.jsonl                       | name the record by one of --key with --offset, --value, or --event
-            explain x.jsonl --event 1 --value 2   | name the record by one of --key with --offset, --value, or --event
+            explain x.jsonl --offset 3            | --offset needs --partition
+            explain x.jsonl                       | name the record by one of --partition with --offset, --value, or --event
+            explain x.jsonl --event 1 --value 2   | name the record by one of --partition with --offset, --value, or --event
             explain x.jsonl --event -1            | an event's index must not be negative
             slice /nowhere.jsonl --around 1       | /nowhere.jsonl: there is no such file
             slice x.jsonl                         | name the finding by one of --around and --anomaly
@@ -201,10 +201,25 @@ class ArgumentsTest {
 
     @Test
     void printsWhatTheOptionsMakeOfAScenario() {
-        Scenario printed = ScenarioFile.parse("printed", sunder("run", "--print", "--seed", "7", "--target", "kafka:4.3.1").output());
+        Scenario printed = ScenarioFile.parse(
+                "printed",
+                sunder("run", "--print", "--seed", "7", "--target", "kafka:4.3.1")
+                        .output());
 
         assertEquals(7, printed.seed());
         assertEquals("kafka:4.3.1", printed.target());
         assertTrue(sunder("run", "defect-kip-101", "--print").output().contains("\n# "), "comments stay");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "run --print NAME 2, --producers, --concurrency",
+        "explain ../histories/examples/lost-write.jsonl --offset 1 NAME orders-0, --partition, --key"
+    })
+    void anOptionsOldNameStillWorks(String line, String name, String old) {
+        Ended ended = sunder(line.replace("NAME", name).split(" "));
+
+        assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
+        assertEquals(ended, sunder(line.replace("NAME", old).split(" ")));
     }
 }

@@ -79,7 +79,7 @@ public final class Explainer {
         Set<String> records = new TreeSet<>();
         for (Finding finding : naming) {
             AnomalyExample example = finding.example();
-            records.add("--key " + example.key()
+            records.add("--partition " + example.key()
                     + (example.offset().isPresent()
                             ? " --offset " + example.offset().getAsLong()
                             : example.value()
@@ -88,7 +88,7 @@ public final class Explainer {
         }
         if (records.isEmpty()) {
             throw new NoSuchRecordException(
-                    words + ", and no finding names it; name a record with --key and --offset, or with --value");
+                    words + ", and no finding names it; name a record with --partition and --offset, or with --value");
         }
         if (records.size() > 1) {
             throw new NoSuchRecordException(

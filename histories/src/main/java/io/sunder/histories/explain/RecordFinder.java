@@ -73,7 +73,7 @@ final class RecordFinder {
         }
         if (keys.size() > 1) {
             throw new NoSuchRecordException(
-                    "value " + text + " is in " + names(keys) + "; name one of them with --key");
+                    "value " + text + " is in " + names(keys) + "; name one of them with --partition");
         }
         return value(keys.get(0), scan.key(keys.get(0)).records().value(row(keys.get(0), text)));
     }

@@ -188,7 +188,8 @@ class ExplainerTest {
     @Test
     void saysWhatComesNearAValueOrAnEvent() {
         assertRefused(new Question.OfValue("10", Optional.of("b")), "it was sent to a");
-        assertRefused(new Question.OfValue("20", Optional.empty()), "value 20 is in a, b; name one of them with --key");
+        assertRefused(
+                new Question.OfValue("20", Optional.empty()), "value 20 is in a, b; name one of them with --partition");
         assertRefused(new Question.OfValue("99", Optional.empty()), "value 99 was neither sent nor read");
         assertRefused(new Question.OfEvent(50), "the history has no event 50; the last one is event 7");
         assertRefused(new Question.OfEvent(7), "event 7 is the completion (ok) of a poll by process 2, with 3 records");
