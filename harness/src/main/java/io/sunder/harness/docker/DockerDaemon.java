@@ -224,7 +224,7 @@ public final class DockerDaemon {
                 if (free < scarceBytes) {
                     return String.format(
                             Locale.ROOT,
-                            "; its folder %s has only %d MiB left: free space, for example with 'docker system prune'",
+                            "; its folder %s has only %d MiB left: free some space; 'docker system df' shows what uses it",
                             root,
                             free >> 20);
                 }

@@ -88,7 +88,7 @@ class RefusingDaemonTest {
         assertTrue(message.startsWith("Docker can't make the container of broker-1: "), message);
         assertTrue(message.contains("no space left on device"), message);
         assertTrue(message.contains("; its folder " + dockerRoot + " has only "), message);
-        assertTrue(message.endsWith(" MiB left: free space, for example with 'docker system prune'"), message);
+        assertTrue(message.endsWith(" MiB left: free some space; 'docker system df' shows what uses it"), message);
     }
 
     @Test
