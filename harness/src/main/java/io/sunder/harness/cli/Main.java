@@ -41,6 +41,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             BenchCommand.class,
             SelfTestCommand.class,
             ImagesCommand.class,
+            CompletionCommand.class,
             CommandLine.HelpCommand.class
         },
         footer = {

@@ -147,7 +147,7 @@ final class ReplayCommand implements Callable<Integer> {
 
         @Option(
                 names = "--anomaly",
-                paramLabel = "KIND",
+                paramLabel = "ANOMALY",
                 description = "Look for this anomaly only; may be repeated. Without it, for all violations of the run.")
         private List<String> anomalies = new ArrayList<>();
 

@@ -53,7 +53,7 @@ final class ScenarioOverrides {
 
     @Option(
             names = "--defect",
-            paramLabel = "ID",
+            paramLabel = "DEFECT",
             description = "Run the target broker with this bug (see 'sunder list defects'); may be repeated.")
     private List<String> defects = new ArrayList<>();
 
@@ -66,7 +66,10 @@ final class ScenarioOverrides {
     @Option(names = "--rate", paramLabel = "N", description = "Sends per second in all; 0 is as fast as it goes.")
     private Optional<Integer> rate = Optional.empty();
 
-    @Option(names = {"--producers", "--concurrency"}, paramLabel = "N", description = "Number of producers.")
+    @Option(
+            names = {"--producers", "--concurrency"},
+            paramLabel = "N",
+            description = "Number of producers.")
     private Optional<Integer> producers = Optional.empty();
 
     @Option(
@@ -190,9 +193,7 @@ final class ScenarioOverrides {
 
     private WorkloadSettings workload(WorkloadSettings given) {
         return given.with(Workload.RATE, atLeast(0, "--rate", rate).orElse(given.get(Workload.RATE)))
-                .with(
-                        Workload.PRODUCERS,
-                        atLeast(1, "--producers", producers).orElse(given.get(Workload.PRODUCERS)));
+                .with(Workload.PRODUCERS, atLeast(1, "--producers", producers).orElse(given.get(Workload.PRODUCERS)));
     }
 
     private Optional<Integer> atLeast(int least, String option, Optional<Integer> value) {

@@ -56,7 +56,11 @@ final class SelfTestCommand implements Callable<Integer> {
     @Option(names = "--histories", description = "Test the checkers on mutated histories; starts no cluster.")
     private boolean histories;
 
-    @Option(names = "--only", paramLabel = "ID", split = ",", description = "Only these defects, with commas between.")
+    @Option(
+            names = "--only",
+            paramLabel = "DEFECT",
+            split = ",",
+            description = "Only these defects, with commas between.")
     private List<String> only = new ArrayList<>();
 
     @Option(

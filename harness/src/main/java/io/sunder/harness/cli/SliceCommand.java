@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -54,7 +53,7 @@ final class SliceCommand implements Callable<Integer> {
 
     @Option(
             names = "--anomaly",
-            paramLabel = "KIND[:I]",
+            paramLabel = "ANOMALY[:I]",
             description = "The first finding of a kind, or the I-th; violations come first.")
     private Optional<String> anomaly = Optional.empty();
 
@@ -115,7 +114,12 @@ final class SliceCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() -> new ParameterException(
                         command.commandLine(),
-                        "'" + parts[0] + "' is not an anomaly; " + Suggestion.orAll(parts[0], Arrays.stream(AnomalyKind.values()).map(AnomalyKind::json).toList())));
+                        "'" + parts[0] + "' is not an anomaly; "
+                                + Suggestion.orAll(
+                                        parts[0],
+                                        Arrays.stream(AnomalyKind.values())
+                                                .map(AnomalyKind::json)
+                                                .toList())));
         try {
             return new FindingChoice.OfKind(kind, parts.length == 1 ? 1 : Integer.parseInt(parts[1]));
         } catch (IllegalArgumentException e) {
