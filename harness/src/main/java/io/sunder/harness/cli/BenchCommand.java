@@ -20,13 +20,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
-        description = "Measures parts of Sunder on this machine, each against a yardstick in the same run.",
+        description = "Measures parts of Sunder on this machine, each against a baseline in the same run.",
         footer = {"", "A busy machine gives meaningless figures: compare the ratios, and run it twice."})
 final class BenchCommand {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    private static final String FOLDER = "Folder for the temporary files (default: ${DEFAULT-VALUE}).";
+    private static final String FOLDER = "Folder for the temporary files (default: the system's).";
 
     @Command(
             name = "links",

@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Runs every scenario with every seed, once each, and says how often each one failed.",
-            "Results are kept as they come in DIR of --folder: called again, a campaign goes on where it was broken off.",
+            "Results are saved in --folder. Repeat the command to continue an interrupted campaign.",
             ""
         },
         footer = {
@@ -90,10 +90,10 @@ final class CampaignCommand implements Callable<Integer> {
             names = "--jobs",
             paramLabel = "N",
             defaultValue = "1",
-            description = "How many runs go on at a time (default: ${DEFAULT-VALUE}).")
+            description = "Number of parallel runs (default: ${DEFAULT-VALUE}).")
     private int jobs;
 
-    @Option(names = "--budget", paramLabel = "TIME", description = "Begin no run after this time, such as 2h.")
+    @Option(names = "--budget", paramLabel = "TIME", description = "Start no new run after this time, such as 2h.")
     private Optional<Duration> budget = Optional.empty();
 
     @Option(
@@ -103,9 +103,7 @@ final class CampaignCommand implements Callable<Integer> {
             description = "Results, summaries, and the runs that did not end as expected (default: ${DEFAULT-VALUE}).")
     private Path folder = Path.of("store/campaign");
 
-    @Option(
-            names = "--fresh",
-            description = "Begin anew: forget the results that the folder has, and remove their runs.")
+    @Option(names = "--fresh", description = "Start again: delete the results and runs in the folder.")
     private boolean fresh;
 
     @Option(names = "--keep-all", description = "Keep the folders of runs that ended as expected, too.")
@@ -127,14 +125,14 @@ final class CampaignCommand implements Callable<Integer> {
             names = "--ready-timeout",
             paramLabel = "TIME",
             defaultValue = "60s",
-            description = "How long a cluster may take until it serves (default: ${DEFAULT-VALUE}).")
+            description = "How long a cluster may take to start (default: ${DEFAULT-VALUE}).")
     private Duration readyTimeout = Duration.ofSeconds(60);
 
     @Option(
             names = "--runtime",
             paramLabel = "WHERE",
             defaultValue = "process",
-            description = "process, docker or auto, as of 'sunder run' (default: ${DEFAULT-VALUE}).")
+            description = "process, docker or auto, as in 'sunder run' (default: ${DEFAULT-VALUE}).")
     private RunSettings.RuntimeKind runtime = RunSettings.RuntimeKind.PROCESS;
 
     @Override

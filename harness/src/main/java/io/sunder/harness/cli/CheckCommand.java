@@ -70,15 +70,13 @@ final class CheckCommand implements Callable<Integer> {
             description = "Follow one growing file: the verdict so far on one line, the whole one at the end (Ctrl-C).")
     private boolean follow;
 
-    @Option(
-            names = "--until-complete",
-            description = "With --follow: end by itself once the history has a complete final read.")
+    @Option(names = "--until-complete", description = "With --follow: stop when the history has a complete final read.")
     private boolean untilComplete;
 
     @Option(
             names = "--idle-timeout",
             paramLabel = "TIME",
-            description = "With --follow: end by itself when the file has not grown for so long.")
+            description = "With --follow: stop when the file has not grown for this time.")
     private Optional<Duration> idleTimeout = Optional.empty();
 
     @Option(
@@ -86,7 +84,7 @@ final class CheckCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "1s",
             description =
-                    "With --follow: least time between two checks (default: ${DEFAULT-VALUE}); longer when a check"
+                    "With --follow: minimum time between two checks (default: ${DEFAULT-VALUE}); longer when a check"
                             + " takes longer than a tenth of it.")
     private Duration interval = Duration.ofSeconds(1);
 

@@ -59,7 +59,7 @@ final class Converters {
                 return parse.apply(text);
             } catch (NumberFormatException e) {
                 throw new TypeConversionException(
-                        "'" + text + "' is " + (text.matches("[+-]?\\d+") ? "out of range" : "no whole number"));
+                        "'" + text + "' is " + (text.matches("[+-]?\\d+") ? "out of range" : "not a whole number"));
             }
         };
     }

@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
         name = "explain",
         mixinStandardHelpOptions = true,
         description = {
-            "Tells everything that happened to one record.",
-            "It comes in order, with the faults and elections around it and what the checkers found of it.",
+            "Shows everything that happened to one record.",
+            "The output is in time order, with the faults, elections and anomalies that concern the record.",
             ""
         },
         footer = {

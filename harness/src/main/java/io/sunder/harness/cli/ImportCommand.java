@@ -44,13 +44,13 @@ final class ImportCommand implements Callable<Integer> {
             names = "--acknowledged",
             paramLabel = "LIST",
             description =
-                    "A plain list of values that were sent and acknowledged, one a line; may be given again and again.")
+                    "A plain list of values that were sent and acknowledged, one a line; may be repeated.")
     private List<Path> acknowledged = new ArrayList<>();
 
     @Option(
             names = "--read-back",
             paramLabel = "LIST",
-            description = "A plain list of values that came back, one a line; may be given again and again.")
+            description = "A plain list of values that came back, one a line; may be repeated.")
     private List<Path> readBack = new ArrayList<>();
 
     @Option(
@@ -64,7 +64,7 @@ final class ImportCommand implements Callable<Integer> {
             names = "--contract",
             paramLabel = "FIELD=VALUE",
             description =
-                    "What the target's configuration promised, for instance acks=1; may be given again and again.")
+                    "What the target's configuration promised, for instance acks=1; may be repeated.")
     private List<NameValue> contract = new ArrayList<>();
 
     /** The help lists the formats that there are. */
@@ -73,8 +73,8 @@ final class ImportCommand implements Callable<Integer> {
         command = spec;
         List<String> description = new ArrayList<>();
         description.add(
-                "Makes a history of what another tool recorded: of one history, or of any number of logs of one run.");
-        description.add("What a file is is told from its content. It can be");
+                "Converts another tool's history, or its logs of one run, into a Sunder history.");
+        description.add("The format is detected from the content. It can be");
         ImportFormats.ALL.forEach(format -> description.add("  - " + format.description()));
         description.add("");
         spec.usageMessage().description(description.toArray(String[]::new));

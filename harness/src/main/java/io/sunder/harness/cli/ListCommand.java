@@ -119,7 +119,7 @@ final class ListCommand implements Callable<Integer> {
     private static Map<String, String> targets() {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put("kafka[:VERSION]", "Apache Kafka in KRaft mode, 3.9 or later; --kafka-home for a build of your own");
-        lines.put("target-broker", "Sunder's own broker, which can be told to have real bugs: --defect");
+        lines.put("target-broker", "Sunder's own broker, with planted bugs that you can switch on: --defect");
         return lines;
     }
 

@@ -20,8 +20,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "sunder",
         mixinStandardHelpOptions = true,
         version = "sunder 0.1.0",
-        description = {"Finds out whether a Kafka-like broker keeps its promises while links are cut and nodes die.", ""
-        },
+        description = {"Tests whether Apache Kafka keeps its guarantees when networks, nodes and disks fail.", ""},
         subcommands = {
             RunCommand.class,
             CampaignCommand.class,
@@ -49,9 +48,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "First steps:",
             "  sunder run                     the quickstart: a real Kafka cluster under real faults",
             "  sunder run my-scenario.yaml    a scenario of your own (start from one of 'sunder list scenarios')",
-            "  sunder replay latest           run again what the latest run did; 'sunder shrink latest' makes it small",
+            "  sunder replay latest           repeat the latest run; 'sunder shrink latest' makes it small",
             "  sunder check history.jsonl     check a saved history again, without any cluster",
-            "  sunder broker                  a small Kafka-compatible broker by itself, for your own tests",
+            "  sunder broker                  a small Kafka-compatible broker, for your own tests",
             "",
             "Exit codes: 0 valid, 1 invalid (the target broke its contract), 2 unknown,",
             "            254 bad arguments or input, 255 harness error."

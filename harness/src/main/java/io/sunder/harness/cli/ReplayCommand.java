@@ -30,8 +30,8 @@ import picocli.CommandLine.Spec;
         name = "replay",
         mixinStandardHelpOptions = true,
         description = {
-            "Runs again what a run did, and says how often the same anomalies show.",
-            "It goes by the run's schedule.yaml: the same target, defects and settings, replicas on the same brokers, and",
+            "Repeats a run, and reports how often the same anomalies appear.",
+            "It uses the run's schedule.yaml: the same target, defects and settings, replicas on the same brokers, and",
             "the faults that struck. The rate comes with a 95 %% interval.",
             ""
         },
@@ -43,14 +43,14 @@ import picocli.CommandLine.Spec;
             "  sunder replay latest --times 10 --json | jq .reproduced.rate",
             "",
             "RUN is a run's folder, or its name in the store: latest, quickstart (its latest run), quickstart/2026...",
-            "Exit code: that of the gravest replay: 1 invalid, 255 harness error, 2 unknown or stopped, 0 valid;",
+            "Exit code: that of the worst replay: 1 invalid, 255 harness error, 2 unknown or stopped, 0 valid;",
             "           254 if there is no such run."
         })
 final class ReplayCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command = CommandSpec.create();
 
-    @Parameters(paramLabel = "RUN", description = "The run.")
+    @Parameters(paramLabel = "RUN", description = "The run, such as latest.")
     private String run = "latest";
 
     @Option(
@@ -153,16 +153,14 @@ final class ReplayCommand implements Callable<Integer> {
 
         @Option(
                 names = "--exact",
-                description =
-                        "Strike the very nodes at the very times of the run, not the roles and after the events that were"
-                                + " planned.")
+                description = "Use the recorded node ids and times, instead of the planned roles and events.")
         private boolean exact;
 
         @Option(
                 names = "--property",
                 paramLabel = "KEY=VALUE",
                 description =
-                        "A node property over the run's, such as a password that its files don't keep; may be repeated.")
+                        "Set a node property, such as a password, which a run's files don't keep; may be repeated.")
         private List<NameValue> properties = new ArrayList<>();
 
         Path store() {

@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
         name = "run",
         mixinStandardHelpOptions = true,
         description = {
-            "Runs a scenario: launches a cluster, lets clients work while faults strike, and checks what happened.",
+            "Runs a scenario: starts a cluster, injects faults while clients work, and checks the result.",
             ""
         },
         footer = {
@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
             "  sunder run my.yaml --property replica.lag.time.max.ms=5000",
             "  sunder run defect-kip-101 --defect KIP-101",
             "",
-            "Ctrl-C heals, checks what there is, and leaves nothing running; the verdict is unknown, or invalid."
+            "Ctrl-C heals all faults, checks the history, and leaves nothing running; the verdict is unknown, or invalid."
         })
 final class RunCommand implements Callable<Integer> {
     @Spec
@@ -69,7 +69,7 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private ScenarioOverrides overrides = new ScenarioOverrides();
 
-    @Option(names = "--seed", paramLabel = "N", description = "Where all of the run's chance comes from.")
+    @Option(names = "--seed", paramLabel = "N", description = "The seed for all random choices of the run.")
     private Optional<Long> seed = Optional.empty();
 
     @Option(
@@ -97,7 +97,7 @@ final class RunCommand implements Callable<Integer> {
             names = "--ready-timeout",
             paramLabel = "TIME",
             defaultValue = "60s",
-            description = "How long the cluster may take until it serves (default: ${DEFAULT-VALUE}).")
+            description = "How long the cluster may take to start (default: ${DEFAULT-VALUE}).")
     private Duration readyTimeout = Duration.ofSeconds(60);
 
     @Option(
@@ -246,6 +246,6 @@ final class RunCommand implements Callable<Integer> {
                 0,
                 "no such file, and no scenario of that name; "
                         + Suggestion.of(scenario, ScenarioLibrary.names())
-                        + "'sunder list scenarios' shows all that there are"));
+                        + "'sunder list scenarios' shows all"));
     }
 }

@@ -48,22 +48,22 @@ final class ScenarioOverrides {
     @Option(
             names = "--property",
             paramLabel = "KEY=VALUE",
-            description = "A node property, over the scenario's; may be repeated.")
+            description = "Set a node property, overriding the scenario; may be repeated.")
     private List<NameValue> properties = new ArrayList<>();
 
     @Option(
             names = "--defect",
             paramLabel = "DEFECT",
-            description = "Run the target broker with this bug (see 'sunder list defects'); may be repeated.")
+            description = "Run the target broker with this planted bug (see 'sunder list defects'); may be repeated.")
     private List<String> defects = new ArrayList<>();
 
     @Option(
             names = "--time-limit",
             paramLabel = "TIME",
-            description = "How long clients and faults go on, such as 45s; faults that begin later are left out.")
+            description = "How long clients and faults run, such as 45s; faults that begin later are left out.")
     private Optional<Duration> timeLimit = Optional.empty();
 
-    @Option(names = "--rate", paramLabel = "N", description = "Sends per second in all; 0 is as fast as it goes.")
+    @Option(names = "--rate", paramLabel = "N", description = "Sends per second in total; 0 means no limit.")
     private Optional<Integer> rate = Optional.empty();
 
     @Option(
@@ -178,8 +178,7 @@ final class ScenarioOverrides {
         String own = OwnBroker.NAME;
         if (kafkaHome.isPresent() || !target.orElse(own).equals(own)) {
             throw new ParameterException(
-                    command.commandLine(),
-                    "--defect needs --target " + own + ": Apache Kafka can't be told to have bugs");
+                    command.commandLine(), "--defect needs --target " + own + ": only that broker has planted bugs");
         }
         return own;
     }

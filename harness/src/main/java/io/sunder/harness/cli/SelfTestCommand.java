@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         name = "selftest",
         mixinStandardHelpOptions = true,
         description = {
-            "Tests Sunder's own judgement.",
+            "Tests that Sunder finds planted bugs and reports no false alarms.",
             "Runs the scenario of every defect of the target broker with the defect, which must be found, and without,",
             "which must show nothing. With --histories instead: draws valid histories, plants one anomaly in a copy of",
             "each, checks both, and prints what was found, missed, and found besides.",
@@ -67,7 +67,7 @@ final class SelfTestCommand implements Callable<Integer> {
             names = "--jobs",
             paramLabel = "N",
             defaultValue = "1",
-            description = "How many runs go on at a time (default: ${DEFAULT-VALUE}).")
+            description = "Number of parallel runs (default: ${DEFAULT-VALUE}).")
     private int jobs;
 
     @Option(

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
             "Finds the smallest scenario that still shows the anomaly of a run as often.",
             "It has fewer faults, clients, topics and operations, and is shorter. Leaves a scenario file, a command that runs it, a",
             "small history and a summary.",
-            "Called again it goes on where it was broken off.",
+            "Called again it continues where it stopped.",
             ""
         },
         footer = {
@@ -79,7 +79,7 @@ final class ShrinkCommand implements Callable<Integer> {
             description = "Where to work and leave the results (default: shrink-ANOMALY in the run's folder).")
     private Optional<Path> folder = Optional.empty();
 
-    @Option(names = "--fresh", description = "Begin anew, whatever the folder has.")
+    @Option(names = "--fresh", description = "Start again, without the earlier results.")
     private boolean fresh;
 
     @Override

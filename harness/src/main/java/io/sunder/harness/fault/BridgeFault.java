@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effect, LinkGroup links) implements Fault {
     static final FaultKind KIND = FaultKind.of(
             "bridge",
-            "all links between two halves of the nodes, but for one node that sees both",
+            "splits the nodes into two halves; one node still reaches both",
             "{node: 1, sides: [[2], [3, 101]], effect: cut}",
             BridgeFault::read);
 

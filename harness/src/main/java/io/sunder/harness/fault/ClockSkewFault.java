@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
 public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
     static final FaultKind KIND = FaultKind.of(
                     "clock-skew",
-                    "nodes' clocks set fast or slow (by: 5s, -10m), then right; needs libfaketime: nodes, by",
+                    "moves the clocks of nodes forward or back (5s, -10m); needs libfaketime: nodes, by",
                     "{nodes: [any, controller], by: -1.5s}",
                     ClockSkewFault::read)
             .notAtRandom("it needs libfaketime, which not every machine has");

@@ -26,7 +26,7 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
         implements Fault {
     static final FaultKind KIND = FaultKind.of(
                     "config",
-                    "settings of a topic or of brokers changed, then restored: topic or brokers, set",
+                    "changes settings of a topic or of brokers, then restores them: topic or brokers, set",
                     "{topic: orders, set: {flush.messages: 1}}",
                     ConfigFault::read)
             .notAtRandom("somebody has to say which settings");

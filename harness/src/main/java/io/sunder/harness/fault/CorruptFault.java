@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public record CorruptFault(Selector nodes, String key, How how, Where where) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
                     "corrupt",
-                    "SIGKILL, a bit flipped or a file cut short, then start again: node, partition, how, where",
+                    "kills a broker, damages a log file, then restarts it: node, partition, how, where",
                     "{node: 2, partition: orders-0, how: truncate, where: any}",
                     CorruptFault::read)
             .endingNodes();

@@ -20,14 +20,14 @@ import java.util.stream.Collectors;
 public record DataLossFault(Loses loses, Selector nodes) implements NodeFault {
     private static final FaultKind WIPE = FaultKind.of(
                     "wipe",
-                    "SIGKILL, everything on the broker's disk deleted, then start again with an empty one",
+                    "kills brokers, then restarts them with an empty disk",
                     "isr-follower(orders-0)",
                     (value, names) -> read(Loses.EVERYTHING, value, names))
             .endingNodes();
 
     private static final FaultKind LOSE_UNFLUSHED = FaultKind.of(
                     "lose-unflushed",
-                    "SIGKILL, logs cut back to what had been fsynced, then start again",
+                    "kills brokers, removes what was not fsynced, then restarts them",
                     "[1, 2]",
                     (value, names) -> read(Loses.UNFLUSHED, value, names))
             .endingNodes();

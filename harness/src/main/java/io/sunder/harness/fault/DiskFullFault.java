@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
 public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
                     "disk-full",
-                    "brokers' disks filled to the last byte, then freed: nodes, megabytes",
+                    "fills the disks of brokers, then frees them: nodes, megabytes",
                     "{nodes: 2, megabytes: 32}",
                     DiskFullFault::read)
             .notAtRandom("all brokers would get small disks, which other faults then fill, too");

@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
 public record ElectFault(String key, Selector leader) implements Fault {
     static final FaultKind KIND = FaultKind.of(
             "elect",
-            "a chosen broker of the ISR becomes leader: partition, leader; or type: preferred, unclean",
+            "elects a chosen broker of the ISR: partition, leader; or type: preferred, unclean",
             "{partition: orders-1, leader: isr-follower(orders-1)}",
             ElectFault::read);
 

@@ -27,22 +27,22 @@ final class FrameEffects {
     static final List<FaultKind> KINDS = List.of(
             LinkFault.kind(
                             "hold",
-                            "chosen Kafka frames kept until the heal: api, message, nth, count, client-id, partition",
+                            "holds chosen requests or responses: api, message, nth, count, client-id, partition",
                             "{from: leader(orders-0), to: controller, api: AlterPartition, message: request}")
                     .notAtRandom(NOT_AT_RANDOM),
             LinkFault.kind(
                             "drop",
-                            "chosen Kafka frames lost, with what follows on their connection",
+                            "discards a chosen request or response, and what follows on its connection",
                             "{link: 2>1, api: Fetch, message: response, nth: 2, count: all, partition: orders-0}")
                     .notAtRandom(NOT_AT_RANDOM),
             LinkFault.kind(
                             "close",
-                            "the connection closed instead of a chosen Kafka frame",
+                            "closes the connection instead of delivering a chosen request or response",
                             "{link: client>1, api: Produce, message: request, count: 7, client-id: me}")
                     .notAtRandom(NOT_AT_RANDOM),
             LinkFault.kind(
                             "error",
-                            "chosen Kafka requests answered with an error in the broker's place: api, code, nth, count",
+                            "answers chosen requests with an error, instead of the broker: api, code, nth, count",
                             "{from: client, to: txn-coordinator(pay), api: EndTxn, code: INVALID_TXN_STATE, count: 3}")
                     .notAtRandom(NOT_AT_RANDOM));
 

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 public record KillFault(Selector nodes) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
                     "kill",
-                    "SIGKILL, then start again",
+                    "kills nodes (SIGKILL), then restarts them",
                     "leader(orders-0)",
                     (value, names) -> new KillFault(names.nodes(value)))
             .endingNodes();

@@ -48,21 +48,28 @@ final class LinkEffects {
     }
 
     private static final List<Type<?>> TYPES = List.of(
-            bare("cut", Cut.class, Cut::new, "connections reset, new ones refused")
+            bare("cut", Cut.class, Cut::new, "resets connections and refuses new ones")
                     .notAtRandom("random faults cut off whole nodes"),
-            bare("blackhole", Blackhole.class, Blackhole::new, "bytes swallowed, connections stay open until the heal"),
-            bare("stall", Stall.class, Stall::new, "bytes held, delivered at the heal"),
+            bare(
+                    "blackhole",
+                    Blackhole.class,
+                    Blackhole::new,
+                    "discards bytes; connections stay open until the fault ends"),
+            bare("stall", Stall.class, Stall::new, "holds bytes and delivers them when the fault ends"),
             new Type<>(
                     LinkFault.kind(
                             "delay",
-                            "latency, jitter; with api: chosen Kafka frames late by latency",
+                            "delays bytes: latency, jitter; with api, only chosen requests or responses",
                             "{link: 2>1, latency: 80ms, jitter: 40ms}"),
                     Delay.class,
                     Set.of("latency", "jitter"),
                     LinkEffects::delay,
                     delay -> ordered("latency", text(delay.latency()), "jitter", text(delay.jitter()))),
             new Type<>(
-                    LinkFault.kind("throttle", "kilobytes-per-second", "{link: 2>1, kilobytes-per-second: 20}"),
+                    LinkFault.kind(
+                            "throttle",
+                            "limits the bandwidth: kilobytes-per-second",
+                            "{link: 2>1, kilobytes-per-second: 20}"),
                     Throttle.class,
                     Set.of("kilobytes-per-second"),
                     given -> new Throttle(given.required("kilobytes-per-second").number(1, MAX_BYTES)),
@@ -70,7 +77,7 @@ final class LinkEffects {
             new Type<>(
                     LinkFault.kind(
                             "slice",
-                            "average-bytes, variation-bytes, pause",
+                            "splits traffic into small pieces: average-bytes, variation-bytes, pause",
                             "{link: 2>1, average-bytes: 64, variation-bytes: 8, pause: 2ms}"),
                     SmallSegments.class,
                     Set.of("average-bytes", "variation-bytes", "pause"),
@@ -83,7 +90,7 @@ final class LinkEffects {
                             "pause",
                             text(slice.pause()))),
             new Type<>(
-                    LinkFault.kind("slow-close", "delay of a connection's end", "{link: 2>1, delay: 3s}")
+                    LinkFault.kind("slow-close", "delays the closing of connections: delay", "{link: 2>1, delay: 3s}")
                             .notAtRandom("it hardly ever meets a connection that ends"),
                     SlowClose.class,
                     Set.of("delay"),
@@ -92,7 +99,7 @@ final class LinkEffects {
             new Type<>(
                     LinkFault.kind(
                                     "limit",
-                                    "bytes after which a connection is closed",
+                                    "closes a connection after a number of bytes: bytes",
                                     "{link: 2>1, bytes: 10000000000}")
                             .notAtRandom("resets end connections already"),
                     Limit.class,
@@ -100,7 +107,10 @@ final class LinkEffects {
                     given -> new Limit(given.required("bytes").number(0, Long.MAX_VALUE)),
                     limit -> ordered("bytes", limit.bytes())),
             new Type<>(
-                    LinkFault.kind("reset", "connections reset some time after bytes arrive", "{link: 2>1, after: 1s}"),
+                    LinkFault.kind(
+                            "reset",
+                            "resets connections some time after bytes arrive: after",
+                            "{link: 2>1, after: 1s}"),
                     Reset.class,
                     Set.of("after"),
                     given -> new Reset(

@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
 public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGroup links) implements Fault {
     static final FaultKind KIND = FaultKind.of(
             "majority-ring",
-            "every node hears a majority, and no two hear the same: effect, links",
+            "lets each node receive from a different majority: effect, links",
             "{order: [3, 1, 2], links: fetch}",
             MajorityRingFault::read);
 

@@ -24,13 +24,13 @@ public record PartingFault(Shape shape, Selector group, LinkEffect effect, boole
         implements Fault {
     private static final FaultKind ISOLATE = FaultKind.of(
             "isolate",
-            "all links of a node with the others",
+            "blocks all links between a node and the other nodes",
             "{node: follower(orders-1), effect: cut, clients: true}",
             PartingFault::isolated);
 
     private static final FaultKind HALVES = FaultKind.of(
             "halves",
-            "all links between two groups of nodes",
+            "blocks all links between two groups of nodes",
             "{side: [1, 101], effect: stall, direction: out, links: controller}",
             PartingFault::halved);
 

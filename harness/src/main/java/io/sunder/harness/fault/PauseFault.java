@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 /** SIGSTOP of nodes; the heal continues them. Its witness: the operating system says that they are stopped. */
 public record PauseFault(Selector nodes) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
-            "pause", "SIGSTOP, then SIGCONT", "[2, controller]", (value, names) -> new PauseFault(names.nodes(value)));
+            "pause",
+            "freezes nodes (SIGSTOP), then lets them continue (SIGCONT)",
+            "[2, controller]",
+            (value, names) -> new PauseFault(names.nodes(value)));
 
     @Override
     public FaultKind kind() {

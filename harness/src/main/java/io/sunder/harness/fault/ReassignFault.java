@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 public record ReassignFault(String key, Goal goal) implements Fault {
     static final FaultKind KIND = FaultKind.of(
             "reassign",
-            "other replicas for a partition, then the old ones again: partition, to",
+            "moves a partition to other brokers, then back: partition, to",
             "{partition: orders-0, to: rotate}",
             ReassignFault::read);
 

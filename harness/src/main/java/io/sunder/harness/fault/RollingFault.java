@@ -24,14 +24,14 @@ import java.util.random.RandomGenerator;
 public record RollingFault(Selector nodes, Duration eachWithin, Optional<Upgrade> upgrade) implements Fault {
     static final FaultKind RESTART = FaultKind.of(
                     "rolling-restart",
-                    "orderly restarts, each when the last node is back: brokers, controllers, all, or a list",
+                    "restarts nodes one by one with a controlled shutdown: brokers, controllers, all, or a list",
                     "{nodes: [3, leader(orders-0)], each-within: 30s}",
                     RollingFault::restart)
             .notAtRandom("it takes as long as the nodes need, and random faults are short");
 
     static final FaultKind UPGRADE = FaultKind.of(
                     "upgrade",
-                    "a rolling restart into another version: to, nodes, finalize",
+                    "restarts nodes one by one with another version: to, nodes, finalize",
                     "{to: 'kafka:4.4.0', nodes: [1], finalize: true, each-within: 70s}",
                     RollingFault::upgrade)
             .notAtRandom("somebody has to say which version, and nothing takes it back");

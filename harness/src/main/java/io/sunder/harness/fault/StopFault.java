@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 public record StopFault(Selector nodes) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
                     "stop",
-                    "SIGTERM, an orderly end, then start again",
+                    "stops nodes with a controlled shutdown (SIGTERM), then restarts them",
                     "leader(orders-0)",
                     (value, names) -> new StopFault(names.nodes(value)))
             .endingNodes();

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 public record ThrottleReplicationFault(String key, long bytesPerSecond) implements Fault {
     static final FaultKind KIND = FaultKind.of(
             "throttle-replication",
-            "replication of a partition held back: partition, bytes-per-second",
+            "limits the replication rate of a partition: partition, bytes-per-second",
             "{partition: orders-0, bytes-per-second: 20000}",
             ThrottleReplicationFault::read);
 

@@ -39,13 +39,9 @@ public enum NemesisKind {
     /** Brokers die. */
     KILL("kill", "SIGKILL of brokers, the leader more often than others, and their restart"),
     /** Brokers end in good order. */
-    STOP(
-            "stop",
-            "SIGTERM of brokers, the leader more often than others, and their restart: leaderships move in good order"),
+    STOP("stop", "SIGTERM of brokers, the leader more often than others, and their restart: a controlled shutdown"),
     /** Brokers stand still. */
-    PAUSE(
-            "pause",
-            "SIGSTOP of brokers, the leader more often than others: they come back believing what they believed"),
+    PAUSE("pause", "SIGSTOP of brokers, the leader more often than others: they continue later with outdated state"),
     /** Brokers lose what they wrote. */
     DISK(
             "disk",
@@ -53,17 +49,17 @@ public enum NemesisKind {
     /** Brokers are parted from each other. */
     PARTITION("partition", "a leader, a follower or a minority cut off from the other nodes"),
     /** Single links suffer. */
-    LINK("link", "single links, mostly those of fetches: answers vanish, stall, crawl, or come in pieces"),
+    LINK("link", "single links, mostly those of fetches: blackhole, stall, delay, reset, throttle or slice"),
     /** The controller suffers. */
-    CONTROLLER("controller", "the active controller is killed, stands still, or is cut off"),
+    CONTROLLER("controller", "the active controller is killed, paused or isolated"),
     /** Leadership moves without a failure. */
     ELECT("elect", "an in-sync follower is made the leader by a clean election"),
     /** Brokers are parted in ways that are no clean cut. */
-    TOPOLOGY("topology", "bridges, rings of majorities, nodes that are deaf or mute"),
+    TOPOLOGY("topology", "bridges, rings of majorities, traffic blocked only to or only from a node"),
     /** Partitions move. */
     REASSIGN("reassign", "a partition gets other replicas, and later the old ones again"),
     /** Replication is bounded. */
-    THROTTLE("throttle-replication", "replication held back while a follower has to catch up");
+    THROTTLE("throttle-replication", "replication is throttled while a follower has to catch up");
 
     private final String word;
     private final String about;

@@ -42,13 +42,13 @@ class ArgumentsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            run nope                              | no such file, and no scenario of that name; 'sunder list scenarios' shows all that there are
-            run quikstart                         | no such file, and no scenario of that name; did you mean 'quickstart'? 'sunder list scenarios' shows all that there are
+            run nope                              | no such file, and no scenario of that name; 'sunder list scenarios' shows all
+            run quikstart                         | no such file, and no scenario of that name; did you mean 'quickstart'? 'sunder list scenarios' shows all
             run --brokers 2                       | replication factor 3 needs as many brokers; there are 2
             run --brokers 0                       | --brokers must be at least 1, not 0
-            run --brokers two                     | Invalid value for option '--brokers': 'two' is no whole number
+            run --brokers two                     | Invalid value for option '--brokers': 'two' is not a whole number
             run --rate -1                         | --rate must be at least 0, not -1
-            run --seed x                          | 'x' is no whole number
+            run --seed x                          | 'x' is not a whole number
             run --seed 99999999999999999999       | '99999999999999999999' is out of range
             run --time-limit 5                    | '5' is not a duration such as 500ms, 45s or 2m
             run --time-limit 2s                   | --time-limit leaves none of the scenario's faults time to begin

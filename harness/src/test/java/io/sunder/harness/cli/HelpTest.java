@@ -61,4 +61,15 @@ class HelpTest {
             assertDoesNotThrow(() -> String.format(Locale.ROOT, text), text);
         }
     }
+
+    /** Words that a newcomer did not understand. */
+    @ParameterizedTest
+    @MethodSource("commands")
+    void usesPlainWords(CommandSpec command) {
+        String help = command.commandLine().getUsageMessage().replaceAll("\\s+", " ");
+
+        for (String word : List.of("anew", "gravest", "in good order", "broken off", "yardstick", "any published")) {
+            assertFalse(help.contains(word), word + " in " + help);
+        }
+    }
 }

@@ -103,7 +103,10 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
                     .append(" more beside them")
                     .append(System.lineSeparator());
         }
-        text.append(diagonal() ? "The matrix is a diagonal." : "The matrix is NOT a diagonal.");
+        text.append(
+                diagonal()
+                        ? "All found, no false alarms."
+                        : "FAILED: anomalies were missed, or there were false alarms.");
         return text.toString();
     }
 

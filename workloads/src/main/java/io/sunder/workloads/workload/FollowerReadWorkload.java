@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Consumers take the brokers' racks in turn and are served by the replica in theirs; without racks, by leaders. */
 final class FollowerReadWorkload extends LogWorkload {
     FollowerReadWorkload() {
-        super("follower-read", "consumers that read from the replica in their rack, beside log's producers");
+        super("follower-read", "like log, but each consumer reads from the replica in its rack");
     }
 
     @Override

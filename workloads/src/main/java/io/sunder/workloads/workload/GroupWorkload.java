@@ -20,7 +20,7 @@ final class GroupWorkload extends Workload {
     static final Setting<Duration> STAY = Setting.duration(
             "stay",
             Duration.ofSeconds(8),
-            "how long a member stays on average, from half as long to one and a half times; `0s`: until the end");
+            "how long a member stays on average, plus or minus 50 %; `0s`: until the end");
 
     static final Setting<Optional<Mistake>> MISBEHAVE =
             mistakes("members", Mistake.COMMIT_AHEAD, Mistake.FORGET_COMMIT);
@@ -30,7 +30,7 @@ final class GroupWorkload extends Workload {
     GroupWorkload() {
         super(
                 "group",
-                "consumers that subscribe, commit, leave and come back, beside log's producers",
+                "like log, but the consumers form a group: they subscribe, commit, leave and rejoin",
                 STAY,
                 MISBEHAVE);
     }

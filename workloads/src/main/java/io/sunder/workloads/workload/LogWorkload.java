@@ -14,9 +14,7 @@ import java.util.function.Supplier;
  */
 class LogWorkload extends Workload {
     LogWorkload() {
-        this(
-                "log",
-                "producers, consumers that assign, end-offset readers, reads of replicas' logs, a final complete read");
+        this("log", "producers write, consumers read assigned partitions, and other clients ask for end offsets");
     }
 
     /** A workload with these consumers and something besides. */

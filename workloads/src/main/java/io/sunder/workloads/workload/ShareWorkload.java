@@ -18,7 +18,7 @@ final class ShareWorkload extends Workload {
     ShareWorkload() {
         super(
                 "share",
-                "consumers of a share group (KIP-932), which acknowledge each record, beside log's producers",
+                "like log, but the consumers form a share group (KIP-932) and acknowledge each record",
                 GroupWorkload.STAY);
     }
 

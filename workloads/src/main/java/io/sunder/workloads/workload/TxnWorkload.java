@@ -31,7 +31,7 @@ public final class TxnWorkload extends LogWorkload {
     TxnWorkload() {
         super(
                 "txn",
-                "transactors that consume, transform and produce in transactions, beside what log does; read_committed",
+                "like log, plus clients that consume and produce in transactions; read_committed",
                 TRANSACTORS,
                 SENDS,
                 ABORT_PERCENT,

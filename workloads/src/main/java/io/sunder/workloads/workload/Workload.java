@@ -22,19 +22,19 @@ import java.util.stream.Stream;
  * <p>A new workload is one class, its line in {@link #all()}, and its row in {@code docs/scenarios.md}.
  */
 public abstract class Workload {
-    public static final Setting<Integer> PRODUCERS = Setting.number("producers", 4, 0, 1_000, "producer connections");
+    public static final Setting<Integer> PRODUCERS = Setting.number("producers", 4, 0, 1_000, "number of producers");
 
     public static final Setting<Integer> IN_FLIGHT =
-            Setting.number("in-flight", 4, 1, 10_000, "sends in flight on each of them, each by a process of its own");
+            Setting.number("in-flight", 4, 1, 10_000, "sends in flight per producer; each is a logical client in the history");
 
     public static final Setting<Integer> CONSUMERS =
-            Setting.number("consumers", 3, 0, 1_000, "consumers that read while faults strike");
+            Setting.number("consumers", 3, 0, 1_000, "consumers that read during the faults");
 
     public static final Setting<Integer> END_OFFSET_READERS =
             Setting.number("end-offset-readers", 1, 0, 1_000, "clients that ask for end offsets");
 
     public static final Setting<Integer> RATE = Setting.number(
-            "rate", 500, 0, 10_000_000, "sends per second of all producers together, at most; 0 is as fast as it goes");
+            "rate", 500, 0, 10_000_000, "sends per second of all producers together, at most; 0 means no limit");
 
     static final Setting<Integer> RECORD_SIZE =
             Setting.number("record-size", 100, Long.BYTES, 16 * 1024 * 1024, "bytes of a record's value");
