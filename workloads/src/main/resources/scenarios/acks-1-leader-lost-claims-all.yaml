@@ -1,7 +1,6 @@
 name: acks-1-leader-lost-claims-all
 about: >
-  Control: acks=1, and the leader acknowledges alone while its followers can't fetch. Then it is killed and a
-  follower, still in the ISR, is elected cleanly. What the old leader acknowledged alone is gone, but the scenario claims acks=all: a lost write.
+  Control: like acks-1-leader-lost, but checked as if producers had acks=all. The lost records are then a lost-write.
 target: kafka:4.4.0
 topics:
   - name: orders

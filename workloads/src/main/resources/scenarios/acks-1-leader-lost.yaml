@@ -1,7 +1,7 @@
 name: acks-1-leader-lost
 about: >
-  Control: acks=1, and the leader acknowledges alone while its followers can't fetch. Then it is killed and a
-  follower, still in the ISR, is elected cleanly. What the old leader acknowledged alone is gone, as acks=1 allows.
+  Control: records are lost with acks=1, which is allowed. The leader acknowledges while its followers can't fetch. Then
+  it is killed, and a follower from the ISR is elected.
 target: kafka:4.4.0
 topics:
   - name: orders

@@ -1,8 +1,8 @@
 name: alter-partition-held
 about: >
-  One AlterPartition request is held for 10 s: a follower falls silent, and the leader's wish to take it out of the
-  ISR does not reach the controller. Until it does the leader may not advance its high watermark past that follower, so
-  acks=all stands still; nothing may be lost. Needs the embedded link engine.
+  An AlterPartition request is held for 10 s. A follower stops fetching, and the leader's request to shrink the ISR does
+  not reach the controller. Until it does, the high watermark must not pass that follower, so writes with acks=all wait.
+  Nothing may be lost. Needs the embedded link engine.
 target: kafka:4.4.0
 topics:
   - name: orders

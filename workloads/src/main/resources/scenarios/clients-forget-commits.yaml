@@ -1,7 +1,7 @@
 name: clients-forget-commits
 about: >
-  The cluster is healthy and the clients are not: each member of a group starts its partitions from the beginning, whatever the group has
-  committed. That is what a group coordinator that lost a commit looks like, and has to be reported as lost-commit.
+  Faulty clients: group members ignore the committed offsets and start from the beginning. This looks like a coordinator
+  that lost a commit, and must be reported as lost-commit.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: group, producers: 2, consumers: 3, stay: 3s, rate: 200, misbehave: forget-commit}

@@ -1,7 +1,7 @@
 name: clients-process-twice
 about: >
-  The cluster is healthy and the clients are not: after every second transaction a transactor goes back and consumes the same records in the
-  next one, which commits too. That has to be reported as twice-processed.
+  Faulty clients: after every second transaction they consume and commit the same records again. This must be reported
+  as twice-processed.
 target: kafka:4.4.0
 topics: [
   {name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}},

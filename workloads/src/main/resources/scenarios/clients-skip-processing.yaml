@@ -1,7 +1,7 @@
 name: clients-skip-processing
 about: >
-  The cluster is healthy and the clients are not: after an abort a transactor goes on behind the records of the aborted transaction, and
-  commits that progress with the next one. Nobody ever processed them, which has to be reported as lost-processing.
+  Faulty clients: after an abort they skip the records of the aborted transaction. This must be reported as
+  lost-processing.
 target: kafka:4.4.0
 topics: [
   {name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}},

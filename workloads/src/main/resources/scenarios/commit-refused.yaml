@@ -1,7 +1,8 @@
 name: commit-refused
 about: >
-  Three EndTxn requests never reach the coordinator, and are answered with INVALID_TXN_STATE in its place. Their producers give up,
-  and those that follow them abort what they left open: no reader may see a part of it. Needs the embedded link engine.
+  Three EndTxn requests are answered with INVALID_TXN_STATE and never reach the coordinator. Their producers give up,
+  and the next producers abort the open transactions. No consumer may see a part of them. Needs the embedded link
+  engine.
 target: kafka:4.4.0
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}

@@ -1,8 +1,7 @@
 name: compacted-topic
 about: >
-  Records have keys, and the log cleaner takes away all but the newest value of each, again and again, while producers write. A leader
-  is killed in between and compacts what it has after its restart. Old values may go at different times on different replicas, but the
-  newest value of every key has to stay.
+  A leader is killed while the log cleaner compacts the topic. Old values may disappear at different times on different
+  replicas, but the newest value of every key must stay.
 target: kafka:4.4.0
 topics:
   - name: orders

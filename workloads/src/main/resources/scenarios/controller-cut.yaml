@@ -1,8 +1,8 @@
 name: controller-cut
 about: >
-  The active one of three controllers, and then a leader, are cut off from the quorum. First the active one is cut off from everybody, and another one takes over; then one partition's leader can't reach any
-  controller, so that it can neither shrink its ISR nor hear of its successor, while followers and clients still reach it. It must not
-  acknowledge what its successor does not have, and the old controller must not elect anybody.
+  The active controller, and then a partition leader, are cut off from the quorum of three. First another controller
+  takes over. Then the leader can't shrink its ISR or learn of its successor, while followers and clients still reach
+  it. It must not acknowledge records that its successor lacks, and the old controller must not elect leaders.
 target: kafka:4.4.0
 controllers: 3
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]

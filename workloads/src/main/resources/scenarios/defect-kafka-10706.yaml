@@ -1,9 +1,9 @@
 name: defect-kafka-10706
 about: >
-  Two elections, and no record between them. Broker 2 is elected, gets nothing to write, and broker 1 is elected again. Told that
-  nobody else knows its epoch, broker 2 has no record to remove, but has to forget the epoch: if it does not (KAFKA-10706), it is
-  told the same for ever, and all writes wait for it until it lags for too long. That breaks no promise about records: the verdict
-  lists it under availability. Needs the embedded link engine.
+  Two elections, and no record between them. Broker 2 is elected, gets nothing to write, and broker 1 is elected again.
+  Told that nobody else knows its epoch, broker 2 has no record to remove, but has to forget the epoch: if it does not
+  (KAFKA-10706), it is told the same forever, and all writes wait for it until it lags for too long. That breaks no
+  promise about records: the verdict lists it under availability. Needs the embedded link engine.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]
 properties: {replica.lag.time.max.ms: 12000}

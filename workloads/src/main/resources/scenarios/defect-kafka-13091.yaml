@@ -1,8 +1,8 @@
 name: defect-kafka-13091
 about: >
-  When followers fall silent, the leader takes them out of the ISR after a second, and what waited for them is
-  committed. A broker that does not look at its high watermark then (KAFKA-13091) lets the one producer, which waits for its one
-  send, wait until the followers are back. That breaks no promise about records: the verdict lists it under availability.
+  When the ISR shrinks, the writes that waited for the removed followers must be committed. A broker that does not look
+  at its high watermark then (KAFKA-13091) lets the one producer, which waits for its one send, wait until the followers
+  are back. That breaks no promise about records: the verdict lists it under availability.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]
 # One send at a time, not sent again: another write would make the leader look.

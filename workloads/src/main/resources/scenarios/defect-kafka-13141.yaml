@@ -1,10 +1,10 @@
 name: defect-kafka-13141
 about: >
-  A fetch whose last record differs from the leader's tells nothing about progress. A leader takes writes that its
-  follower does not get, loses its session, and fetches from its successor; it never hears that its log differs there. If the successor
-  takes its fetch for one of a follower that has everything (KAFKA-13141), it takes it into the ISR and acknowledges
-  writes that only it has itself, and that are gone when it dies. Producers give up soon, or they would write the same
-  records to both.
+  A diverging fetch must not count as a follower's progress. A leader takes writes that its follower does not get, loses
+  its session, and fetches from its successor; it never learns that its log differs there. If the successor takes its
+  fetch for one of a follower that has everything (KAFKA-13141), it takes it into the ISR and acknowledges writes that
+  only it has itself, and that are gone when it dies. Producers give up soon, or they would write the same records to
+  both.
 target: target-broker
 brokers: 2
 topics: [{name: orders, partitions: 1, replication-factor: 2, config: {min.insync.replicas: 2}}]

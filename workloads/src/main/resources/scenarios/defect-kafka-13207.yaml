@@ -1,9 +1,10 @@
 name: defect-kafka-13207
 about: >
   The answer that tells a follower to truncate arrives when that follower leads. Broker 2 is elected and appends a tail
-  that nobody hears of; broker 1 is elected, and its first answer to broker 2, which tells where the logs diverge, is held. Broker 2 is
-  elected once more and commits its tail and new records; then the old answer arrives. A fetcher that does not look whether it still
-  owns the partition (KAFKA-13207) truncates a leader's log. Needs the embedded link engine.
+  that no follower fetches; broker 1 is elected, and its first answer to broker 2, which tells where the logs diverge,
+  is held. Broker 2 is elected once more and commits its tail and new records; then the old answer arrives. A fetcher
+  that does not look whether it still owns the partition (KAFKA-13207) truncates a leader's log. Needs the embedded link
+  engine.
 target: target-broker
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}

@@ -1,9 +1,10 @@
 name: defect-kafka-14704
 about: >
-  The leader is cut off from everyone but its clients, and takes writes that nobody else has. Another one is elected and commits
-  others in their place. When the old leader follows, the first answer tells it that its log differs, and how far the new leader's
-  is committed. A broker that takes the latter first (KAFKA-14704) shows its own records as committed until it truncates them: who
-  reads from that follower sees what never was. The pause between two fetches is that long, so that a reader comes by in it.
+  The leader is cut off from everyone but its clients, and takes writes that nobody else has. Another one is elected and
+  commits others in their place. When the old leader follows, the first answer tells it that its log differs, and how
+  far the new leader's is committed. A broker that takes the latter first (KAFKA-14704) shows its own records as
+  committed until it truncates them: a consumer of that follower sees records that were never committed. The pause
+  between two fetches is long enough for a reader to see this.
 target: target-broker
 racks: [a, b, c]
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]

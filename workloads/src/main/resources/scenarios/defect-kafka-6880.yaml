@@ -1,9 +1,10 @@
 name: defect-kafka-6880
 about: >
   A follower misses two elections. Brokers 1 and 2 have a tail that broker 3 lacks; broker 3 is elected, broker 1
-  truncates and gets other records. Broker 2 hears nothing of it and drops out of the ISR. Broker 1 is elected
-  again, its log by now longer than broker 2's: a leader that serves followers from another epoch (KAFKA-6880, repaired by KIP-320) lets broker 2 go
-  on where its log ends, with the right end and a wrong middle. At last broker 2 is elected. Needs the embedded link engine.
+  truncates and gets other records. Broker 2 learns nothing of this and drops out of the ISR. Broker 1 is elected again,
+  its log by now longer than broker 2's: a leader that serves followers from another epoch (KAFKA-6880, fixed by
+  KIP-320) lets broker 2 go on where its log ends, with the right end and a wrong middle. Finally broker 2 is elected.
+  Needs the embedded link engine.
 target: target-broker
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}

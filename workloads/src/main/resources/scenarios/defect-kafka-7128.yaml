@@ -1,9 +1,9 @@
 name: defect-kafka-7128
 about: >
-  Before a leader's epoch everything may be committed, whatever the leader's high watermark says. One follower falls
-  silent and leaves the ISR, which commits what waited for it; the other follower has those records but never hears that
-  they are committed. It leads when the leader dies. If it takes the silent one, which does not have them, into the ISR because that one
-  reached the old high watermark (KAFKA-7128), and dies as well, acknowledged records are gone.
+  A follower must reach the start of the leader's epoch before it joins the ISR. One follower stops fetching and leaves
+  the ISR, which commits what waited for it; the other follower has those records but never learns that they are
+  committed. It leads when the leader dies. If it takes the silent one, which does not have them, into the ISR because
+  that one reached the old high watermark (KAFKA-7128), and dies as well, acknowledged records are gone.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 4000, replica.socket.timeout.ms: 30000}

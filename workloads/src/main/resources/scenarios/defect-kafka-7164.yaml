@@ -1,9 +1,10 @@
 name: defect-kafka-7164
 about: >
   A follower sees the same leader again, two epochs later. Brokers 1 and 2 have a tail that broker 3 lacks; broker 3 is
-  elected, broker 1 truncates and gets other records, and is elected again, its log by now longer than broker 2's. Broker 2 hears
-  of both elections at once: its leader is the one it knew, and a follower that truncates only when the leader's id is another
-  one (KAFKA-7164) keeps the old tail and goes on behind it. At last broker 2 is elected. Needs the embedded link engine.
+  elected, broker 1 truncates and gets other records, and is elected again, its log by now longer than broker 2's.
+  Broker 2 learns of both elections at once: its leader is the one it knew, and a follower that truncates only when the
+  leader's id is another one (KAFKA-7164) keeps the old tail and appends after it. Finally broker 2 is elected. Needs
+  the embedded link engine.
 target: target-broker
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}

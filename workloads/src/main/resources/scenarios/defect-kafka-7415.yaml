@@ -1,9 +1,10 @@
 name: defect-kafka-7415
 about: >
-  Two elections, and no record of the second leader's. Broker 2 has records that are acknowledged, but has not heard so, when
-  it is elected; it appends a tail that nobody hears of. Broker 1 is elected again and gets nothing to write. A leader that notes
-  its epoch only with its first record (KAFKA-7415) can't tell broker 2 where the epoch of its tail ends; broker 2 then truncates to its
-  high watermark, below what is acknowledged, and leads when broker 1 dies. Needs the embedded link engine.
+  Two elections happen, and the second new leader writes no record. Broker 2 has records that are acknowledged, but does
+  not know that, when it is elected; it appends a tail that no follower fetches. Broker 1 is elected again and gets
+  nothing to write. A leader that notes its epoch only with its first record (KAFKA-7415) can't tell broker 2 where the
+  epoch of its tail ends; broker 2 then truncates to its high watermark, below what is acknowledged, and leads when
+  broker 1 dies. Needs the embedded link engine.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]
 # All stay in the ISR, so that each of them may be elected; nobody gives up on the lost answer.

@@ -1,9 +1,9 @@
 name: defect-kafka-9196
 about: >
-  Nothing that is not replicated may be read, at the end of a segment either. The followers' fetches stop while segments are
-  rolled, so the leader's newest records are nowhere else; then it dies, and a follower leads without them. A broker that takes
-  a segment's end for the high watermark (KAFKA-9196) showed records that are gone then: others take their offsets. Producers
-  give up soon, or they would write the same ones again.
+  Consumers must not read unreplicated records when a segment is rolled. The followers' fetches stop while segments are
+  rolled, so the leader's newest records are nowhere else; then it dies, and a follower leads without them. A broker
+  that takes a segment's end for the high watermark (KAFKA-9196) showed records that are gone then: others take their
+  offsets. Producers give up soon, or they would write the same ones again.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2, segment.bytes: 2000}}]
 # The leader keeps its followers in the ISR, so it goes on taking writes that wait.

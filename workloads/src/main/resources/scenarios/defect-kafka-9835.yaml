@@ -1,8 +1,9 @@
 name: defect-kafka-9835
 about: >
-  Nothing that is not replicated may be read. The followers' fetches stop, so the leader's newest records are nowhere else;
-  then it dies, and a follower leads without them. A broker that lets consumers read up to its log's end (KAFKA-9835) showed
-  records that are gone then: others take their offsets. Producers give up soon, or they would write the same ones again.
+  Consumers must not read records that are not replicated. The followers' fetches stop, so the leader's newest records
+  are nowhere else; then it dies, and a follower leads without them. A broker that lets consumers read up to its log's
+  end (KAFKA-9835) showed records that are gone then: others take their offsets. Producers give up soon, or they would
+  write the same ones again.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 # The leader keeps its followers in the ISR, so it goes on taking writes that wait.

@@ -1,8 +1,8 @@
 name: defect-kafka-9892
 about: >
-  Produce responses are lost, and the producers wait for them. Meanwhile a follower dies, starts again, and is elected: to it
-  the producers send again what their first leader has written. A broker that does not know the producers of its logs after
-  a start (KAFKA-9892) takes it for new, and stores it twice. Needs the embedded link engine.
+  Produce responses are lost, and the producers wait for them. Meanwhile a follower dies, starts again, and is elected:
+  to it the producers send again what their first leader has written. A broker that does not know the producers of its
+  logs after a start (KAFKA-9892) treats it as new, and stores it twice. Needs the embedded link engine.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 # Longer than the follower is away: nobody may retry before it leads.

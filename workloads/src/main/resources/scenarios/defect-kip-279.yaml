@@ -1,9 +1,10 @@
 name: defect-kip-279
 about: >
-  Two elections follow on one another, and each leader has a tail that nobody else has. Broker 1 leads and
-  appends while no follower reaches it; broker 2 is elected, appends at the same offsets, and is not heard either; broker 1
-  is elected again before it truncated. Broker 2 asks where the epoch ended that it led, of which broker 1 knows nothing: told
-  the start of the next larger epoch (KIP-101, until KIP-279 repaired it, KAFKA-6361) it keeps its own tail. At last broker 2 is elected.
+  Two elections happen in a row, and each leader has a tail that nobody else has. Broker 1 leads and appends while no
+  follower reaches it; broker 2 is elected, appends at the same offsets, and is not reached either; broker 1 is elected
+  again before it truncated. Broker 2 asks where the epoch ended that it led, of which broker 1 knows nothing: told the
+  start of the next larger epoch (KIP-101, until KIP-279 fixed it, KAFKA-6361) it keeps its own tail. Finally broker 2
+  is elected.
 target: target-broker
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}

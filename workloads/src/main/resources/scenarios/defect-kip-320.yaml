@@ -1,9 +1,10 @@
 name: defect-kip-320
 about: >
-  A follower hears of every election seconds late. It lives in the first epoch while broker 2 led a second one and broker 1
-  leads a third one, with broker 3 in the ISR and broker 2 out of it. A leader that looks only at the epoch of a fetcher's last
-  record (KIP-320, the rejected first try) counts its fetches and so acknowledges. Then the follower hears of the second epoch: it
-  truncates against broker 2, and leads when broker 1 dies. Needs the embedded link engine.
+  A follower learns of every election seconds late. It is still in the first epoch while broker 2 led a second one and
+  broker 1 leads a third one, with broker 3 in the ISR and broker 2 out of it. A leader that looks only at the epoch of
+  a fetcher's last record (KIP-320, the rejected first try) counts its fetches and so acknowledges. Then the follower
+  learns of the second epoch: it truncates against broker 2, and leads when broker 1 dies. Needs the embedded link
+  engine.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]
 # Nobody gives up on a late answer.

@@ -1,9 +1,9 @@
 name: defect-kip-903
 about: >
-  A broker that came back with an empty disk is not the replica that it was. Broker 3 rejoins after a restart, and the leader's
-  request to take it into the ISR is held. Meanwhile broker 3 loses its disk and starts again, cut off from the others; then the
-  request arrives. A controller that takes it for the broker that it was (KIP-903) puts an empty replica into the ISR, and when the two others die it leads.
-  Broker 1 leads first: a new cluster places its first partition so.
+  A late request must not add a broker with an empty disk to the ISR. Broker 3 rejoins after a restart, and the leader's
+  request to take it into the ISR is held. Meanwhile broker 3 loses its disk and starts again, cut off from the others;
+  then the request arrives. A controller that takes it for the broker that it was (KIP-903) puts an empty replica into
+  the ISR, and when the two others die it leads. Broker 1 leads first: a new cluster places its first partition so.
 target: target-broker
 brokers: 3
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]

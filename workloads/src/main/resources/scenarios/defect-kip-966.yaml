@@ -1,8 +1,9 @@
 name: defect-kip-966
 about: >
-  The last member of an ISR loses its power, and with it what it had not flushed, while the others, who left the ISR, still have
-  every record that was acknowledged. They are cut off from the leader until they are out; then the leader dies, its disk is cut back,
-  and it starts again. A cluster that keeps the last replica in the ISR and lets it lead again (KIP-966) makes the others truncate what they had.
+  The last member of the ISR loses power and its unflushed data. The other replicas still have every acknowledged
+  record. They are cut off from the leader until they are out; then the leader dies, its disk is cut back, and it starts
+  again. A cluster that keeps the last replica in the ISR and lets it lead again (KIP-966) makes the others truncate
+  what they had.
 target: target-broker
 brokers: 3
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]

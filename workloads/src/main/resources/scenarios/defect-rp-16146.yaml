@@ -1,10 +1,10 @@
 name: defect-rp-16146
 about: >
-  Who has read up to the high watermark is not out of range where a new leader does not know it yet. Followers' fetch requests
-  come 2 s late, so that one round carries many records; the responses to the round that commits them are lost, so only the
-  leader knows that they are committed, and its consumers read them. It dies, and the new leader, whose follower can't reach
-  it, still has the older high watermark. A broker that calls a read behind it out of range (Redpanda 16146) makes consumers
-  begin again; a correct one lets them wait.
+  A consumer that is ahead of a new leader's high watermark is not out of range. Followers' fetch requests come 2 s
+  late, so that one round carries many records; the responses to the round that commits them are lost, so only the
+  leader knows that they are committed, and its consumers read them. It dies, and the new leader, whose follower can't
+  reach it, still has the older high watermark. A broker that calls a read beyond it out of range (Redpanda 16146) makes
+  consumers begin again; a correct one lets them wait.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 30000, replica.socket.timeout.ms: 30000}

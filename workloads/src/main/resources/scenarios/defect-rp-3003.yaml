@@ -1,8 +1,8 @@
 name: defect-rp-3003
 about: >
-  A leader that is deposed does not know what becomes of the writes that still wait for their replication. Its followers'
-  fetches stop, and its heartbeats are held until another one leads, of which it learns at once. If it then answers the waiting writes
-  as if they were committed (Redpanda 3003), acknowledged records are gone.
+  A replaced leader must not acknowledge writes that still wait for replication. Its followers' fetches stop, and its
+  heartbeats are held until another one leads, of which it learns at once. If it then answers the waiting writes as if
+  they were committed (Redpanda 3003), acknowledged records are gone.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 20000, replica.socket.timeout.ms: 30000}

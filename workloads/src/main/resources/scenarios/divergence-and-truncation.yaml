@@ -1,9 +1,9 @@
 name: divergence-and-truncation
 about: >
-  A leader is cut off from the other nodes, while producers go on writing to it: its log gets a tail that nobody else has. A follower is
-  elected and writes other records at the same offsets. When the old leader is back, it has to find by leader epoch where the two
-  logs part, truncate, and copy; then the same happens to its successor, which is killed besides. Each replica's own log is read, so that
-  a tail that stays (a divergence), or a cut below the high watermark, would be seen. None of the tails was acknowledged.
+  An isolated leader takes writes that it must truncate later. A follower is elected and writes other records at the
+  same offsets. The old leader must find by leader epoch where the logs diverge, truncate, and copy. Then the same
+  happens to its successor, which is also killed. Each replica's log is read, to find a divergence or a truncation below
+  the high watermark. None of the truncated records was acknowledged.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: follower-read, producers: 4, in-flight: 8, consumers: 2, rate: 400, producer: {delivery.timeout.ms: 9000}}

@@ -1,8 +1,8 @@
 name: fetch-released-late
 about: >
-  A Fetch response is released after its follower became leader. A leader stands still, is replaced, and comes
-  back as a follower; its return to the ISR is held back until a Fetch response to it is held as well. Then the controller
-  makes it leader again, as the preferred replica, and only after that the old response arrives. Needs the embedded link engine.
+  A Fetch response arrives after its follower became leader. A leader is paused, is replaced, and returns as a follower.
+  Its return to the ISR is delayed until a Fetch response to it is held. The controller makes it leader again, as the
+  preferred replica. Then the old response arrives. Needs the embedded link engine.
 target: kafka:4.4.0
 brokers: 2
 topics:

@@ -1,8 +1,8 @@
 name: follower-reads-lagging
 about: >
-  Brokers and consumers stand in three racks, and each consumer reads from the replica in its own (KIP-392). One follower first fetches
-  slowly and then not at all, so that it lags and leaves the ISR; its readers get old news, or are sent to the leader. They may be
-  behind, but must neither skip a record, nor go back, nor see one that was not committed.
+  Consumers read from the replica in their rack (KIP-392), and one replica lags. It first fetches slowly, then not at
+  all, and leaves the ISR. Its consumers get old data or are sent to the leader. They must not skip a record, go back,
+  or see an uncommitted record.
 target: kafka:4.4.0
 racks: [a, b, c]
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]

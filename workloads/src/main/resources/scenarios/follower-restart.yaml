@@ -1,8 +1,8 @@
 name: follower-restart
 about: >
-  A follower is killed under load, and comes back while writes go on; then another one. The leader has to go on acknowledging with
-  who is left in the ISR, and a follower that comes back has to find its place by leader epoch, catch up, and be let in again.
-  Nothing that was acknowledged may be lost, and no replica may differ from the others in the end.
+  Two followers are killed and restarted under load, one after the other. The leader must keep acknowledging with the
+  remaining ISR. A restarted follower must find its position by leader epoch, catch up and rejoin the ISR. No
+  acknowledged record may be lost, and all replicas must be equal at the end.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: follower-read, producers: 3, in-flight: 4, consumers: 2, rate: 400}

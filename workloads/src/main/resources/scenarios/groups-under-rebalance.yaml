@@ -1,8 +1,8 @@
 name: groups-under-rebalance
 about: >
-  Four members of a group poll, commit, leave after a few seconds and come back, so that the group rebalances all the time; in the middle
-  of it their coordinator is killed, and a leader stands still. Records may be delivered again after a rebalance, which is noted, but
-  within one poll none may be skipped, and the final read has to find all of them.
+  A consumer group rebalances constantly while its coordinator is killed and a leader is paused. Four members poll,
+  commit, leave after a few seconds and rejoin. Records may be delivered again after a rebalance. No poll may skip a
+  record, and the final read must find all of them.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 4, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: group, producers: 3, in-flight: 4, consumers: 4, stay: 5s, rate: 400}

@@ -1,8 +1,8 @@
 name: isr-flapping
 about: >
-  Fetches of the followers take about as long as a replica may lag, so that the ISR shrinks and grows again and again, while the leader
-  changes in the middle of it. Each change of the ISR moves the high watermark's condition: a record must not count as committed because
-  a follower left at the right moment, nor a leader be elected that a shrink which was never carried out had left out.
+  The ISR shrinks and grows repeatedly while the leader changes. Fetches take about as long as a replica may lag. A
+  record must not count as committed only because a follower left at the right moment. An ISR change that was never
+  completed must not lead to a wrong election.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 700, replica.socket.timeout.ms: 5000}

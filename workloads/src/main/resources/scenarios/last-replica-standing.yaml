@@ -1,9 +1,8 @@
 name: last-replica-standing
 about: >
-  The last member of the ISR loses its power, and with it all that it had not flushed (KIP-966). Its followers were cut off and left the ISR
-  before, but they still have every record that was acknowledged, since with one replica in sync nothing is acknowledged where two
-  must be. The cluster has to remember that they may lead, and must not let the broker that comes back empty lead before them, or they
-  would truncate what they have.
+  The last member of the ISR loses power, and its unflushed data (KIP-966). Its followers left the ISR earlier. They
+  still have every acknowledged record, because min.insync.replicas is 2. The cluster must elect one of them. If the
+  restarted, empty broker became leader, they would truncate their logs.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 2, in-flight: 4, consumers: 1, rate: 300}

@@ -1,8 +1,8 @@
 name: leader-restart
 about: >
-  A leader is killed under load, another one is elected, and the old one comes back as a follower; as soon as all replicas are in sync
-  again, the new leader is killed as well. Each election has to pick a replica that has every acknowledged record, and who comes back
-  has to cut off what only it had.
+  A leader is killed under load, and later its successor. The second kill comes when all replicas are in sync again.
+  Each election must pick a replica that has every acknowledged record. A restarted leader must truncate the records
+  that only it had.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: follower-read, producers: 3, in-flight: 8, consumers: 2, rate: 400}

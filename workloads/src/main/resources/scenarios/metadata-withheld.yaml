@@ -1,8 +1,7 @@
 name: metadata-withheld
 about: >
-  One follower learns nothing new from the controller for 10 s, while its fetches from the leader go on: the responses
-  to its fetches of the metadata log are held. Meanwhile the leader stands still and another one is elected, of
-  which the follower knows nothing; nothing may be lost. Needs the embedded link engine.
+  A follower gets no metadata for 10 s, and misses an election. Its fetches from the leader continue. Meanwhile the
+  leader is paused and replaced. Nothing may be lost. Needs the embedded link engine.
 target: kafka:4.4.0
 topics:
   - name: orders

@@ -1,6 +1,6 @@
 name: mixed-acks-claims-all
 about: >
-  Control: the same as mixed-acks, but the scenario claims acks=all of every producer. What was acknowledged with acks=1 and is gone is a lost write then.
+  Control: like mixed-acks, but checked as if all producers had acks=all. The lost records are then a lost-write.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 # The followers have to be in the ISR still when the leader dies.

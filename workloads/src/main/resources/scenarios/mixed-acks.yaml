@@ -1,8 +1,8 @@
 name: mixed-acks
 about: >
-  Two producers wait for all replicas in sync and two for the leader alone, side by side in the same partitions. The followers are cut
-  off while they still count as in sync, and the leader is killed: what it acknowledged alone is gone, as acks=1 allows, and what it
-  acknowledged with acks=all must be there. Each send's row in the history tells its acks, and it is judged by them.
+  Producers with acks=all and acks=1 write to the same partitions, and the leader is killed. Before that, the followers
+  are cut off but still in the ISR. Records with acks=1 may be lost; records with acks=all may not. Each send is checked
+  against its own acks.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 # The followers have to be in the ISR still when the leader dies.

@@ -1,8 +1,8 @@
 name: network-partition
 about: >
-  The network falls apart twice: first a leader is cut off from all other nodes while clients still reach it, then a minority of the
-  brokers from the rest. A leader that nobody follows must not acknowledge with acks=all, whoever still talks to it; on the other side
-  another one has to be elected, and after the heal there is one log again.
+  The network splits twice: first around a leader, then around a minority of the brokers. Clients still reach the
+  isolated leader, but it must not acknowledge with acks=all. The other side must elect a new leader, and the logs must
+  be equal after the network heals.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: follower-read, producers: 4, in-flight: 4, consumers: 2, rate: 400}

@@ -1,7 +1,8 @@
 name: partition-shapes
 about: >
-  Partitions that are no clean cut: a broker between two that don't see one another, a ring in which each hears one other, a deaf
-  leader, a mute follower, heartbeats that vanish, and a minority without the others. acks=all with two in-sync replicas has to survive all of it.
+  Partial and one-way network partitions. There is a bridge, a ring, a leader that receives nothing, a follower that can
+  send nothing, lost heartbeats, and an isolated minority. With acks=all and two in-sync replicas, no record may be
+  lost.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 4, consumers: 2, rate: 300}

@@ -1,7 +1,7 @@
 name: produce-response-lost
 about: >
-  Produce responses are lost, and the producers send again what was written already. Idempotence has to keep every
-  record from being written twice. Needs the embedded link engine.
+  Produce responses are lost, so idempotent producers retry. No record may be written twice. Needs the embedded link
+  engine.
 target: kafka:4.4.0
 topics:
   - name: orders

@@ -1,8 +1,7 @@
 name: quickstart
 about: >
-  The tour: a follower whose fetch responses vanish while writes go on, a stalled fetch link, a leader that is
-  first cut off and then killed, and a leader that stands still. acks=all with two in-sync replicas has to
-  survive all of it.
+  A tour of common faults on a cluster with acks=all. A follower loses its fetch responses, a fetch link stalls, a
+  leader is isolated and then killed, and another leader is paused. With two in-sync replicas, no record may be lost.
 target: kafka:4.4.0
 brokers: 3
 controllers: 1

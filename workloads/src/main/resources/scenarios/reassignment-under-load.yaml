@@ -1,8 +1,8 @@
 name: reassignment-under-load
 about: >
-  Replicas are moved under load, in a cluster of four brokers. First those of one partition, so that a broker without any data copies all of it and is let in
-  while another one goes; then those of the other partition, while the leader of that one is killed. A replica that is still being added must not
-  count as one that has everything, and who is removed must have handed over first.
+  Replicas are moved under load, in a cluster of four brokers. First an empty broker copies one partition and replaces
+  another replica. Then the second partition moves while its leader is killed. A new replica must not count as complete
+  too early, and an old one must not be removed too early.
 target: kafka:4.4.0
 brokers: 4
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]

@@ -1,7 +1,7 @@
 name: rolling-restart
 about: >-
-  All brokers are restarted in good order, one after the other, as in every maintenance. Leaderships are handed over before a broker
-  ends, so nothing may be lost.
+  All brokers are restarted one by one with a controlled shutdown. Leadership moves before a broker stops, so nothing
+  may be lost.
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {producers: 4, consumers: 3, rate: 300}
 time-limit: 45s

@@ -1,8 +1,8 @@
 name: rolling-upgrade
 about: >-
-  A cluster of Kafka 4.3.1 becomes one of 4.4.0 while clients go on: controller first, then the brokers one after the other,
-  each when the last one is in all ISRs again; at the end the metadata version is raised. Nothing may be lost, and every partition
-  stays available but for the moments in which its leader changes.
+  A cluster is upgraded from Kafka 4.3.1 to 4.4.0 under load. The controller is first. Each broker follows when the
+  previous one is back in all ISRs. At the end the metadata version is raised. Nothing may be lost, and partitions are
+  unavailable only during leader changes.
 target: kafka:4.3.1
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {producers: 4, consumers: 3, rate: 300}

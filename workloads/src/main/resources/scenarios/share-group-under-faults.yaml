@@ -1,8 +1,8 @@
 name: share-group-under-faults
 about: >
-  Four members of a share group get the records of the same partitions side by side, acknowledge them one by one, release a few, and
-  leave now and then with records that they never acknowledged. A leader is killed, and later another one stands still. Records may come
-  in any order and more than once; but what was acknowledged must not come again, and nothing may be left out.
+  A share group consumes while one leader is killed and another is paused. Four members acknowledge records one by one,
+  release a few, and sometimes leave without acknowledging. Records may come in any order and more than once. An
+  acknowledged record must not come again, and none may be skipped.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {share.coordinator.state.topic.num.partitions: 1, group.share.record.lock.duration.ms: 5000, group.share.min.record.lock.duration.ms: 1000}

@@ -1,8 +1,7 @@
 name: slow-fetches
 about: >
-  Followers may fetch 2 kB of a partition at a time, which is less than a batch of the producers', over links that delay every
-  answer. A batch that is larger than the limit has to be handed out all the same, or the follower would never get on; followers lag
-  and drop out of the ISR while much is written. In the middle of it a leader is killed, and its successor has to have what was acknowledged.
+  Followers fetch only 2 kB at a time over slow links, and a leader is killed. A batch is larger than that limit, and
+  the leader must send it anyway. Followers lag and leave the ISR. The new leader must have every acknowledged record.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.fetch.max.bytes: 2048, replica.fetch.response.max.bytes: 4096}

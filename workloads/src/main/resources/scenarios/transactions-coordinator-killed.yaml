@@ -1,8 +1,8 @@
 name: transactions-coordinator-killed
 about: >
-  Transactors read orders, write invoices and commit both in one transaction, one in ten of which they abort. The transactions'
-  coordinator is killed, and later the group's stands still. Commits without an answer have to end one way or the other, and whole:
-  no reader may see a record of an aborted transaction, part of a committed one, or one before its commit.
+  The transaction coordinator is killed, and later the group coordinator is paused. Clients read orders, write invoices
+  and commit both in one transaction; they abort one in ten. No consumer may see a record of an aborted transaction,
+  only part of a committed one, or a record before its commit.
 target: kafka:4.4.0
 topics:
   - {name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}

@@ -1,8 +1,7 @@
 name: transactions-leader-isolated
 about: >
-  The leader of a topic that transactors write to is cut off from all other nodes in the middle of their transactions, and later killed.
-  Markers of commits and aborts that it did not get have to reach its successor, so that no transaction stays open, and none is
-  visible in one partition and missing in another.
+  A leader is isolated during transactions, and later killed. The commit and abort markers that it missed must reach its
+  successor. No transaction may stay open, or be visible in only some partitions.
 target: kafka:4.4.0
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}

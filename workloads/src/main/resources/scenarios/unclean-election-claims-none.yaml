@@ -1,7 +1,7 @@
 name: unclean-election-claims-none
 about: >
-  Control: acks=all, but one in-sync replica is enough and unclean elections are allowed. The leader stays alone
-  in the ISR, acknowledges alone, and is killed; a replica out of sync is elected. The scenario claims that there is none such: a lost write.
+  Control: like unclean-election, but checked as if unclean elections were forbidden. The lost records are then a
+  lost-write.
 target: kafka:4.4.0
 topics:
   - name: orders

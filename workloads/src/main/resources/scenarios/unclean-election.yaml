@@ -1,7 +1,7 @@
 name: unclean-election
 about: >
-  Control: acks=all, but one in-sync replica is enough and unclean elections are allowed. The leader stays alone
-  in the ISR, acknowledges alone, and is killed; a replica out of sync is elected. The loss is found and allowed.
+  Control: an unclean election loses records, which the topic allows. Producers use acks=all, but one in-sync replica is
+  enough. The leader is alone in the ISR, acknowledges, and is killed.
 target: kafka:4.4.0
 topics:
   - name: orders
