@@ -5,12 +5,14 @@ sunder:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   timeout: 3h
   variables:
+    # A release, such as kafka:4.3.1. For your own build, unpack it before this step and write kafka-home:DIR.
+    TARGET: kafka
     SCENARIOS: >-
       quickstart follower-restart leader-restart network-partition isr-flapping
       transactions-coordinator-killed groups-under-rebalance
   # The first seed is made of the date: every night tries new ones, and a night can be repeated.
   script:
-    - ./sunder campaign $SCENARIOS --seeds "$(date +%Y%m%d)01..$(date +%Y%m%d)15" --budget 2h --folder campaign
+    - ./sunder campaign $SCENARIOS --seeds "$(date +%Y%m%d)01..$(date +%Y%m%d)15" --target "$TARGET" --budget 2h --folder campaign
   artifacts:
     when: always
     paths: [campaign]
