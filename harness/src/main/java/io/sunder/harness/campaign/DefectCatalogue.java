@@ -63,7 +63,7 @@ public record DefectCatalogue(List<PlantedDefect> defects) {
     }
 
     /** Reads lines of id, era, anomaly, source and description, with tabs between. */
-    static DefectCatalogue parse(String text) {
+    public static DefectCatalogue parse(String text) {
         return new DefectCatalogue(text.lines().map(DefectCatalogue::defect).toList());
     }
 

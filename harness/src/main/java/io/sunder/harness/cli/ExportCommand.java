@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "  sunder export store/latest/history.jsonl.zst --format csv -o records.csv",
             "  sunder export history.jsonl --format edn | less",
             "",
-            "jsonl and edn keep every field. docs/histories.md tells the columns of csv."
+            "jsonl and edn keep every field. docs/reference/import-export.md lists the columns of csv."
         })
 final class ExportCommand implements Callable<Integer> {
     @Parameters(

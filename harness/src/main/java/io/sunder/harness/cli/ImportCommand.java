@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
             "  sunder import --acknowledged sent.txt --read-back received.txt -o history.jsonl",
             "  kcat -C -J -b localhost:9092 -t orders -e | sunder import - -o history.jsonl",
             "",
-            "What is filled in or left out is told, and written in docs/histories.md."
+            "Assumptions are reported on standard error, and explained in docs/reference/import-export.md."
         })
 final class ImportCommand implements Callable<Integer> {
     private CommandSpec command = CommandSpec.create();
@@ -43,8 +43,7 @@ final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--acknowledged",
             paramLabel = "LIST",
-            description =
-                    "A plain list of values that were sent and acknowledged, one a line; may be repeated.")
+            description = "A plain list of values that were sent and acknowledged, one a line; may be repeated.")
     private List<Path> acknowledged = new ArrayList<>();
 
     @Option(
@@ -63,8 +62,7 @@ final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--contract",
             paramLabel = "FIELD=VALUE",
-            description =
-                    "What the target's configuration promised, for instance acks=1; may be repeated.")
+            description = "What the target's configuration promised, for instance acks=1; may be repeated.")
     private List<NameValue> contract = new ArrayList<>();
 
     /** The help lists the formats that there are. */
@@ -72,8 +70,7 @@ final class ImportCommand implements Callable<Integer> {
     void setCommand(CommandSpec spec) {
         command = spec;
         List<String> description = new ArrayList<>();
-        description.add(
-                "Converts another tool's history, or its logs of one run, into a Sunder history.");
+        description.add("Converts another tool's history, or its logs of one run, into a Sunder history.");
         description.add("The format is detected from the content. It can be");
         ImportFormats.ALL.forEach(format -> description.add("  - " + format.description()));
         description.add("");

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Reads a {@link Scenario} from YAML; what the file leaves out has the values of {@code docs/scenarios.md}. */
+/** Reads a {@link Scenario} from YAML; what the file leaves out has the values of {@code docs/reference/scenario-file.md}. */
 public final class ScenarioFile {
     private static final Set<String> KEYS = Set.of(
             "name",

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Catalogue, library and track record tell of the same defects. */
+/** Catalogue and library tell of the same defects. */
 class DefectScenariosTest {
     private static DefectCatalogue catalogue() throws IOException {
         return DefectCatalogue.parse(
@@ -53,22 +53,6 @@ class DefectScenariosTest {
                     defect.anomaly().equals(PlantedDefect.UNAVAILABLE)
                             || AnomalyKind.named(defect.anomaly()).isPresent(),
                     defect.id());
-        }
-    }
-
-    @Test
-    void theTrackRecordSaysWhatTheCatalogueSays() throws IOException {
-        List<String> rows = Files.readAllLines(Path.of("../docs/track-record.md")).stream()
-                .filter(line -> line.startsWith("| `"))
-                .toList();
-        assertFalse(rows.isEmpty());
-        for (String row : rows) {
-            PlantedDefect defect = catalogue().find(row.split("`", -1)[1]);
-            assertEquals(
-                    "| `" + defect.id() + "` | " + defect.source() + " | " + defect.about() + " | `./sunder run "
-                            + defect.scenario() + " --defect " + defect.id() + "` | `" + defect.anomaly() + "` |",
-                    row);
-            assertTrue(defect.scenarioText().isPresent(), defect.scenario());
         }
     }
 

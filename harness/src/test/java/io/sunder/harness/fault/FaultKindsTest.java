@@ -2,13 +2,9 @@ package io.sunder.harness.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,15 +61,8 @@ class FaultKindsTest {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    void eachIsDescribedInOneLineAndInTheDocumentation(FaultKind kind) throws IOException {
+    void eachIsDescribedInOneLine(FaultKind kind) {
         assertFalse(kind.about().isBlank() || kind.about().contains("\n"));
-        assertTrue(
-                Files.readString(Path.of("../docs/scenarios.md"))
-                        .lines()
-                        .filter(line -> line.startsWith("| `"))
-                        .map(line -> line.split("\\|", -1)[1])
-                        .anyMatch(names -> names.contains("`" + kind.word() + "`")),
-                "docs/scenarios.md has no row about it in its table of faults");
     }
 
     @Test

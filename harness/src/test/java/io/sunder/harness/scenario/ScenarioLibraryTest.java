@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,17 +32,25 @@ class ScenarioLibraryTest {
 
     @Test
     void theExamplesOfTheDocumentationCanBeRun() throws IOException {
-        List<String> examples = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/scenarios.md")))
-                .results()
-                .map(example -> example.group(1))
-                .toList();
+        List<String> examples = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("../docs"))) {
+            for (Path file : files.toList()) {
+                if (file.getParent().endsWith("real-kafka")) {
+                    examples.add(Files.readString(file));
+                } else if (file.toString().endsWith(".md")) {
+                    // A block that begins with a dash is a piece of a list, and no scenario.
+                    Pattern.compile("```yaml\n([a-z].*?)```", Pattern.DOTALL)
+                            .matcher(Files.readString(file))
+                            .results()
+                            .forEach(example -> examples.add(example.group(1)));
+                }
+            }
+        }
 
-        assertTrue(examples.size() > 2);
-        assertEquals(2, ScenarioFile.parse("first", examples.get(0)).faults().size());
-        for (String part : examples.subList(1, examples.size())) {
-            Scenario example = ScenarioFile.parse("part", "name: part\n" + part);
-            assertTrue(!example.faults().isEmpty() || example.nemesis().isPresent(), part);
+        assertTrue(examples.size() > 5);
+        for (String text : examples) {
+            Scenario example = ScenarioFile.parse("example", text.startsWith("name:") ? text : "name: part\n" + text);
+            assertTrue(!example.faults().isEmpty() || example.nemesis().isPresent(), text);
         }
     }
 

@@ -9,9 +9,6 @@ import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,17 +28,12 @@ class WorkloadParserTest {
     /** Whatever is registered is tried here, a new workload as well. */
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("settings")
-    void everySettingIsReadBackAsItWasWrittenAndStandsInTheDocumentation(Workload workload, Setting<?> setting)
-            throws IOException {
+    void everySettingIsReadBackAsItWasWritten(Workload workload, Setting<?> setting) {
         WorkloadSettings standard = WorkloadSettings.of(workload);
         Scenario scenario =
                 ScenarioFile.parse("s.yaml", "name: x\nexpect: invalid").withWorkload(withAnother(standard, setting));
         assertNotEquals(standard, scenario.workload());
         assertEquals(scenario, ScenarioFile.parse("written", ScenarioWriter.text(scenario)));
-
-        Object value = WorkloadParser.entries(standard).getOrDefault(setting.key(), "-");
-        String row = "| `" + setting.key() + "` | " + value + " | " + setting.about() + " |";
-        assertTrue(Files.readString(Path.of("../docs/scenarios.md")).contains(row), "missing in docs: " + row);
     }
 
     private static <T> WorkloadSettings withAnother(WorkloadSettings settings, Setting<T> setting) {

@@ -1,8 +1,7 @@
 package io.sunder.histories.check;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.sunder.histories.notation.ContractHistories;
 import io.sunder.histories.notation.HistoryText;
@@ -17,66 +16,76 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The table of docs/contract.md says what the checkers do, cell by cell. */
+/**
+ * The table of anomalies in the reference says what the checkers do under each contract. It is also the expectation: rewrite it,
+ * with {@code -Dsunder.docs.rewrite=true}, only if verdicts were meant to change.
+ */
 class ContractTableTest {
-    private static final Path DOCUMENT = Path.of("..", "docs", "contract.md");
+    private static final Path DOCUMENT = Path.of("..", "docs", "reference", "anomalies.md");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
-    /** The column that names the source; nothing to be checked by a history. */
-    private static final String SOURCE = "promised by";
+
+    /** Names that other anomalies take where the contract allows them. */
+    private static final Set<AnomalyKind> OTHER_NAMES = Set.of(AnomalyKind.LEGAL_LOSS, AnomalyKind.REDELIVERY);
 
     @TempDir
     Path folder;
 
-    /** Cells by row and column, from the document. */
-    private static Map<String, Map<String, String>> table() throws IOException {
-        List<List<String>> lines = Files.readAllLines(DOCUMENT).stream()
-                .dropWhile(line -> !line.startsWith("| anomaly |"))
-                .takeWhile(line -> line.startsWith("|"))
-                .map(ContractTableTest::cells)
+    @Test
+    void everyRowIsWhatTheCheckersSay() throws IOException {
+        String page = Files.readString(DOCUMENT);
+        List<String> written =
+                page.lines().filter(line -> line.startsWith("| `")).toList();
+        List<String> computed = Arrays.stream(AnomalyKind.values())
+                .flatMap(kind -> lines(kind, written).stream())
                 .toList();
-        Map<String, Map<String, String>> table = new LinkedHashMap<>();
-        List<String> columns = lines.get(0);
-        for (List<String> line : lines.subList(2, lines.size())) {
-            Map<String, String> row = new LinkedHashMap<>();
-            for (int i = 1; i < columns.size(); i++) {
-                if (columns.get(i).equals(SOURCE)) {
-                    assertFalse(line.get(i).isEmpty(), () -> line.get(0) + " names no source");
-                } else {
-                    row.put(columns.get(i), line.get(i));
-                }
-            }
-            table.put(line.get(0), row);
+
+        if (Boolean.getBoolean("sunder.docs.rewrite")) {
+            Files.writeString(DOCUMENT, page.replace(String.join("\n", written), String.join("\n", computed)));
+        } else {
+            assertIterableEquals(written, computed, DOCUMENT + " differs from the code; see CONTRIBUTING.md");
         }
-        return table;
+        computed.forEach(line -> assertFalse(line.endsWith("| ? |"), "write the source into the last column: " + line));
     }
 
-    private static List<String> cells(String line) {
-        return Arrays.stream(line.substring(1, line.length() - 1).split("\\|", -1))
-                .map(String::strip)
+    private List<String> lines(AnomalyKind kind, List<String> written) {
+        if (OTHER_NAMES.contains(kind)) {
+            return List.of("| `" + kind.json() + "` | " + kind.meaning() + " | see the rows above | | |");
+        }
+        List<String> lines = ContractHistories.rows().stream()
+                .filter(row -> kind(row).equals(kind.json()))
+                .sorted()
+                .map(row -> "| " + String.join(" | ", row, kind.meaning(), classes(row), source(row, written)) + " |")
                 .toList();
+        assertFalse(lines.isEmpty(), kind.json() + " has no history in ContractHistories");
+        return lines;
     }
 
-    @TestFactory
-    Stream<DynamicTest> everyCellIsWhatTheCheckersSay() throws IOException {
-        return table().entrySet().stream()
-                .flatMap(row -> row.getValue().entrySet().stream()
-                        .map(cell -> DynamicTest.dynamicTest(
-                                row.getKey() + ", " + cell.getKey(),
-                                () -> assertEquals(
-                                        cell.getValue(),
-                                        said(row.getKey(), cell.getKey()),
-                                        () -> verdict(row.getKey(), cell.getKey())
-                                                .toPrettyJson()))));
+    /** Two cells: the class under the strictest contract, and every case with another result. */
+    private String classes(String row) {
+        Map<String, List<String>> cases = ContractHistories.columns().stream()
+                .collect(Collectors.groupingBy(column -> said(row, column), LinkedHashMap::new, Collectors.toList()));
+        String strictest = said(row, "strictest");
+        cases.remove(strictest);
+        return strictest + " | "
+                + cases.entrySet().stream()
+                        .map(other -> "**" + other.getKey() + "**: " + String.join("; ", other.getValue()))
+                        .collect(Collectors.joining("<br>"));
+    }
+
+    /** The last cell, which no history can check, stays as it is written. */
+    private static String source(String row, List<String> written) {
+        return written.stream()
+                .filter(line -> line.startsWith("| " + row + " |"))
+                .map(line -> line.substring(line.lastIndexOf(" | ") + 3, line.length() - 2))
+                .filter(cell -> !cell.isBlank())
+                .findFirst()
+                .orElse("?");
     }
 
     private String said(String row, String column) {
@@ -100,25 +109,5 @@ class ContractTableTest {
     private static String kind(String row) {
         Matcher code = CODE.matcher(row);
         return code.find() ? code.group(1) : row;
-    }
-
-    @Test
-    void theTableHasEveryContractAndEveryAnomaly() throws IOException {
-        Map<String, Map<String, String>> table = table();
-        assertEquals(ContractHistories.rows(), table.keySet());
-        assertFalse(table.isEmpty());
-        table.values().forEach(row -> assertEquals(ContractHistories.columns(), row.keySet()));
-        Set<String> named = new TreeSet<>();
-        Set<String> inDocument = new TreeSet<>();
-        table.forEach((row, cells) -> {
-            named.add(kind(row));
-            cells.values().forEach(cell -> CODE.matcher(cell).results().forEach(code -> named.add(code.group(1))));
-        });
-        inDocument.addAll(named);
-        Set<String> known = Arrays.stream(AnomalyKind.values())
-                .map(AnomalyKind::json)
-                .collect(Collectors.toCollection(TreeSet::new));
-        assertTrue(known.containsAll(named), () -> named + " but there are only " + known);
-        assertTrue(inDocument.containsAll(known), () -> known + " but the document has " + inDocument);
     }
 }

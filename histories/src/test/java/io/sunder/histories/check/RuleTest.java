@@ -2,7 +2,7 @@ package io.sunder.histories.check;
 
 /**
  * What the tests of the rules against false alarms share. Each rule has a history at which a naive checker would cry wolf,
- * and where there is one, its neighbour that is an anomaly. The numbers are those of docs/anomalies.md.
+ * and where there is one, its neighbour that is an anomaly. The numbers are those of docs/explanation/false-alarms.md.
  */
 abstract class RuleTest extends HistoryCases {
     static final String LOST = "invalid lost-write/violation*1";

@@ -132,7 +132,7 @@ class ImportFormatsTest {
 
     @TestFactory
     Stream<DynamicTest> theDocsHaveEveryFormat() throws IOException {
-        String docs = Files.readString(Path.of("..", "docs", "histories.md"));
+        String docs = Files.readString(Path.of("..", "docs", "reference", "import-export.md"));
         return ImportFormats.ALL.stream()
                 .map(format -> DynamicTest.dynamicTest(
                         format.word(), () -> assertTrue(docs.contains("| `" + format.word() + "` |"), format.word())));

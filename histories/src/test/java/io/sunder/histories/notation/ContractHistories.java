@@ -6,7 +6,7 @@ import java.util.Set;
 
 /**
  * The smallest history of each anomaly, to be judged under each contract: the rows and columns of the table in
- * docs/contract.md. A column is a header and what happens in the middle of the history, at the line {@code CHANGE}.
+ * docs/reference/anomalies.md. A column is a header and what happens in the middle of the history, at the line {@code CHANGE}.
  */
 public final class ContractHistories {
     private static final String LED = "observer: a 2 epoch=4 isr=2,3\nobserver: b 2 epoch=4 isr=2,3\n";

@@ -19,13 +19,13 @@ import java.util.stream.Stream;
  * offsets, readers of each broker's own logs, and a complete read at the end. Each says what it has besides: its settings, its
  * consumers, what it needs of the cluster and what it changes in the contract.
  *
- * <p>A new workload is one class, its line in {@link #all()}, and its row in {@code docs/scenarios.md}.
+ * <p>A new workload is one class and its line in {@link #all()}, from which {@code docs/reference/workloads.md} is generated.
  */
 public abstract class Workload {
     public static final Setting<Integer> PRODUCERS = Setting.number("producers", 4, 0, 1_000, "number of producers");
 
-    public static final Setting<Integer> IN_FLIGHT =
-            Setting.number("in-flight", 4, 1, 10_000, "sends in flight per producer; each is a logical client in the history");
+    public static final Setting<Integer> IN_FLIGHT = Setting.number(
+            "in-flight", 4, 1, 10_000, "sends in flight per producer; each is a logical client in the history");
 
     public static final Setting<Integer> CONSUMERS =
             Setting.number("consumers", 3, 0, 1_000, "consumers that read during the faults");
