@@ -18,8 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
@@ -31,6 +33,9 @@ import java.util.stream.LongStream;
  */
 public final class AnomalyPlaces {
     private static final long NO_VALUE = Long.MAX_VALUE;
+
+    /** How late the observer may notice that a broker answers again. */
+    private static final long NOTICED_NANOS = 1_000_000_000L;
 
     private final AnomalyKind kind;
     private final AnomalyClass anomalyClass;
@@ -143,6 +148,7 @@ public final class AnomalyPlaces {
         private final String key;
         private final List<ReplicaReport> roles;
         private final List<LogCut> cuts;
+        private final Map<Integer, NavigableMap<Long, Boolean>> answers = new HashMap<>();
         private final List<LeaderChange> observed;
         private final Map<ReplicaReport, Cause> elections = new LinkedHashMap<>();
 
@@ -151,6 +157,9 @@ public final class AnomalyPlaces {
             this.roles = timeline.roles(key);
             this.cuts = timeline.cuts(key);
             this.observed = observed;
+            timeline.of(key)
+                    .forEach(report -> answers.computeIfAbsent(report.broker(), broker -> new TreeMap<>())
+                            .put(report.time(), report.logEnd() >= 0 || report.truncatedTo() >= 0));
             timeline.elections(key).forEach(start -> elections.put(start, ReplicaTimeline.election(key, start)));
         }
 
@@ -168,19 +177,28 @@ public final class AnomalyPlaces {
             return elections.keySet().stream()
                     .filter(start -> start.logEnd() <= offset && start.time() <= shown)
                     .filter(start -> start.time() >= known
-                            || taking.stream().anyMatch(cut -> wasDeposedBy(start, cut.broker(), known)))
+                            || (!taking.isEmpty()
+                                    && servedBefore(start, taking.get(0).broker(), known)))
                     .findFirst()
                     .map(elections::get)
                     .or(() -> taking.stream().filter(cut -> cut.time() <= shown).findFirst());
         }
 
-        /** Whether a broker still took itself for the leader of an older epoch. */
-        private boolean wasDeposedBy(ReplicaReport start, int broker, long time) {
-            return roles.stream()
-                    .filter(role -> role.broker() == broker && role.time() <= time)
-                    .reduce((earlier, later) -> later)
-                    .filter(role -> role.leads() && role.epoch() < start.epoch())
-                    .isPresent();
+        /** Whether a broker was up at a time, and still in an epoch before an election. One that was dead took no record. */
+        private boolean servedBefore(ReplicaReport start, int broker, long time) {
+            return (answered(broker, time) || answered(broker, time + NOTICED_NANOS))
+                    && roles.stream()
+                            .filter(role -> role.broker() == broker && role.time() <= time)
+                            .reduce((earlier, later) -> later)
+                            .filter(role -> role.epoch() < start.epoch())
+                            .isPresent();
+        }
+
+        private boolean answered(int broker, long time) {
+            return Optional.ofNullable(answers.get(broker))
+                    .map(times -> times.floorEntry(time))
+                    .map(Map.Entry::getValue)
+                    .orElse(false);
         }
 
         /** Without the brokers' own word nobody knows which of several elections it was. */

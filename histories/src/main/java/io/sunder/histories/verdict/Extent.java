@@ -69,14 +69,16 @@ public record Extent(
                 + offsets.stream().map(OffsetRange::toString).collect(Collectors.joining(", "));
     }
 
-    /** Such as {@code acknowledged at 5.2 s to 7.2 s, found missing at 24.7 s}. */
+    /** Such as {@code acknowledged from 5.2 s to 7.2 s, found missing at 24.7 s}. */
     public String when(AnomalyKind kind) {
         String span = seconds(from).equals(seconds(to))
                 ? "at " + seconds(from)
                 : "from " + seconds(from) + " to " + seconds(to);
-        return kind.losesAcknowledged()
-                ? "acknowledged " + span + ", found missing at " + seconds(shown)
-                : "first events " + span + ", showed at " + seconds(shown);
+        if (kind.losesAcknowledged() || kind == AnomalyKind.VANISHED_READ) {
+            return (kind.losesAcknowledged() ? "acknowledged " : "read ") + span + ", found missing at "
+                    + seconds(shown);
+        }
+        return "began " + span + ", found at " + seconds(shown);
     }
 
     /** Nanoseconds since start as people read them: {@code 14.3 s}. */

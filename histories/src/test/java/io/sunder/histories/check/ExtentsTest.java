@@ -96,6 +96,22 @@ class ExtentsTest {
                 causes(lost().get(0)).get(0));
     }
 
+    /** As in a run of KAFKA-18991. */
+    @Test
+    void aLeaderThatWasDeadTookNoRecord() throws IOException {
+        role(0, 1, "leader", 0, 0);
+        replica(1, 1, "'hw':null");
+        role(3, 2, "leader", 1, 0);
+        acknowledge(5, 0);
+        role(7, 3, "leader", 2, 0);
+        role(8, 1, "follower", 2, 1);
+        replica(8, 1, "'truncated-to':0");
+        read(25, "[9,900]");
+        assertEquals(
+                "broker 3 became leader of k-0 in epoch 2 at 7.0 s, with log end offset 0",
+                causes(lost().get(0)).get(0));
+    }
+
     @Test
     void aLogThatComesBackShorterIsNamedWithoutALineOfItsBroker() throws IOException {
         acknowledge(1, 3);
