@@ -19,7 +19,7 @@ class Timeline {
     Object.assign(this, {data, on, root: byId('timeline'), from: data.from, to: data.to, charts: []});
     this.dots = data.records.filter(record => record.sent && record.completed).sort((a, b) => a.rank - b.rank);
     data.partitions.forEach(partition => element(byId('partition'), 'option', partition.key));
-    byId('partition').onchange = () => this.build();
+    byId('partition').onchange = byId('near').onchange = () => this.build();
     document.querySelectorAll('[data-key]').forEach(button => button.onclick = () => this.press(button.dataset.key));
     this.root.onkeydown = event => {
       if (!event.ctrlKey && !event.metaKey && !event.altKey && this.press(event.key)) event.preventDefault();
@@ -176,7 +176,13 @@ class Timeline {
     }
   }
 
-  offsets({key, offsets}) {
+  offsets({key, offsets, cuts}) {
+    // Ten lost records among thousands would be less than a pixel.
+    const lost = this.data.findings.flatMap(finding => finding.extents).find(extent => extent.key === key && extent.causes.length);
+    byId('near').parentNode.hidden = !lost;
+    const top = lost && Math.max(lost.last + 1, ...cuts.filter(cut => lost.causes.some(cause => cause.text === cut[3])).map(cut => cut[1]));
+    const margin = lost && Math.max(2, (top - lost.first) / 5);
+    const scale = lost && byId('near').checked ? {range: () => [Math.max(0, lost.first - margin), top + margin]} : {};
     const brokers = [...new Set(offsets.map(row => row[1]))].sort((a, b) => a - b);
     const now = brokers.flatMap(() => [null, null]);
     const columns = [[], ...now.map(() => [])];
@@ -189,8 +195,17 @@ class Timeline {
       note(at);
     }
     note(this.data.to);
-    this.chart(`Log end offset of ${key} (dashed: high watermark; gap: no answer)`, 125, columns, brokers.flatMap(broker =>
-      [{label: 'broker ' + broker, colour: brokerColour(broker), width: 2}, {colour: brokerColour(broker), dash: [4, 4]}]), {scale: {}});
+    this.chart(`Log end offset of ${key} (dashed: high watermark; gap: no answer)`, 140, columns, brokers.flatMap(broker =>
+      [{label: 'broker ' + broker, colour: brokerColour(broker), width: 2}, {colour: brokerColour(broker), dash: [4, 4]}]), {
+      scale, keys: lost ? [['offsets of the anomaly', 'bad']] : [], draw: chart => lost && this.drawBand(chart, lost.first, lost.last + 1),
+    });
+  }
+
+  drawBand(chart, first, end) {
+    const {left, top, width, height} = chart.bbox;
+    const [high, low] = [end, first].map(offset => Math.min(top + height, Math.max(top, chart.valToPos(offset, 'y', true))));
+    chart.ctx.fillStyle = cssValue('bad') + '30';
+    chart.ctx.fillRect(left, high, width, low - high);
   }
 
   chart(title, height, columns, lines, {timeAxis, scale, axis, keys = [], draw} = {}) {
