@@ -141,9 +141,12 @@ final class SelfTestCommand implements Callable<Integer> {
         if (!StandardOutput.isTerminal()) {
             return done -> {};
         }
+        Console console = StandardOutput.console();
         return done -> {
-            if (done % STEP == 0 || done == count) {
-                System.err.print("\r  " + done + " of " + count + " histories" + (done == count ? "\r\u001b[K" : ""));
+            if (done == count) {
+                console.screen(List.of());
+            } else if (done % STEP == 0) {
+                console.working("  " + done + " of " + count + " histories");
             }
         };
     }
