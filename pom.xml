@@ -28,6 +28,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <kafka.version>4.4.0</kafka.version>
     <jackson.version>3.3.0</jackson.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <mima.version>2.4.39</mima.version>
     <prometheus.version>1.5.0</prometheus.version>
     <netty.version>4.2.18.Final</netty.version>
@@ -148,6 +149,16 @@
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
         <version>4.53.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jacoco</groupId>
+        <artifactId>org.jacoco.agent</artifactId>
+        <version>${jacoco.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jacoco</groupId>
+        <artifactId>org.jacoco.report</artifactId>
+        <version>${jacoco.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -76,6 +76,14 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.jacoco</groupId>
+      <artifactId>org.jacoco.agent</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jacoco</groupId>
+      <artifactId>org.jacoco.report</artifactId>
+    </dependency>
     <!-- For the JUnit extension alone: whoever uses it has both, and the command line needs neither. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

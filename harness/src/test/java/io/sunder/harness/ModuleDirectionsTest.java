@@ -61,6 +61,8 @@ class ModuleDirectionsTest {
                 .definedBy("io.sunder.harness.run")
                 .layer("campaign")
                 .definedBy("io.sunder.harness.campaign")
+                .layer("hunt")
+                .definedBy("io.sunder.harness.hunt")
                 .layer("junit")
                 .definedBy("io.sunder.harness.junit")
                 .layer("cli")
@@ -104,6 +106,9 @@ class ModuleDirectionsTest {
                         "yaml")
                 .whereLayer("campaign")
                 .mayOnlyAccessLayers("yaml", "link", "target", "cluster", "nemesis", "scenario", "report", "run")
+                .whereLayer("hunt")
+                .mayOnlyAccessLayers(
+                        "link", "target", "cluster", "docker", "nemesis", "scenario", "report", "run", "campaign")
                 .whereLayer("junit")
                 .mayOnlyAccessLayers(
                         "yaml", "link", "target", "cluster", "docker", "fault", "nemesis", "scenario", "report", "run")
@@ -120,7 +125,8 @@ class ModuleDirectionsTest {
                         "report",
                         "evidence",
                         "run",
-                        "campaign")
+                        "campaign",
+                        "hunt")
                 .check(HARNESS);
     }
 

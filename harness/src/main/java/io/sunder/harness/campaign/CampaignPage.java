@@ -38,8 +38,8 @@ public final class CampaignPage {
                         TIME.format(report.at()) + ", seeds " + report.plan().seeds() + ": "
                                 + report.results().size() + " of "
                                 + report.plan().cases().size() + " cases run.",
-                        "notShown",
-                        report.notShown(),
+                        "remarks",
+                        report.remarks(),
                         "unexpected",
                         cases.get(false),
                         "kept",

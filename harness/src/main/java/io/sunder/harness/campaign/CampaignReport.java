@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * @param plan what was asked for
  * @param results of the plan's cases, as far as there are any
  * @param files by case, what its run left to read, as of {@link RunFolders#files}
- * @param notShown what else the folder has, a line for each way in which it ended
+ * @param remarks lines for every summary, such as what else the folder has
  * @param comparison with an earlier campaign, if that was asked for
  */
 public record CampaignReport(
@@ -30,7 +30,7 @@ public record CampaignReport(
         CampaignPlan plan,
         List<CaseResult> results,
         Map<CaseKey, List<String>> files,
-        List<String> notShown,
+        List<String> remarks,
         Optional<Comparison> comparison) {
     private static final String MARKDOWN = """
             | scenario | ok | failed | unknown | harness | failure rate | anomalies |
@@ -43,7 +43,7 @@ public record CampaignReport(
     public CampaignReport {
         results = List.copyOf(results);
         files = Map.copyOf(files);
-        notShown = List.copyOf(notShown);
+        remarks = List.copyOf(remarks);
     }
 
     /**

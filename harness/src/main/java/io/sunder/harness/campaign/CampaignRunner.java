@@ -1,6 +1,7 @@
 package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.CampaignPlan.CampaignCase;
+import io.sunder.harness.campaign.CampaignPlan.CaseKey;
 import io.sunder.harness.campaign.CaseResult.Ending;
 import io.sunder.harness.campaign.CaseResult.Meaning;
 import io.sunder.harness.link.LinkException;
@@ -88,9 +89,14 @@ public final class CampaignRunner {
     }
 
     private CaseResult judged(CampaignCase one, Ending expected, ScenarioRun.Result run, long begun) {
+        return evidence.keep(resultOf(one.key(), expected, run, begun), run.directory());
+    }
+
+    /** What a run comes to that has just ended; {@code begun} is by {@link System#nanoTime}. */
+    public static CaseResult resultOf(CaseKey key, Ending expected, ScenarioRun.Result run, long begun) {
         Verdict verdict = run.verdict();
-        CaseResult result = new CaseResult(
-                one.key(),
+        return new CaseResult(
+                key,
                 Ending.of(verdict.outcome().json()),
                 expected,
                 violations(verdict),
@@ -98,7 +104,6 @@ public final class CampaignRunner {
                 since(begun),
                 run.directory().path().toString(),
                 details(verdict));
-        return evidence.keep(result, run.directory());
     }
 
     private static double since(long begun) {

@@ -72,7 +72,7 @@ public final class GitHubNotes {
         if (unexpected.size() > MOST_CASES) {
             text.append(unexpected.size() - MOST_CASES).append(" more are in summary.html.\n\n");
         }
-        report.notShown().forEach(line -> text.append(line).append("\n\n"));
+        report.remarks().forEach(line -> text.append(line).append("\n\n"));
         report.comparison().ifPresent(each -> text.append(each.markdown()).append('\n'));
         return text.toString();
     }

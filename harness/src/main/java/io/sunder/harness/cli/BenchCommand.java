@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
 /** {@code sunder bench}: measures Sunder's own parts. Each comparison is made within one run. */
 @Command(
         name = "bench",
+        subcommands = HuntBench.class,
         mixinStandardHelpOptions = true,
         description = "Measures parts of Sunder on this machine, each against a baseline in the same run.",
         footer = {"", "A busy machine gives meaningless figures: compare the ratios, and run it twice."})

@@ -216,7 +216,7 @@ final class CampaignJobs {
             console.say(notRun.size() + " of " + report.plan().cases().size()
                     + " cases not run; the same command goes on with them");
         }
-        report.notShown().forEach(console::say);
+        report.remarks().forEach(console::say);
         report.comparison().ifPresent(each -> console.say(each.text()));
         console.say("see        " + folder.resolve("summary.html"));
         GitHubNotes.annotations(results, environment).forEach(console::say);

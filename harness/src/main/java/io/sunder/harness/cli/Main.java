@@ -24,6 +24,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {
             RunCommand.class,
             CampaignCommand.class,
+            HuntCommand.class,
             ReplayCommand.class,
             ShrinkCommand.class,
             CheckCommand.class,

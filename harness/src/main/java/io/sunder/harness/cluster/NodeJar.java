@@ -24,6 +24,7 @@ public final class NodeJar {
     public static final String MAIN_CLASS = "io.sunder.harness.node.NodeMain";
 
     private static final String CLOCK_TELLER = "io.sunder.harness.node.ClockTeller";
+    private static final String COVERAGE_TELLER = "io.sunder.harness.node.CoverageTeller";
 
     private NodeJar() {}
 
@@ -47,7 +48,7 @@ public final class NodeJar {
     public static byte[] content() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            for (String name : List.of(CLOCK_TELLER, MAIN_CLASS)) {
+            for (String name : List.of(CLOCK_TELLER, COVERAGE_TELLER, MAIN_CLASS)) {
                 String file = name.replace('.', '/') + ".class";
                 ZipEntry entry = new ZipEntry(file);
                 entry.setTimeLocal(LocalDateTime.of(1980, 1, 1, 0, 0));

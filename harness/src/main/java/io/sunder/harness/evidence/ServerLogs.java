@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
@@ -48,12 +49,25 @@ public final class ServerLogs {
      */
     public record LogLine(long ms, String node, String text) {}
 
+    /** How far the logs of a cluster have been read; it may serve one run after another. */
+    public static final class LogPositions {
+        private final Path folder;
+        private final List<Node> nodes;
+        private final Map<Node, Long> read = new ConcurrentHashMap<>();
+
+        /** @param folder the one that has {@code nodes} */
+        public LogPositions(Path folder, List<Node> nodes) {
+            this.folder = folder;
+            this.nodes = nodes;
+        }
+    }
+
     private final Path run;
     private final LogPatterns patterns;
     private final Instant start;
     private final boolean skewed;
     private final BiConsumer<String, Map<String, Object>> rows;
-    private final Map<Node, Long> positions = new LinkedHashMap<>();
+    private final LogPositions logs;
     private final Set<String> troubles = new HashSet<>();
     private long lastLookMs = Long.MIN_VALUE;
 
@@ -65,7 +79,7 @@ public final class ServerLogs {
      */
     public ServerLogs(
             Path run,
-            List<Node> nodes,
+            LogPositions logs,
             LogPatterns patterns,
             Instant start,
             boolean skewed,
@@ -75,7 +89,7 @@ public final class ServerLogs {
         this.start = start;
         this.skewed = skewed;
         this.rows = rows;
-        nodes.forEach(node -> positions.put(node, 0L));
+        this.logs = logs;
     }
 
     /**
@@ -87,7 +101,7 @@ public final class ServerLogs {
     public synchronized void look(Duration now) {
         try {
             StringBuilder kept = new StringBuilder();
-            for (Node node : List.copyOf(positions.keySet())) {
+            for (Node node : logs.nodes) {
                 for (String line : news(node)) {
                     take(node, line, now.toMillis())
                             .ifPresent(one -> kept.append(JsonMapper.shared().writeValueAsString(one))
@@ -105,8 +119,8 @@ public final class ServerLogs {
 
     /** Whole lines only: the rest of the last one comes later. */
     private List<String> news(Node node) throws IOException {
-        File file = NodeFiles.of(run, node).log().toFile();
-        long from = positions.getOrDefault(node, 0L);
+        File file = NodeFiles.of(logs.folder, node).log().toFile();
+        long from = logs.read.getOrDefault(node, 0L);
         long fresh = file.length() - from;
         if (fresh <= 0) {
             return List.of();
@@ -120,12 +134,12 @@ public final class ServerLogs {
         while (end > 0 && bytes[end - 1] != '\n') {
             end--;
         }
-        positions.put(node, from + (end == 0 && bytes.length == MOST_BYTES_AT_ONCE ? bytes.length : end));
+        logs.read.put(node, from + (end == 0 && bytes.length == MOST_BYTES_AT_ONCE ? bytes.length : end));
         return new String(bytes, 0, end, StandardCharsets.UTF_8).lines().toList();
     }
 
     private Optional<LogLine> take(Node node, String whole, long nowMs) {
-        String line = head(whole.replace(run + "/", ""), MOST_CHARS);
+        String line = head(whole.replace(logs.folder + "/", ""), MOST_CHARS);
         Matcher stamp = patterns.stamp().matcher(line);
         if (!stamp.find()) {
             return Optional.empty();

@@ -34,6 +34,7 @@ public final class NodeMain {
             ignoreTerminalSignals();
         }
         ClockTeller.start();
+        CoverageTeller.start();
         String properties = args[1];
         List<String> format = Arrays.asList(args).subList(3, args.length);
         if (!format.isEmpty() && !new File(args[2], "meta.properties").exists()) {

@@ -111,6 +111,19 @@ final class ClusterAdmin implements AutoCloseable {
         }
     }
 
+    /**
+     * Deletes topics.
+     *
+     * @throws RunException if the cluster refuses it or does not answer in time
+     */
+    void delete(List<TopicSpec> topics) throws InterruptedException {
+        await(
+                "topics can't be deleted",
+                admin.deleteTopics(topics.stream().map(TopicSpec::name).toList())
+                        .all(),
+                DEADLINE);
+    }
+
     private static NewTopic newTopic(TopicSpec topic) {
         if (topic.replicas().isEmpty()) {
             return new NewTopic(topic.name(), topic.partitions(), (short) topic.replicationFactor());

@@ -41,17 +41,27 @@ public final class OngoingRuns {
      */
     public ScenarioRun.Result execute(RunSettings settings, Consumer<RunDirectory> created)
             throws InterruptedException {
+        Interruption stop = enter();
+        try {
+            return new ScenarioRun(settings, silent(), stop, Clock.system())
+                    .execute(Instant.now(), told(settings, created));
+        } finally {
+            leave(stop);
+        }
+    }
+
+    /** What tells one more run that it is to end. */
+    Interruption enter() {
         Interruption stop = new Interruption();
         going.add(stop);
         if (stopped) {
             stop.ask();
         }
-        try {
-            return new ScenarioRun(settings, silent(), stop, Clock.system())
-                    .execute(Instant.now(), told(settings, created));
-        } finally {
-            going.remove(stop);
-        }
+        return stop;
+    }
+
+    void leave(Interruption stop) {
+        going.remove(stop);
     }
 
     private static Script told(RunSettings settings, Consumer<RunDirectory> created) {
@@ -86,7 +96,7 @@ public final class OngoingRuns {
         return stopped;
     }
 
-    private static Console silent() {
+    public static Console silent() {
         return new Console(
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, false, 80);
     }

@@ -11,6 +11,7 @@ import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /**
@@ -22,14 +23,32 @@ import java.util.stream.Collectors;
  * @param engine what drives the links
  * @param readyTimeout how long the cluster may take until it serves
  * @param containers where the cluster runs, and which images are used if in containers
+ * @param jvmOptions further options for the nodes' JVMs
  */
 public record RunSettings(
-        Scenario scenario, String text, Path store, LinkEngine engine, Duration readyTimeout, Containers containers) {
+        Scenario scenario,
+        String text,
+        Path store,
+        LinkEngine engine,
+        Duration readyTimeout,
+        Containers containers,
+        List<String> jvmOptions) {
     /** The stream of chance that random schedules come from. */
     private static final int RANDOM_SCHEDULE = 0x5EED;
 
     public RunSettings {
         scenario.requireSecrets();
+    }
+
+    /** Without further options for the nodes. */
+    public RunSettings(
+            Scenario scenario,
+            String text,
+            Path store,
+            LinkEngine engine,
+            Duration readyTimeout,
+            Containers containers) {
+        this(scenario, text, store, engine, readyTimeout, containers, List.of());
     }
 
     /** A run of local processes. */
@@ -74,7 +93,7 @@ public record RunSettings(
     /** The same with the faults that the scenario's random nemesis draws, if it has one. */
     RunSettings drawn(Clock clock) {
         Scenario drawn = scenario.withRandomFaults(clock.chance(scenario.seed(), RANDOM_SCHEDULE));
-        return new RunSettings(drawn, text, store, engine, readyTimeout, containers);
+        return new RunSettings(drawn, text, store, engine, readyTimeout, containers, jvmOptions);
     }
 
     /**
@@ -88,6 +107,7 @@ public record RunSettings(
                 .withControllers(scenario.cluster().controllers())
                 .withProperties(scenario.cluster().properties())
                 .withReadyTimeout(readyTimeout)
+                .withJvmOptions(jvmOptions)
                 .withFaultSupport(faultSupport());
     }
 

@@ -130,7 +130,7 @@ public final class ScenarioRun {
     }
 
     /** Whoever asks to stop meanwhile need not wait: there is nothing yet that would have to end in good order. */
-    private TestBed setUp(RunDirectory directory) {
+    TestBed setUp(RunDirectory directory) {
         stop.staging(true);
         try {
             TestBed bed = TestBed.setUp(settings, directory, console, stop, clock);
@@ -148,7 +148,7 @@ public final class ScenarioRun {
     }
 
     /** Makes the topics, and opens the history: from then on all that happens is recorded. */
-    private void experiment(TestBed bed, RunDirectory directory, Script script) throws InterruptedException {
+    void experiment(TestBed bed, RunDirectory directory, Script script) throws InterruptedException {
         List<String> watched = Stream.concat(
                         scenario.topics().stream().map(TopicSpec::name),
                         scenario.workload().kind().coordinatorTopics().stream())
@@ -172,7 +172,7 @@ public final class ScenarioRun {
                 observer.watchOffsets(scenario.keys(), journal::replicas);
                 ServerLogs logs = new ServerLogs(
                         directory.path(),
-                        bed.cluster().nodes(),
+                        bed.logs(),
                         settings.cluster().target().logPatterns(),
                         journal.started(),
                         settings.cluster().faultSupport().movableClocks(),
@@ -186,7 +186,9 @@ public final class ScenarioRun {
 
     private void awaitTopics(Observer observer, RunDirectory directory) throws InterruptedException {
         long deadline = clock.nanoTime() + TOPIC_LIMIT.toNanos();
-        while (!scenario.keys().stream().allMatch(observer::isWhole)) {
+        // On a cluster that has served before, the coordinators' topics may still be catching up.
+        while (!scenario.keys().stream().allMatch(observer::isWhole)
+                || !observer.view().partitions().keySet().stream().allMatch(observer::isWhole)) {
             if (clock.nanoTime() - deadline >= 0) {
                 throw new RunException("the topics were created, but after " + TOPIC_LIMIT.toSeconds()
                         + " s not every partition has a leader and all replicas in sync; see " + directory.nodes());
@@ -316,7 +318,7 @@ public final class ScenarioRun {
         end.gone().forEach(journal::gone);
     }
 
-    private void report(RunDirectory directory, CheckedHistory checked) {
+    void report(RunDirectory directory, CheckedHistory checked) {
         condense(directory, checked.verdict().findings());
         besides(
                 "the page",

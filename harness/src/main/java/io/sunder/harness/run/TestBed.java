@@ -3,6 +3,7 @@ package io.sunder.harness.run;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ProcessCluster;
 import io.sunder.harness.docker.DockerCluster;
+import io.sunder.harness.evidence.ServerLogs.LogPositions;
 import io.sunder.harness.link.AppliedEffect;
 import io.sunder.harness.link.Delay;
 import io.sunder.harness.link.Direction;
@@ -33,6 +34,7 @@ import java.util.stream.Collectors;
 final class TestBed implements AutoCloseable {
     private final LinkMesh mesh;
     private final BrokerCluster cluster;
+    private final LogPositions logs;
     /** Engines that live in containers go with the cluster, so the mesh has to let go of them before. */
     private final boolean meshFirst;
 
@@ -40,6 +42,7 @@ final class TestBed implements AutoCloseable {
         this.mesh = mesh;
         this.cluster = cluster;
         this.meshFirst = meshFirst;
+        this.logs = new LogPositions(cluster.nodeDirectory(1).resolve("../..").normalize(), cluster.nodes());
     }
 
     /** Starts it; nothing of it is left if that fails. */
@@ -147,6 +150,10 @@ final class TestBed implements AutoCloseable {
         try (AppliedEffect effect = mesh.apply(any, new Delay(Duration.ofMillis(1)), Direction.BOTH)) {
             effect.heal();
         }
+    }
+
+    LogPositions logs() {
+        return logs;
     }
 
     LinkMesh mesh() {

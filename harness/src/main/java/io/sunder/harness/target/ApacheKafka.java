@@ -61,6 +61,22 @@ public sealed interface ApacheKafka extends Target {
     }
 
     @Override
+    default List<String> replicationClasses() {
+        return List.of(
+                "kafka.cluster.*",
+                "kafka.server.*FetcherThread*",
+                "kafka.server.ReplicaManager*",
+                "kafka.server.*AlterPartitionManager*",
+                "kafka.coordinator.transaction.*",
+                "kafka.log.UnifiedLog*",
+                "org.apache.kafka.storage.internals.epoch.*",
+                "org.apache.kafka.storage.internals.log.UnifiedLog*",
+                "org.apache.kafka.storage.internals.log.Producer*",
+                "org.apache.kafka.controller.PartitionChangeBuilder*",
+                "org.apache.kafka.controller.ReplicationControlManager*");
+    }
+
+    @Override
     default Server server() {
         return new Server("kafka.Kafka", List.of(), 256, 192);
     }
@@ -106,6 +122,11 @@ public sealed interface ApacheKafka extends Target {
         public List<Path> jars(Path cacheDirectory, ClusterProgress progress) {
             return new ClassPathCache(cacheDirectory)
                     .get(version, () -> new MavenClassPath(version, progress).resolve());
+        }
+
+        @Override
+        public List<Path> sources(ClusterProgress progress) {
+            return new MavenClassPath(version, progress).resolveSources();
         }
 
         private static void requireDynamicQuorum(String version) {

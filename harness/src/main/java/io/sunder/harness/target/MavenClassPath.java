@@ -6,6 +6,7 @@ import eu.maveniverse.maven.mima.context.Runtimes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.eclipse.aether.artifact.Artifact;
 import org.eclipse.aether.artifact.DefaultArtifact;
 import org.eclipse.aether.collection.CollectRequest;
@@ -81,6 +82,21 @@ final class MavenClassPath {
         progress.step("resolving the tools of kafka:" + version);
         try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
             return fetch(maven, collect(maven, List.of(TOOLS + version)));
+        }
+    }
+
+    /** The sources of broker, storage and controller; none, with a word about it, if they can't be fetched. */
+    List<Path> resolveSources() {
+        try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
+            return fetch(
+                    maven,
+                    Stream.of("kafka_2.13", "kafka-storage", "kafka-metadata")
+                            .<Artifact>map(
+                                    name -> new DefaultArtifact("org.apache.kafka", name, "sources", "jar", version))
+                            .toList());
+        } catch (ClusterException e) {
+            progress.step("the sources of kafka:" + version + " can't be fetched");
+            return List.of();
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Our own broker, which can be made to have real bugs. It takes the settings of Kafka's, and is started from its build. */
 public record OwnBroker() implements Target {
@@ -68,6 +69,18 @@ public record OwnBroker() implements Target {
                 kafka.truncation(),
                 kafka.decisive(),
                 Pattern.compile(kafka.trouble() + "(?!.* is not a setting of this broker)"));
+    }
+
+    @Override
+    public List<String> replicationClasses() {
+        return Stream.of("replica", "log", "controller", "transaction")
+                .map(room -> "io.sunder.broker." + room + ".*")
+                .toList();
+    }
+
+    @Override
+    public List<Path> sources(ClusterProgress progress) {
+        return List.of(jars().get(0).resolveSibling("../../../src/main/java").normalize());
     }
 
     @Override

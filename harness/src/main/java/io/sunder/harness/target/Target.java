@@ -109,6 +109,14 @@ public interface Target {
     /** Which lines of its nodes' logs are evidence. */
     LogPatterns logPatterns();
 
+    /** The classes that replicate and coordinate, by name with {@code *} for anything; a hunt measures their coverage. */
+    List<String> replicationClasses();
+
+    /** Folders and jars with the sources of those classes, as far as they can be had. */
+    default List<Path> sources(ClusterProgress progress) {
+        return List.of();
+    }
+
     /** The arguments with which its server is a cluster by itself on port 9092 of a container; empty if it needs more for that. */
     default List<String> aloneInContainer() {
         return List.of();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.evidence.ServerLogs.LogLine;
+import io.sunder.harness.evidence.ServerLogs.LogPositions;
 import io.sunder.harness.target.LogPatterns;
 import io.sunder.harness.target.Node;
 import java.io.IOException;
@@ -65,7 +66,7 @@ class ServerLogsTest {
     private ServerLogs logs(String start, boolean skewed) {
         return new ServerLogs(
                 run,
-                List.of(NODE),
+                new LogPositions(run, List.of(NODE)),
                 LogPatterns.KAFKA,
                 Instant.parse(start),
                 skewed,

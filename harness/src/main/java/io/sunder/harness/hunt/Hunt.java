@@ -1,0 +1,301 @@
+package io.sunder.harness.hunt;
+
+import io.sunder.harness.campaign.CampaignPlan;
+import io.sunder.harness.campaign.CampaignPlan.CampaignCase;
+import io.sunder.harness.campaign.CampaignPlan.CaseKey;
+import io.sunder.harness.campaign.CampaignReport;
+import io.sunder.harness.campaign.CaseResult;
+import io.sunder.harness.campaign.CaseResult.Ending;
+import io.sunder.harness.campaign.ResultFile;
+import io.sunder.harness.campaign.RunFolders;
+import io.sunder.harness.cluster.DirectoryTree;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.report.Console.Colour;
+import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.target.Target;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.workloads.client.Clock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A search for bugs, in a folder that is laid out as a campaign's: each episode is a case, whose seed is its number. Called again with the
+ * same folder it goes on. Its jobs are {@link Hunter}s; this is what they share.
+ */
+public final class Hunt {
+    static final String NAME = "hunt";
+    static final String CLUSTERS = "clusters";
+    static final String SHRUNK = "shrunk.yaml";
+
+    private static final String STATE = "hunt.json";
+    private static final int MOST_KEPT_ERRORS = 5;
+
+    /**
+     * How far all calls have come.
+     *
+     * @param lastNewSeconds into the hunt, when something new was last reached
+     * @param vacuous episodes in which too many faults had no effect for a verdict
+     * @param findings by symptom, the episodes that showed it
+     */
+    record HuntState(
+            int episodes, double seconds, double lastNewSeconds, int vacuous, Map<String, List<Long>> findings) {}
+
+    private final HuntSettings settings;
+    private final OngoingRuns runs;
+    private final Console console;
+    private final ResultFile results;
+    private final RunFolders folders;
+    private final Corpus corpus;
+    private final Coverage coverage;
+    private final HuntState before;
+    private final Map<String, List<Long>> findings;
+    private final long begun = System.nanoTime();
+    private int episodes;
+    private int vacuous;
+    private int errors;
+    private double lastNew;
+    private volatile Optional<Duration> firstViolation = Optional.empty();
+
+    /** Reads what its folders have; the caller holds the folder's lock. */
+    public Hunt(HuntSettings settings, OngoingRuns runs, Console console) throws IOException {
+        this.settings = settings;
+        this.runs = runs;
+        this.console = console;
+        results = new ResultFile(settings.folder());
+        folders = new RunFolders(settings.folder().resolve("runs"));
+        Optional<HuntState> state = HuntFiles.read(settings.folder().resolve(STATE), HuntState.class);
+        folders.requireOwn(state.isPresent());
+        if (state.isEmpty()
+                && (results.exists() || Files.exists(settings.folder().resolve(CLUSTERS)))) {
+            throw new RunException(
+                    settings.folder() + " has files that no hunt made; name another folder with --folder");
+        }
+        corpus = new Corpus(Files.createDirectories(settings.corpus()));
+        coverage = new Coverage(Target.parse(settings.target()), settings.corpus());
+        before = state.orElse(new HuntState(0, 0, 0, 0, Map.of()));
+        findings = new LinkedHashMap<>(before.findings);
+        episodes = before.episodes;
+        vacuous = before.vacuous;
+        lastNew = before.lastNewSeconds;
+    }
+
+    /**
+     * Hunts until the budget is used up or it is stopped; nothing runs afterwards.
+     *
+     * @return how long it took to the first violation of this call
+     * @throws RunException if episodes can't be played at all
+     */
+    public Optional<Duration> run() throws InterruptedException, IOException {
+        Path clusters = settings.folder().resolve(CLUSTERS);
+        DirectoryTree.delete(clusters);
+        Files.createDirectories(clusters);
+        save();
+        List<String> jvmOptions = settings.guided() ? coverage.jvmOptions(clusters) : List.of();
+        ExecutorService threads = Executors.newFixedThreadPool(settings.jobs());
+        List<Future<Void>> jobs = IntStream.range(0, settings.jobs())
+                .mapToObj(job -> threads.<Void>submit(() -> {
+                    try (Hunter hunter = new Hunter(this, settings, runs, jvmOptions, job)) {
+                        hunter.work();
+                        return null;
+                    } catch (RuntimeException | IOException e) {
+                        runs.stop();
+                        throw e;
+                    }
+                }))
+                .toList();
+        threads.shutdown();
+        while (!threads.awaitTermination(1, TimeUnit.SECONDS)) {
+            console.working(progress());
+        }
+        save();
+        corpus.save();
+        try {
+            for (Future<Void> job : jobs) {
+                job.get();
+            }
+        } catch (ExecutionException e) {
+            throw new RunException("the hunt broke off: " + e.getCause().getMessage(), e.getCause());
+        }
+        DirectoryTree.delete(clusters);
+        folders.removeAllBut(results.last());
+        folders.unlink();
+        return firstViolation;
+    }
+
+    private Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - begun);
+    }
+
+    private double seconds() {
+        return before.seconds + elapsed().toMillis() / 1e3;
+    }
+
+    private synchronized String progress() {
+        return Console.clock(elapsed()) + "/" + Console.clock(settings.budget()) + "  episode " + episodes
+                + "  findings " + findings.size() + "  " + corpus.words();
+    }
+
+    boolean isOver() {
+        return runs.isStopped()
+                || elapsed().compareTo(settings.budget()) >= 0
+                || (settings.firstOnly() && firstViolation.isPresent());
+    }
+
+    synchronized int nextEpisode() {
+        return ++episodes;
+    }
+
+    EpisodePlan plan(int episode) {
+        // Neighbouring streams of one seed are the same draws, shifted by one.
+        RandomGenerator random = Clock.system()
+                .chance(Clock.system().chance(settings.seed(), episode).nextLong(), 0);
+        return settings.guided() ? corpus.next(random) : EpisodePlan.draw(random);
+    }
+
+    synchronized void learn(EpisodePlan plan, CheckedHistory checked, Path nodes) throws IOException {
+        if (corpus.learn(plan, Situation.reached(checked.history()), coverage.gather(nodes))) {
+            lastNew = seconds();
+            corpus.save();
+            coverage.save();
+        }
+    }
+
+    /** Takes an episode's result; returns whether it is the first with its symptom, so that its folder is to be kept. */
+    synchronized boolean ended(CaseResult result, Optional<String> symptom) {
+        boolean isNew = symptom.isPresent() && !findings.containsKey(symptom.get());
+        symptom.ifPresent(name -> findings.computeIfAbsent(name, none -> new ArrayList<>())
+                .add(result.key().seed()));
+        if (result.ending() == Ending.INVALID && firstViolation.isEmpty()) {
+            firstViolation = Optional.of(elapsed());
+        }
+        if (isNew) {
+            results.add(result);
+            console.say(Colour.RED.of("found      " + symptom.get() + " in episode "
+                    + result.key().seed() + ", at " + Console.clock(elapsed()) + ": " + result.message()));
+        } else if (result.ending() == Ending.UNKNOWN && symptom.isEmpty()) {
+            vacuous++;
+        } else {
+            results.add(told(
+                    result,
+                    "",
+                    symptom.map(name -> "the same symptom as episode " + first(result.key())).stream()
+                            .toList()));
+        }
+        save();
+        return isNew;
+    }
+
+    private long first(CaseKey key) {
+        return findings.values().stream()
+                .filter(all -> all.contains(key.seed()))
+                .map(all -> all.get(0))
+                .findFirst()
+                .orElse(key.seed());
+    }
+
+    void lookedInto(CaseResult found, String words) {
+        results.add(told(
+                found,
+                found.folder(),
+                Stream.concat(Stream.of(words), found.details().stream()).toList()));
+        console.say("           episode " + found.key().seed() + ": " + words);
+    }
+
+    private static CaseResult told(CaseResult result, String folder, List<String> details) {
+        return new CaseResult(
+                result.key(),
+                result.ending(),
+                result.expected(),
+                result.violations(),
+                result.message(),
+                result.seconds(),
+                folder,
+                details);
+    }
+
+    synchronized void brokeOff(int episode, RuntimeException why, RunDirectory directory) {
+        boolean kept = ++errors <= MOST_KEPT_ERRORS;
+        results.add(new CaseResult(
+                new CaseKey(NAME, episode),
+                Ending.HARNESS_ERROR,
+                Ending.VALID,
+                Map.of(),
+                String.valueOf(why.getMessage()),
+                0,
+                kept ? directory.path().toString() : ""));
+        console.say("note       episode " + episode + " broke off: " + why.getMessage());
+        if (!kept) {
+            directory.delete();
+        }
+    }
+
+    private synchronized void save() {
+        HuntFiles.write(
+                settings.folder().resolve(STATE), new HuntState(episodes, seconds(), lastNew, vacuous, findings));
+    }
+
+    /** The episodes of all calls as a campaign's report, whose remarks say how thorough the hunt was. Writes JaCoCo's report. */
+    public synchronized CampaignReport report(Map<String, String> words) throws IOException {
+        List<String> account = new ArrayList<>();
+        account.add(String.format(
+                Locale.ROOT,
+                "%d episodes in %.1f min, %.1f a minute; %d of them without a verdict, since their faults missed",
+                episodes,
+                seconds() / 60,
+                60 * episodes / seconds(),
+                vacuous));
+        account.add(
+                corpus.words() + String.format(Locale.ROOT, "; the last new thing came after %.1f min", lastNew / 60));
+        if (!corpus.neverReached().isEmpty()) {
+            account.add("never reached: "
+                    + corpus.neverReached().stream().map(Situation::toString).collect(Collectors.joining(", ")));
+        }
+        if (settings.guided()) {
+            account.add(coverage.report(settings.folder().resolve("coverage"), console::working)
+                    + ": see coverage/index.html");
+        }
+        Map<Long, String> scenarios = new HashMap<>();
+        results.last().stream()
+                .filter(result -> !result.folder().isEmpty())
+                .forEach(result -> scenarios.put(
+                        result.key().seed(),
+                        Path.of(
+                                        result.folder(),
+                                        Files.exists(Path.of(result.folder(), SHRUNK)) ? SHRUNK : "scenario.yaml")
+                                .toString()));
+        findings.forEach((symptom, all) ->
+                account.add(symptom + ", in " + all.size() + " of the episodes: " + scenarios.get(all.get(0))));
+        List<CampaignCase> cases = results.last().stream()
+                .map(result -> new CampaignCase(
+                        NAME, "", result.key().seed(), scenarios.getOrDefault(first(result.key()), NAME)))
+                .toList();
+        CampaignReport plain = CampaignReport.of(
+                new CampaignPlan(cases, "1.." + episodes, words, List.of()),
+                results,
+                folders,
+                Optional.empty(),
+                Instant.now());
+        return new CampaignReport(plain.at(), plain.plan(), plain.results(), plain.files(), account, Optional.empty());
+    }
+}

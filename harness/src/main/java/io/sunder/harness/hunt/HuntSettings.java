@@ -1,0 +1,58 @@
+package io.sunder.harness.hunt;
+
+import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a hunt is asked to do.
+ *
+ * @param target as {@code --target} takes it
+ * @param properties node properties, over the hunt's own
+ * @param budget after this time no episode begins
+ * @param jobs how many clusters are up at a time
+ * @param guided whether plans that reached something new are mutated; else all are drawn afresh, and coverage is not measured
+ * @param firstOnly whether it ends at the first violation, without shrinking it
+ */
+public record HuntSettings(
+        String target,
+        Map<String, String> properties,
+        Duration budget,
+        int jobs,
+        long seed,
+        boolean guided,
+        boolean firstOnly,
+        Path folder,
+        Path corpus) {
+    /**
+     * Three brokers in three racks that fail over within a second.
+     *
+     * @param patient whether a silent follower stays in the ISR longer than a silent broker keeps its session, as by Kafka's defaults;
+     *     else it is the other way round. Clusters take turns.
+     */
+    public ClusterSettings cluster(boolean patient) {
+        Map<String, String> all = new TreeMap<>(Map.of(
+                "broker.session.timeout.ms",
+                "900",
+                "broker.heartbeat.interval.ms",
+                "100",
+                "replica.lag.time.max.ms",
+                patient ? "5000" : "500",
+                "replica.socket.timeout.ms",
+                patient ? "5000" : "1000",
+                "log.segment.delete.delay.ms",
+                "1000",
+                "replica.selector.class",
+                "org.apache.kafka.common.replica.RackAwareReplicaSelector",
+                "broker.rack@1",
+                "a",
+                "broker.rack@2",
+                "b",
+                "broker.rack@3",
+                "c"));
+        all.putAll(properties);
+        return new ClusterSettings(3, 1, all, Map.of());
+    }
+}

@@ -1,0 +1,269 @@
+package io.sunder.harness.hunt;
+
+import io.sunder.harness.campaign.CampaignPlan.CaseKey;
+import io.sunder.harness.campaign.CampaignRunner;
+import io.sunder.harness.campaign.CaseResult;
+import io.sunder.harness.campaign.CaseResult.Ending;
+import io.sunder.harness.campaign.Proportion;
+import io.sunder.harness.campaign.ShrinkFolder;
+import io.sunder.harness.docker.ImageSettings;
+import io.sunder.harness.link.LinkException;
+import io.sunder.harness.run.Interruption.StoppedException;
+import io.sunder.harness.run.LinkEngine;
+import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.RunSettings.Containers;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.run.Script;
+import io.sunder.harness.run.Script.LiveRun;
+import io.sunder.harness.run.StandingCluster;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.target.ClusterException;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.explain.DeltaDebugging;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One job of a hunt: it plays episodes on its cluster, and looks into what they find. */
+final class Hunter implements AutoCloseable {
+    /** Then the cluster is replaced, which bounds its disk. */
+    private static final int EPISODES_A_CLUSTER = 40;
+
+    private static final int TRIES = 4;
+    private static final int MOST_ERRORS_IN_A_ROW = 3;
+
+    /** A symptom that is no anomaly: the cluster is not whole, or can't be read, long after everything was healed. */
+    static final String NO_RECOVERY = "no-recovery";
+
+    private final Hunt hunt;
+    private final HuntSettings settings;
+    private final OngoingRuns runs;
+    private final List<String> jvmOptions;
+    private @Nullable StandingCluster cluster;
+    private Optional<Scenario> last = Optional.empty();
+    private boolean patient;
+    private int played;
+
+    Hunter(Hunt hunt, HuntSettings settings, OngoingRuns runs, List<String> jvmOptions, int job) {
+        this.hunt = hunt;
+        this.settings = settings;
+        this.runs = runs;
+        this.jvmOptions = jvmOptions;
+        this.patient = job % 2 == 0;
+    }
+
+    /** Until the hunt is over. */
+    void work() throws InterruptedException, IOException {
+        int errors = 0;
+        while (!hunt.isOver()) {
+            if (played >= EPISODES_A_CLUSTER) {
+                close();
+                patient = !patient;
+            }
+            int number = hunt.nextEpisode();
+            RunDirectory directory = directory();
+            try {
+                episode(number, directory);
+                errors = 0;
+            } catch (RunException | ClusterException | LinkException | StoppedException e) {
+                if (runs.isStopped()) {
+                    return;
+                }
+                if (cluster != null && !Files.exists(directory.nodes())) {
+                    cluster.endInto(directory, Optional.empty());
+                }
+                close();
+                hunt.brokeOff(number, e, directory);
+                if (++errors == MOST_ERRORS_IN_A_ROW) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private RunDirectory directory() {
+        return RunDirectory.create(settings.folder().resolve("runs"), Hunt.NAME, Instant.now());
+    }
+
+    private void episode(int number, RunDirectory directory) throws InterruptedException, IOException {
+        long begun = System.nanoTime();
+        EpisodePlan plan = hunt.plan(number);
+        CheckedHistory checked = play(plan, number, directory);
+        StandingCluster used = Objects.requireNonNull(cluster);
+        hunt.learn(plan, checked, used.nodes());
+        CaseResult result = CampaignRunner.resultOf(
+                new CaseKey(Hunt.NAME, number),
+                Ending.VALID,
+                new ScenarioRun.Result(directory, checked.verdict()),
+                begun);
+        Optional<String> symptom =
+                symptom(checked.verdict()).filter(found -> !runs.isStopped() || !found.equals(NO_RECOVERY));
+        if (hunt.ended(result, symptom)) {
+            used.endInto(directory, Optional.of(checked));
+            close();
+            if (!settings.firstOnly()) {
+                lookInto(plan, result, directory);
+            }
+        } else {
+            directory.delete();
+            replaceIfBroken(checked.verdict());
+        }
+    }
+
+    /** What tells a finding from others: its first anomaly, and whether an election or a truncation began it. */
+    static Optional<String> symptom(Verdict verdict) {
+        return verdict.findings().stream()
+                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                .findFirst()
+                .map(found -> found.kind().json()
+                        + found.extents().get(0).causes().stream()
+                                .findFirst()
+                                .map(cause -> cause.election() ? " by an election" : " by a truncation")
+                                .orElse(""))
+                .or(() -> Optional.of(NO_RECOVERY).filter(name -> isBroken(verdict)));
+    }
+
+    /** An episode that is unknown for more than faults that missed. */
+    private static boolean isBroken(Verdict verdict) {
+        return verdict.unknown().stream().anyMatch(reason -> !reason.startsWith("vacuous:"));
+    }
+
+    private void replaceIfBroken(Verdict verdict) {
+        if (isBroken(verdict)) {
+            close();
+        }
+    }
+
+    private CheckedHistory play(EpisodePlan plan, long seed, RunDirectory directory) throws InterruptedException {
+        Scenario scenario = plan.scenario("orders" + ++played, settings.target(), settings.cluster(patient), seed);
+        if (cluster == null) {
+            cluster = new StandingCluster(
+                    new RunSettings(
+                            scenario,
+                            "",
+                            settings.folder().resolve(Hunt.CLUSTERS),
+                            new LinkEngine.Embedded(),
+                            Duration.ofMinutes(2),
+                            new Containers(RuntimeKind.PROCESS, ImageSettings.none()),
+                            jvmOptions),
+                    runs);
+        }
+        if (last.isPresent()) {
+            cluster.forget(last.get());
+        }
+        last = Optional.of(scenario);
+        return cluster.play(scenario, directory, new UntilHealed());
+    }
+
+    /** Ends the load a moment after the last fault. */
+    private static final class UntilHealed implements Script {
+        private Optional<LiveRun> live = Optional.empty();
+
+        @Override
+        public void begun(LiveRun run) {
+            live = Optional.of(run);
+        }
+
+        @Override
+        public boolean isOver(Duration elapsed) {
+            LiveRun run = live.orElseThrow();
+            long healed = run.nemesis().struck().stream()
+                    .flatMap(fault -> fault.ended().stream())
+                    .filter(end -> elapsed.minus(end).toMillis() > 150)
+                    .count();
+            return elapsed.compareTo(run.scenario().limits().time()) >= 0
+                    || (healed == run.scenario().faults().size() && elapsed.toSeconds() >= 1);
+        }
+    }
+
+    /** Tries a finding again on a fresh cluster, takes away the faults that it doesn't need, and writes down what is left. */
+    private void lookInto(EpisodePlan plan, CaseResult found, RunDirectory directory) throws InterruptedException {
+        found.violations().keySet().stream()
+                .findFirst()
+                .flatMap(AnomalyKind::named)
+                .ifPresent(kind -> new ShrinkFolder(directory.path()).writeHistory(directory.path(), kind));
+        Proportion again = rate(plan, found, TRIES);
+        EpisodePlan smallest = again.hits() == 0
+                ? plan
+                : new EpisodePlan(
+                        plan.load(),
+                        DeltaDebugging.minimal(
+                                plan.strikes(),
+                                fewer -> rate(new EpisodePlan(plan.load(), fewer), found, 1)
+                                                .hits()
+                                        > 0,
+                                2 * EpisodePlan.MOST_STRIKES));
+        String words = again.tries() == 0
+                ? "the hunt ended before it was tried again"
+                : "on a fresh cluster it showed again in " + again;
+        if (!smallest.equals(plan)) {
+            Proportion shown = rate(smallest, found, TRIES);
+            words += "; shrunk to " + smallest.strikes().size() + " of "
+                    + plan.strikes().size() + " faults" + (shown.tries() == 0 ? "" : ", in " + shown);
+        }
+        RunDirectory.write(
+                directory.path().resolve(Hunt.SHRUNK),
+                "# " + found.message() + "\n# " + words + "\n"
+                        + ScenarioWriter.text(smallest.scenario(
+                                "orders",
+                                settings.target(),
+                                settings.cluster(patient),
+                                found.key().seed())));
+        hunt.lookedInto(found, words);
+    }
+
+    /** A try in which the harness fails counts for nothing. */
+    private Proportion rate(EpisodePlan plan, CaseResult found, int enoughHits) throws InterruptedException {
+        int hits = 0;
+        int tries = 0;
+        for (int attempt = 0; attempt < TRIES && hits < enoughHits && !hunt.isOver(); attempt++) {
+            RunDirectory directory = directory();
+            try {
+                Verdict verdict = play(plan, found.key().seed(), directory).verdict();
+                if (!runs.isStopped()) {
+                    tries++;
+                    hits += shows(verdict, found) ? 1 : 0;
+                }
+                replaceIfBroken(verdict);
+            } catch (RunException | ClusterException | LinkException | StoppedException e) {
+                close();
+            } finally {
+                directory.delete();
+            }
+        }
+        return new Proportion(hits, tries);
+    }
+
+    private static boolean shows(Verdict verdict, CaseResult found) {
+        return found.violations().keySet().stream()
+                .findFirst()
+                .flatMap(AnomalyKind::named)
+                .map(kind -> verdict.count(kind, AnomalyClass.VIOLATION) > 0)
+                .orElseGet(() -> isBroken(verdict));
+    }
+
+    /** Ends its cluster; the next episode starts another. */
+    @Override
+    public void close() {
+        StandingCluster ending = cluster;
+        cluster = null;
+        last = Optional.empty();
+        played = 0;
+        if (ending != null) {
+            ending.close();
+        }
+    }
+}

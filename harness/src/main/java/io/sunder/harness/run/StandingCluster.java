@@ -1,0 +1,114 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.evidence.NodeData;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.history.IoReason;
+import io.sunder.workloads.client.Clock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** A cluster that stays up for one short run after another, each on topics of its own. For one thread. */
+public final class StandingCluster implements AutoCloseable {
+    private final RunSettings settings;
+    private final OngoingRuns runs;
+    private final Interruption stop;
+    private final RunDirectory home;
+    private final TestBed bed;
+    private boolean ended;
+
+    /**
+     * Starts it.
+     *
+     * @param settings of whose scenario only target and cluster count; its store takes the nodes' files
+     * @throws RuntimeException as the start of a run does
+     */
+    public StandingCluster(RunSettings settings, OngoingRuns runs) {
+        this.settings = settings;
+        this.runs = runs;
+        this.home = RunDirectory.create(settings.store(), "cluster", Instant.now());
+        this.stop = runs.enter();
+        try {
+            this.bed = run(settings).setUp(home);
+        } catch (RuntimeException e) {
+            runs.leave(stop);
+            throw e;
+        }
+    }
+
+    private ScenarioRun run(RunSettings of) {
+        return new ScenarioRun(of, OngoingRuns.silent(), stop, Clock.system());
+    }
+
+    /** The folder of its nodes. */
+    public Path nodes() {
+        return home.nodes();
+    }
+
+    /**
+     * Runs a scenario whose topics the cluster doesn't have, and checks its history.
+     *
+     * @param directory gets the scenario, the history and the log lines
+     */
+    public CheckedHistory play(Scenario scenario, RunDirectory directory, Script script) throws InterruptedException {
+        String text = ScenarioWriter.text(scenario);
+        RunDirectory.write(directory.scenario(), text);
+        RunDirectory.RunLog log = new RunDirectory.RunLog(directory.log());
+        try {
+            run(new RunSettings(scenario, text, settings.store(), settings.engine(), settings.readyTimeout()))
+                    .experiment(bed, directory, script);
+            return HistoryCheck.examine(directory.history());
+        } finally {
+            directory.endLive();
+            log.close();
+        }
+    }
+
+    /** Deletes the topics of a scenario that was played. */
+    public void forget(Scenario scenario) throws InterruptedException {
+        try (ClusterAdmin admin = new ClusterAdmin(bed.directBootstrapServers())) {
+            admin.delete(scenario.topics());
+        }
+    }
+
+    /** Ends the cluster, and gives its nodes' files to the last run, with verdict and page if that came so far. */
+    public void endInto(RunDirectory directory, Optional<CheckedHistory> checked) {
+        end();
+        try {
+            Files.move(home.nodes(), directory.nodes());
+            if (checked.isEmpty()) {
+                NodeData.condense(directory.path(), List.of(), false);
+            }
+        } catch (IOException e) {
+            throw new RunException(directory.nodes() + " can't be written: " + IoReason.of(e), e);
+        }
+        checked.ifPresent(found -> {
+            RunDirectory.write(directory.verdict(), found.verdict().toPrettyJson() + "\n");
+            run(settings).report(directory, found);
+        });
+    }
+
+    private void end() {
+        if (!ended) {
+            ended = true;
+            try {
+                bed.close();
+            } finally {
+                runs.leave(stop);
+            }
+        }
+    }
+
+    /** Ends it, and removes its files. */
+    @Override
+    public void close() {
+        end();
+        home.delete();
+    }
+}

@@ -1,0 +1,114 @@
+package io.sunder.harness.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.harness.fault.FaultKind;
+import io.sunder.harness.fault.FaultKinds;
+import io.sunder.harness.hunt.EpisodePlan.EpisodeLoad;
+import io.sunder.harness.hunt.EpisodePlan.Strike;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.check.HistoryIndex;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.HistoryHeader.Expectations;
+import io.sunder.histories.history.HistoryRecorder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EpisodePlanTest {
+    private static final HuntSettings SETTINGS =
+            new HuntSettings("kafka", Map.of(), Duration.ZERO, 1, 1, true, false, Path.of(""), Path.of(""));
+
+    private final RandomGenerator random = new SplittableRandom(1);
+
+    @Test
+    void everyPlanIsAScenarioAndEveryKindOfFaultIsDrawn() {
+        // These need a cluster that was made for them.
+        Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew"));
+        EpisodePlan plan = EpisodePlan.draw(random);
+        for (int i = 0; i < 1_500; i++) {
+            plan = EpisodePlan.draw(random).mutated(plan, random);
+            Scenario scenario = plan.scenario("t", "kafka", SETTINGS.cluster(true), i);
+            assertThat(scenario.faults())
+                    .hasSizeBetween(1, 4)
+                    .filteredOn(fault -> fault.fault().word().matches("wipe|corrupt|lose-unflushed"))
+                    .hasSizeLessThan(2);
+            scenario.faults().forEach(fault -> kinds.add(fault.fault().word()));
+        }
+        assertThat(kinds)
+                .containsExactlyInAnyOrderElementsOf(
+                        FaultKinds.ALL.stream().map(FaultKind::word).toList());
+    }
+
+    @Test
+    void aPlanThatReachedWhatIsRareIsMutatedMostAlsoOnTheNextDay(@TempDir Path folder) {
+        Corpus first = new Corpus(folder);
+        for (int i = 0; i < 20; i++) {
+            assertTrue(first.learn(EpisodePlan.draw(random), Set.of("election"), true));
+        }
+        assertFalse(first.learn(EpisodePlan.draw(random), Set.of("election"), false));
+        EpisodePlan rare = new EpisodePlan(
+                EpisodeLoad.LOG, List.of(new Strike(0, 500, "rare", "rare"), new Strike(9, 500, "rare", "rare")));
+        assertTrue(first.learn(
+                rare, IntStream.range(0, 200).mapToObj(String::valueOf).collect(Collectors.toSet()), false));
+        first.save();
+        Corpus next = new Corpus(folder);
+        assertThat(next.neverReached()).contains(Situation.TRUNCATION).doesNotContain(Situation.ELECTION);
+        assertThat(Stream.generate(() -> next.next(random))
+                        .limit(30)
+                        .filter(child -> child.toString().contains("rare"))
+                        .count())
+                .isBetween(7L, 27L);
+    }
+
+    @Test
+    void situationsArePairedWithinOnePartition(@TempDir Path folder) {
+        Path file = folder.resolve("history.jsonl");
+        try (HistoryRecorder recorder = HistoryRecorder.create(
+                file,
+                new HistoryHeader("", 1, "", Contract.strictest(), Optional.empty(), List.of(), Expectations.none()),
+                new AtomicLong()::incrementAndGet)) {
+            recorder.invokeSend(0, "a-0", 1);
+            recorder.invokeSend(1, "b-0", 1);
+            for (int epoch = 0; epoch < 2; epoch++) {
+                for (int broker = 0; broker < 3; broker++) {
+                    recorder.observeReplicas(Map.of(
+                            "a-0",
+                            Map.of(
+                                    "replica",
+                                    broker,
+                                    "role",
+                                    broker == epoch ? "leader" : "follower",
+                                    "epoch",
+                                    epoch,
+                                    "leo",
+                                    5 * epoch,
+                                    "hw",
+                                    0)));
+                }
+            }
+            recorder.observeReplicas(Map.of("b-0", Map.of("replica", 1, "truncated-to", 3)));
+        }
+        assertThat(Situation.reached(HistoryIndex.of(file)))
+                .containsExactlyInAnyOrder(
+                        "election",
+                        "leader with trailing high watermark",
+                        "election + leader with trailing high watermark",
+                        "truncation");
+    }
+}
