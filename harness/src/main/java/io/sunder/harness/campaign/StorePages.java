@@ -5,7 +5,9 @@ import io.sunder.harness.campaign.Nights.NightResult;
 import io.sunder.harness.report.Pages;
 import io.sunder.harness.report.Pages.FileLink;
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -67,6 +70,7 @@ final class StorePages {
         }
         String verdict = json.path("verdict").asString(run.live().isPresent() ? "running" : "no verdict");
         Map<String, String> facts = new LinkedHashMap<>(Map.of("verdict", verdict));
+        facts.putAll(settings(run));
         json.path("anomalies")
                 .forEachEntry((kind, found) -> facts.put(
                         kind, found.path("count") + " (" + found.path("class").asString("") + ")"));
@@ -100,6 +104,18 @@ final class StorePages {
         return new StoredRun(FileLink.to(store.relativize(shown), name(run)), verdict, summary, facts);
     }
 
+    /** Target and seed, as the run's schedule has them. */
+    private static Map<String, String> settings(RunDirectory run) {
+        try {
+            return Pattern.compile("(?m)^(target|seed): (.*)$")
+                    .matcher(Files.readString(run.schedule()))
+                    .results()
+                    .collect(Collectors.toMap(line -> line.group(1), line -> line.group(2), (one, other) -> one));
+        } catch (IOException e) {
+            return Map.of();
+        }
+    }
+
     private String name(RunDirectory run) {
         return store.relativize(run.path()).toString();
     }
@@ -114,9 +130,16 @@ final class StorePages {
     /** A grid of scenarios by date, then campaigns and runs, the newest first. */
     String overview() {
         Map<LocalDate, StoreDay> days = new TreeMap<>(Comparator.reverseOrder());
+        List<String> problems = new ArrayList<>();
         Nights known = new Nights(List.of(), List.of());
         for (Path campaign : campaigns) {
-            Nights nights = Nights.read(campaign);
+            Nights nights;
+            try {
+                nights = Nights.read(campaign);
+            } catch (RunException e) {
+                problems.add(String.valueOf(e.getMessage()));
+                continue;
+            }
             known = known.after(nights);
             FileLink link = FileLink.to(
                     store.relativize(campaign.resolve("summary.html")),
@@ -144,7 +167,10 @@ final class StorePages {
                 all.add(night);
             }
         }
-        return Pages.render("store", "Runs in " + store, Map.of("grid", Nights.grid(all), "days", days.values()));
+        return Pages.render(
+                "store",
+                "Runs in " + store,
+                Map.of("grid", Nights.grid(all), "days", days.values(), "problems", problems));
     }
 
     /** The screens of the runs that go on. */

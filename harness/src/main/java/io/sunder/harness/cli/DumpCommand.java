@@ -108,6 +108,9 @@ final class DumpCommand implements Callable<Integer> {
         System.out.println("leader-epoch-checkpoint: "
                 + dump.epochs().stream().map(epoch -> "epoch " + epoch).collect(Collectors.joining(", ")));
         dump.damage().forEach(damage -> System.out.println("damaged: " + damage));
+        offset.filter(at -> dump.at(at).isEmpty())
+                .ifPresent(at ->
+                        System.out.println("none of the kept batches has offset " + at + "; these are the nearest"));
         System.out.println(ROW.formatted("offsets", "epoch", "producer", "sequence", "CRC", "transaction", "values"));
         for (int i = 0; i < batches.size(); i++) {
             long skipped =

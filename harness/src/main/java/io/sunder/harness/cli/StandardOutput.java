@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import io.sunder.harness.report.Console;
 import io.sunder.histories.verdict.Printable;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -73,9 +75,26 @@ final class StandardOutput extends FilterOutputStream {
     /** For much at a time: fails once {@link System#out} has failed, and is not closed with whoever writes to it. */
     static OutputStream stream() {
         return new BufferedOutputStream(new FilterOutputStream(System.out) {
+            private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+
+            /** A terminal gets whole lines as text, so that their control codes are escaped. */
+            private void show(byte[] bytes, int offset, int count) {
+                for (int i = offset; i < offset + count; i++) {
+                    line.write(bytes[i]);
+                    if (bytes[i] == '\n') {
+                        System.out.print(Printable.lines(line.toString(StandardCharsets.UTF_8), false));
+                        line.reset();
+                    }
+                }
+            }
+
             @Override
             public void write(byte[] bytes, int offset, int count) throws IOException {
-                System.out.write(bytes, offset, count);
+                if (isTerminal()) {
+                    show(bytes, offset, count);
+                } else {
+                    System.out.write(bytes, offset, count);
+                }
                 if (System.out.checkError()) {
                     throw new LostException();
                 }

@@ -40,6 +40,7 @@ final class PageSeries implements HistoryVisitor {
 
         private final long[] lag = new long[buckets];
         private long end;
+        private long slowest = Long.MAX_VALUE;
     }
 
     private final HistoryIndex index;
@@ -78,15 +79,10 @@ final class PageSeries implements HistoryVisitor {
     private void advance(long time) {
         for (; bucket < Math.min(buckets - 1, (time - from) / step); bucket++) {
             for (PartitionSeries partition : partitions.values()) {
-                partition.lag[bucket] = Math.max(
-                        0,
-                        partition.end
-                                - partition
-                                        .positions
-                                        .values()
-                                        .longStream()
-                                        .min()
-                                        .orElse(partition.end));
+                // While nobody reads, the lag grows from where the last one stood.
+                partition.slowest =
+                        partition.positions.values().longStream().min().orElse(partition.slowest);
+                partition.lag[bucket] = Math.max(0, partition.end - partition.slowest);
             }
         }
     }

@@ -12,6 +12,7 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.HistoryIndex;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryReader;
+import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
@@ -266,11 +267,11 @@ public final class RunPage {
             if (term.leader() < 0) {
                 reasons.add("no leader");
             } else if (i > 0 && term.time() >= from && terms.get(i - 1).leader() != term.leader()) {
-                reasons.add("broker " + term.leader() + " was elected at " + seconds(term.time()));
+                reasons.add("broker " + term.leader() + " was elected");
             } else if (i > 0
                     && term.time() >= from
                     && terms.get(i - 1).isr().size() > term.isr().size()) {
-                reasons.add("the ISR shrank at " + seconds(term.time()));
+                reasons.add("the ISR shrank");
             }
             if (!term.isr().isEmpty() && term.isr().size() < verdict.contract().minInsyncReplicas()) {
                 reasons.add("ISR below min.insync.replicas");
@@ -286,7 +287,7 @@ public final class RunPage {
             Map<Integer, ReplicaDump> disks = new TreeMap<>();
             for (Map.Entry<Integer, Path> file :
                     files.getOrDefault(key, new TreeMap<>()).entrySet()) {
-                disks.put(file.getKey(), ReplicaDump.read(file.getValue()));
+                disks.put(file.getKey(), dump(file.getValue()));
             }
             List<Cause> causes = findings.stream()
                     .flatMap(found -> found.extents().stream())
@@ -304,6 +305,14 @@ public final class RunPage {
                     .ifPresent(tables::add);
         }
         return tables;
+    }
+
+    private static ReplicaDump dump(Path file) {
+        try {
+            return ReplicaDump.read(file);
+        } catch (IOException e) {
+            return new ReplicaDump(0, 0, 0, List.of(), List.of(), List.of(IoReason.of(e)));
+        }
     }
 
     private Stream<AnomalyExample> violations() {

@@ -135,6 +135,9 @@ record WhoTable(String key, boolean open, List<String> columns, List<BrokerRow> 
         if (dump == null) {
             return List.of(new CellLine("no replica", "faint"));
         }
+        if (dump.total() == 0 && !dump.damage().isEmpty()) {
+            return List.of(new CellLine(dump.damage().get(0), "bad"));
+        }
         List<CellLine> lines = new ArrayList<>();
         lines.add(new CellLine(
                 "LEO " + dump.end() + "; epochs "

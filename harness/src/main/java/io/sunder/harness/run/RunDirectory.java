@@ -20,6 +20,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.ResolverStyle;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -128,7 +129,7 @@ public final class RunDirectory {
 
     /** When the run began, as its folder's name tells. */
     public Instant began() {
-        return STAMP.parse(fileName(path), Instant::from);
+        return STAMP.withResolverStyle(ResolverStyle.LENIENT).parse(fileName(path), Instant::from);
     }
 
     /** Whether a folder of this name, inside one of a scenario's name, is a run's. */

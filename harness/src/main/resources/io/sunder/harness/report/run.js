@@ -149,6 +149,8 @@ function offerCommands() {
     const word = /^[\w./-]+$/.test(folder) ? folder : `'${folder.replaceAll("'", "'\\''")}'`;
     document.querySelectorAll('.subject').forEach(subject => subject.textContent = word);
   }
+  // The store's server keeps the nodes' settings to itself.
+  if (location.hostname === 'localhost') document.querySelectorAll('.files a[href$=".properties"]').forEach(link => link.removeAttribute('href'));
   document.querySelectorAll('.copy').forEach(button => button.onclick = () => {
     getSelection().selectAllChildren(button.nextElementSibling);
     navigator.clipboard?.writeText(button.nextElementSibling.textContent)

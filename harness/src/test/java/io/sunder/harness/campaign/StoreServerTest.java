@@ -76,6 +76,13 @@ class StoreServerTest {
     }
 
     @Test
+    void whatCantBeReadIsToldAndTheRestShown() throws IOException {
+        Files.createDirectories(store.resolve("x/20261399T000000.000Z"));
+        Files.createFile(store.resolve("x/nights.json"));
+        assertThat(get("/")).contains("nights.json can't be read", FIRST);
+    }
+
+    @Test
     void twoRunsAreCompared() throws IOException {
         assertThat(get("/compare?run=" + FIRST + "&run=a%2F20261205T220000.000Z"))
                 .contains("<td>verdict</td><td>unknown</td><td>valid</td>");

@@ -1,7 +1,6 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.check.KeyFindings.AnomalyEvidence;
-import io.sunder.histories.check.ObservedLeaders.LeaderChange;
 import io.sunder.histories.check.ReplicaTimeline.LogCut;
 import io.sunder.histories.check.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -41,6 +40,7 @@ public final class AnomalyPlaces {
     private final AnomalyClass anomalyClass;
     private final String key;
     private final LongArrayList offsets = new LongArrayList();
+    private final LongArrayList lastOffsets = new LongArrayList();
     private final LongArrayList values = new LongArrayList();
     private final LongArrayList firstEvents = new LongArrayList();
     private final LongArrayList lastEvents = new LongArrayList();
@@ -54,6 +54,7 @@ public final class AnomalyPlaces {
     void add(AnomalyEvidence evidence) {
         List<Long> events = evidence.events();
         offsets.add(evidence.offset());
+        lastOffsets.add(evidence.lastOffset());
         values.add(evidence.value().orElse(NO_VALUE));
         firstEvents.add(events.isEmpty() ? 0L : Collections.min(events).longValue());
         lastEvents.add(events.isEmpty() ? 0L : Collections.max(events).longValue());
@@ -61,6 +62,7 @@ public final class AnomalyPlaces {
 
     AnomalyPlaces and(AnomalyPlaces more) {
         offsets.addAll(more.offsets);
+        lastOffsets.addAll(more.lastOffsets);
         values.addAll(more.values);
         firstEvents.addAll(more.firstEvents);
         lastEvents.addAll(more.lastEvents);
@@ -87,15 +89,13 @@ public final class AnomalyPlaces {
     /** One extent for each cause, by time. */
     List<Extent> extents(HistoryIndex history) {
         Records records = history.key(history.keyNumbers().id(key)).records();
-        Causes causes = kind.followsTruncation()
-                ? new Causes(key, history.replicas(), history.leaders().of(key))
-                : new Causes(key, new ReplicaTimeline(), List.of());
+        Causes causes = new Causes(key, kind.followsTruncation() ? history.replicas() : new ReplicaTimeline());
         Map<Optional<Cause>, Episode> episodes = new LinkedHashMap<>();
         for (int i = 0; i < offsets.size(); i++) {
             long known = history.times().time(known(i, records));
             long shown = history.times().time(lastEvents.getLong(i));
             episodes.computeIfAbsent(causes.decisive(offsets.getLong(i), known, shown), cause -> new Episode())
-                    .add(offsets.getLong(i), known, shown);
+                    .add(offsets.getLong(i), lastOffsets.getLong(i), known, shown);
         }
         return episodes.entrySet().stream()
                 .map(each -> each.getValue().extent(causes, each.getKey()))
@@ -113,50 +113,59 @@ public final class AnomalyPlaces {
     }
 
     /** Findings with one cause. */
-    private static final class Episode {
-        private final LongArrayList offsets = new LongArrayList();
+    private final class Episode {
+        private final LongArrayList firsts = new LongArrayList();
+        private final LongArrayList lasts = new LongArrayList();
+        private long count;
         private long from = Long.MAX_VALUE;
         private long to = Long.MIN_VALUE;
         private long shown = Long.MAX_VALUE;
 
-        void add(long offset, long knownAt, long shownAt) {
-            offsets.add(offset);
+        void add(long first, long last, long knownAt, long shownAt) {
+            count++;
+            if (first >= 0) {
+                firsts.add(first);
+                lasts.add(last);
+            }
             from = Math.min(from, knownAt);
             to = Math.max(to, knownAt);
             shown = Math.min(shown, shownAt);
         }
 
         Extent extent(Causes causes, Optional<Cause> decisive) {
-            long[] sorted =
-                    offsets.longStream().filter(offset -> offset >= 0).sorted().toArray();
+            long[] starts = firsts.longStream().sorted().toArray();
+            long[] ends = lasts.longStream().sorted().toArray();
             List<OffsetRange> ranges = new ArrayList<>();
             int first = 0;
-            for (int i = 1; i <= sorted.length; i++) {
-                if (i == sorted.length || sorted[i] - sorted[i - 1] > 1) {
-                    ranges.add(new OffsetRange(sorted[first], sorted[i - 1]));
+            for (int i = 1; i <= starts.length; i++) {
+                if (i == starts.length || starts[i] - ends[i - 1] > 1) {
+                    ranges.add(new OffsetRange(starts[first], ends[i - 1]));
                     first = i;
                 }
             }
-            List<Cause> all = decisive.map(cause -> causes.with(cause, sorted[0], sorted[sorted.length - 1], from))
-                    .orElse(List.of());
-            return new Extent(causes.key, offsets.size(), ranges, from, to, shown, all);
+            // A lost record's last copy may go after the loss showed; nothing makes an offset go back afterwards.
+            boolean regression =
+                    kind == AnomalyKind.HIGH_WATERMARK_REGRESSION || kind == AnomalyKind.END_OFFSET_REGRESSION;
+            List<Cause> all = decisive.stream()
+                    .flatMap(cause -> causes.with(cause, starts[0], ends[ends.length - 1], from).stream())
+                    .filter(cause -> !regression || cause.time() <= shown)
+                    .toList();
+            return new Extent(key, count, ranges, from, to, shown, all);
         }
     }
 
     /** The elections and truncations of one partition. */
     private static final class Causes {
-        private final String key;
         private final List<ReplicaReport> roles;
         private final List<LogCut> cuts;
         private final Map<Integer, NavigableMap<Long, Boolean>> answers = new HashMap<>();
-        private final List<LeaderChange> observed;
+
         private final Map<ReplicaReport, Cause> elections = new LinkedHashMap<>();
 
-        Causes(String key, ReplicaTimeline timeline, List<LeaderChange> observed) {
-            this.key = key;
+        Causes(String key, ReplicaTimeline timeline) {
             this.roles = timeline.roles(key);
             this.cuts = timeline.cuts(key);
-            this.observed = observed;
+
             timeline.of(key)
                     .forEach(report -> answers.computeIfAbsent(report.broker(), broker -> new TreeMap<>())
                             .put(report.time(), report.logEnd() >= 0 || report.truncatedTo() >= 0));
@@ -167,9 +176,7 @@ public final class AnomalyPlaces {
             if (offset < 0) {
                 return Optional.empty();
             }
-            if (roles.isEmpty() && cuts.isEmpty()) {
-                return onlyChange(known, shown);
-            }
+
             List<Cause> taking = cuts.stream()
                     .filter(cut -> cut.cause().time() >= known && cut.takes(offset, offset))
                     .map(LogCut::cause)
@@ -179,6 +186,7 @@ public final class AnomalyPlaces {
                     .filter(start -> start.time() >= known
                             || (!taking.isEmpty()
                                     && servedBefore(start, taking.get(0).broker(), known)))
+                    .filter(start -> !wasUndone(start, offset, taking, shown))
                     .findFirst()
                     .map(elections::get)
                     .or(() -> taking.stream().filter(cut -> cut.time() <= shown).findFirst());
@@ -201,18 +209,24 @@ public final class AnomalyPlaces {
                     .orElse(false);
         }
 
-        /** Without the brokers' own word nobody knows which of several elections it was. */
-        private Optional<Cause> onlyChange(long known, long shown) {
-            List<LeaderChange> between = observed.stream()
-                    .filter(change -> change.time() >= known && change.time() <= shown)
-                    .toList();
-            return between.size() != 1
-                    ? Optional.empty()
-                    : Optional.of(new Cause(
-                            true,
-                            between.get(0).to(),
-                            between.get(0).time(),
-                            "the only election in between: " + ClusterContext.phrase(between.get(0))));
+        /** Whether a later leader had the record all the time, and brought it back. */
+        private boolean wasUndone(ReplicaReport start, long offset, List<Cause> taking, long shown) {
+            return elections.keySet().stream()
+                    .filter(later -> later.time() > start.time()
+                            && later.time() <= shown
+                            && later.logEnd() > offset
+                            && later.broker() != start.broker())
+                    .anyMatch(later -> endAtFirstRoleSince(start, later.broker()) > offset
+                            && taking.stream()
+                                    .noneMatch(cut -> cut.broker() == later.broker() && cut.time() <= later.time()));
+        }
+
+        private long endAtFirstRoleSince(ReplicaReport start, int broker) {
+            return roles.stream()
+                    .filter(role -> role.broker() == broker && role.epoch() >= start.epoch())
+                    .mapToLong(ReplicaReport::logEnd)
+                    .findFirst()
+                    .orElse(ReplicaTimeline.UNTOLD);
         }
 
         /** With each broker's truncations, until it has none of the offsets; what it truncates there later are other records. */

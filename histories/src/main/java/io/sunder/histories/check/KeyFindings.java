@@ -39,20 +39,31 @@ final class KeyFindings {
      * @param events indexes of the events that prove it, ascending
      * @param aroundFrom with {@code aroundTo}: the events around which faults and elections are named
      * @param explanation one sentence
+     * @param lastOffset where it ends, if it is about more than one offset; else {@code offset}
      */
     record AnomalyEvidence(
-            long offset, OptionalLong value, List<Long> events, long aroundFrom, long aroundTo, String explanation) {
+            long offset,
+            OptionalLong value,
+            List<Long> events,
+            long aroundFrom,
+            long aroundTo,
+            String explanation,
+            long lastOffset) {
         AnomalyEvidence {
             events = List.copyOf(events);
         }
 
         AnomalyEvidence around(long from, long to) {
-            return new AnomalyEvidence(offset, value, events, from, to, explanation);
+            return new AnomalyEvidence(offset, value, events, from, to, explanation, lastOffset);
+        }
+
+        AnomalyEvidence upTo(long last) {
+            return new AnomalyEvidence(offset, value, events, aroundFrom, aroundTo, explanation, last);
         }
 
         /** About a value that a replica showed, which need not be among the records. */
         AnomalyEvidence ofValue(OptionalLong shown) {
-            return new AnomalyEvidence(offset, shown, events, aroundFrom, aroundTo, explanation);
+            return new AnomalyEvidence(offset, shown, events, aroundFrom, aroundTo, explanation, lastOffset);
         }
     }
 
@@ -91,7 +102,7 @@ final class KeyFindings {
         OptionalLong value = row == Records.NONE
                 ? OptionalLong.empty()
                 : OptionalLong.of(key.records().value(row));
-        return new AnomalyEvidence(offset, value, events, from, to, explanation);
+        return new AnomalyEvidence(offset, value, events, from, to, explanation, offset);
     }
 
     /** A violation, unless a clause allows it. */

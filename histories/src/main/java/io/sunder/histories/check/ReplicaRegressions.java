@@ -46,13 +46,15 @@ final class ReplicaRegressions {
     private static KeyFindings.AnomalyEvidence evidence(KeyFindings found, HighWatermarkDrop drop) {
         KeyCheck key = found.key();
         return found.evidence(
-                drop.highWatermark(),
-                Records.NONE,
-                "replica " + drop.replica() + " of " + key.name() + " showed high watermark " + drop.previous() + " ("
-                        + key.at(drop.previousEvent()) + ") and then " + drop.highWatermark() + " ("
-                        + key.at(drop.event()) + ") without having been restarted",
-                drop.previousEvent(),
-                drop.event());
+                        drop.highWatermark(),
+                        Records.NONE,
+                        "replica " + drop.replica() + " of " + key.name() + " showed high watermark " + drop.previous()
+                                + " ("
+                                + key.at(drop.previousEvent()) + ") and then " + drop.highWatermark() + " ("
+                                + key.at(drop.event()) + ") without having been restarted",
+                        drop.previousEvent(),
+                        drop.event())
+                .upTo(drop.previous() - 1);
     }
 
     /**
@@ -112,7 +114,8 @@ final class ReplicaRegressions {
                 + " that it had shown, and later " + (truncation.replaced() ? "something else" : "nothing") + " there ("
                 + key.at(truncation.event()) + ")";
         return found.evidence(offset, Records.NONE, text, truncation.shownBy(), truncation.event())
-                .ofValue(OptionalLong.of(value));
+                .ofValue(OptionalLong.of(value))
+                .upTo(truncation.offsets().getLong(truncation.offsets().size() - 1));
     }
 
     /**

@@ -57,11 +57,12 @@ public final class ReplicaTimeline {
      *
      * @param from its end before, as the broker told it or as it was last seen; may be {@link #UNTOLD}
      * @param to its end after
+     * @param exact whether the broker told {@code from}; a log may have grown since it was last seen
      */
-    public record LogCut(long event, long from, long to, Cause cause) {
+    public record LogCut(long event, long from, long to, boolean exact, Cause cause) {
         /** Whether it took any of these offsets, both included. */
         public boolean takes(long first, long last) {
-            return to <= last && (from == UNTOLD || first < from);
+            return to <= last && (!exact || first < from);
         }
     }
 
@@ -134,10 +135,16 @@ public final class ReplicaTimeline {
                             report,
                             before,
                             report.logEnd,
+                            false,
                             "came back at " + seconds(report.time) + " with " + key + " cut from " + before + " to "
                                     + report.logEnd));
+                    ends.remove(report.broker);
                 }
-                ends.put(report.broker, report.logEnd);
+                // An answer can show a truncation a moment before the log tells of it.
+                ends.merge(
+                        report.broker,
+                        report.logEnd,
+                        (known, now) -> report.role.isEmpty() ? Math.max(known, now) : now);
             }
             if (!report.role.isEmpty()) {
                 roles.put(report.broker, report);
@@ -153,14 +160,16 @@ public final class ReplicaTimeline {
             words += (report.time - role.time <= TAKING_A_ROLE_NANOS ? ", when it became " : ", as ") + role.role
                     + " in epoch " + role.epoch;
         }
-        return cut(report, from, report.truncatedTo, words);
+        boolean justTold = role != null && role.logEnd == from && report.time - role.time <= TAKING_A_ROLE_NANOS;
+        return cut(report, from, report.truncatedTo, from != UNTOLD && (report.logEnd != UNTOLD || justTold), words);
     }
 
-    private static LogCut cut(ReplicaReport report, long from, long to, String words) {
+    private static LogCut cut(ReplicaReport report, long from, long to, boolean exact, String words) {
         return new LogCut(
                 report.event,
                 from,
                 to,
+                exact,
                 new Cause(false, report.broker, report.time, "broker " + report.broker + " " + words));
     }
 

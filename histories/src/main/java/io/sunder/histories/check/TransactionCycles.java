@@ -144,7 +144,8 @@ final class TransactionCycles {
                         example.events(),
                         0,
                         0,
-                        ""));
+                        "",
+                        example.offset().orElse(Event.UNKNOWN_OFFSET)));
     }
 
     private static boolean has(List<CycleStep> cycle, EdgeKind kind) {

@@ -126,7 +126,8 @@ public record HistoryHeader(
     /** Other tools may mean something else by the field, and no verdict depends on it. */
     private static Optional<Instant> started(JsonNode node) {
         try {
-            return Optional.of(Instant.parse(node.path("started").asString("")));
+            return Optional.of(Instant.parse(node.path("started").asString("")))
+                    .filter(start -> Math.abs(start.getEpochSecond()) < 1L << 36);
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }

@@ -69,13 +69,16 @@ public record Extent(
                 + offsets.stream().map(OffsetRange::toString).collect(Collectors.joining(", "));
     }
 
-    /** Such as {@code acknowledged from 5.2 s to 7.2 s, found missing at 24.7 s}. */
+    /** Such as {@code acknowledged from 5.2 s to 7.2 s, loss confirmed at 24.7 s}. */
     public String when(AnomalyKind kind) {
+        if (shown <= 0) {
+            return "the history tells no times";
+        }
         String span = seconds(from).equals(seconds(to))
                 ? "at " + seconds(from)
                 : "from " + seconds(from) + " to " + seconds(to);
         if (kind.losesAcknowledged() || kind == AnomalyKind.VANISHED_READ) {
-            return (kind.losesAcknowledged() ? "acknowledged " : "read ") + span + ", found missing at "
+            return (kind.losesAcknowledged() ? "acknowledged " : "read ") + span + ", loss confirmed at "
                     + seconds(shown);
         }
         return "began " + span + ", found at " + seconds(shown);

@@ -8,6 +8,7 @@ import io.sunder.histories.verdict.Verdict.Availability;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +29,9 @@ public final class VerdictText {
     private final Paint paint;
 
     /** Causes and surroundings that stand further up already. */
-    private final Set<List<?>> said = new HashSet<>();
+    private final Map<List<Extent.Cause>, AnomalyKind> caused = new HashMap<>();
+
+    private final Set<List<String>> said = new HashSet<>();
 
     private final int examples;
 
@@ -135,9 +138,9 @@ public final class VerdictText {
             if (found.count() > 1 || !extent.causes().isEmpty()) {
                 painted("    " + paint.strong(extent.headline(found.kind())) + " (" + extent.when(found.kind()) + ")");
             }
-            boolean told = !extent.causes().isEmpty() && !said.add(extent.causes());
-            if (told) {
-                line("      by the same truncations and election as above");
+            AnomalyKind told = extent.causes().isEmpty() ? null : caused.putIfAbsent(extent.causes(), found.kind());
+            if (told != null) {
+                line("      with the same causes as the " + told.json() + " above");
             } else {
                 extent.causes().forEach(cause -> line("      " + cause.text()));
             }

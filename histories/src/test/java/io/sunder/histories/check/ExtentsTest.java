@@ -38,7 +38,7 @@ class ExtentsTest {
         read(25, "[0,100],[9,900]");
         Extent extent = lost().get(0);
         assertEquals("3 acknowledged records of k-0 are gone: offsets 1-3", extent.headline(AnomalyKind.LOST_WRITE));
-        assertEquals("acknowledged at 5.0 s, found missing at 25.0 s", extent.when(AnomalyKind.LOST_WRITE));
+        assertEquals("acknowledged at 5.0 s, loss confirmed at 25.0 s", extent.when(AnomalyKind.LOST_WRITE));
         assertEquals(
                 List.of(
                         "broker 3 truncated k-0 from 4 to 1 at 9.0 s, when it became follower in epoch 1",
@@ -110,6 +110,50 @@ class ExtentsTest {
         assertEquals(
                 "broker 3 became leader of k-0 in epoch 2 at 7.0 s, with log end offset 0",
                 causes(lost().get(0)).get(0));
+    }
+
+    @Test
+    void anElectionThatALaterLeaderUndidIsNotBlamed() throws IOException {
+        acknowledge(1, 0);
+        role(2, 2, "leader", 1, 0);
+        role(3, 3, "leader", 2, 1);
+        replica(4, 2, "'truncated-to':0,'leo':1");
+        role(5, 2, "leader", 3, 0);
+        read(25, "[9,900]");
+        assertEquals(
+                List.of(4L, 5L),
+                lost().get(0).causes().stream()
+                        .map(cause -> cause.time() / 1_000_000_000)
+                        .toList());
+    }
+
+    @Test
+    void aLogMayHaveGrownSinceItWasLastSeen() throws IOException {
+        replica(0, 2, "'leo':1");
+        acknowledge(1, 1);
+        replica(2, 2, "'truncated-to':0");
+        read(25, "[9,900]");
+        assertEquals(1, lost().get(0).causes().size());
+    }
+
+    @Test
+    void aTruncationOfCommittedRecordsReachesToTheLastOfThem() throws IOException {
+        for (String records : List.of("[0,1],[1,2],[2,3]", "[0,1],[1,8],[2,9]")) {
+            row(1, "'process':5,'type':'invoke','f':'replica-read','value':{'replica':2,'keys':['k-0']}");
+            row(
+                    1,
+                    "'process':5,'type':'ok','f':'replica-read','value':{'replica':2,'k-0':{'start':0,'hw':3,'records':["
+                            + records + "]}}");
+        }
+        assertEquals(
+                "[1-2]",
+                HistoryCheck.check(file())
+                        .findings(AnomalyKind.COMMITTED_TRUNCATION)
+                        .get(0)
+                        .extents()
+                        .get(0)
+                        .offsets()
+                        .toString());
     }
 
     @Test
