@@ -50,8 +50,8 @@
     <!-- Tests are over before the optimizing compiler has paid for the processor that it takes. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseParallelGC</argLine>
     <!-- Most of their time the tests of clusters wait, so several run side by side; what can't share the machine says so by
-         @Isolated or @ResourceLock. -->
-    <it.parallelism>3</it.parallelism>
+         @Isolated or @ResourceLock. Three starve each other on two processors. -->
+    <it.parallelism>2</it.parallelism>
   </properties>
 
   <dependencyManagement>
@@ -239,8 +239,6 @@
     <profile>
       <id>docker</id>
       <properties>
-        <!-- Three clusters of Kafka in containers starve each other on two processors. -->
-        <it.parallelism>2</it.parallelism>
         <it.groups>docker</it.groups>
         <it.excluded.groups/>
       </properties>

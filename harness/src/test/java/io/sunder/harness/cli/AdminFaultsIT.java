@@ -56,6 +56,7 @@ class AdminFaultsIT {
     }
 
     private Map<String, String> witnesses(Ended ended) throws IOException {
+        assertTrue(ended.exitCode() < ExitCode.USAGE, ended.output());
         Map<String, String> witnesses = new HashMap<>();
         for (JsonNode fault : verdict().path("faults")) {
             assertTrue(fault.path("witness").isString(), fault + "\n" + ended.output());

@@ -201,7 +201,7 @@ class ProcessClusterIT {
         try (Admin admin =
                 Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, (Object) cluster.bootstrapServers()))) {
             NewTopic topic = new NewTopic(name, partitions, (short) 3);
-            admin.createTopics(List.of(topic)).all().get(SOON.toSeconds(), TimeUnit.SECONDS);
+            RunningCluster.create(admin, topic);
         }
     }
 

@@ -2,9 +2,15 @@ package io.sunder.harness.cluster;
 
 import io.sunder.harness.link.LinkMesh;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.errors.TopicExistsException;
 
 /** A started cluster with the mesh that carries it. */
-record RunningCluster(ProcessCluster cluster, LinkMesh mesh) implements AutoCloseable {
+public record RunningCluster(ProcessCluster cluster, LinkMesh mesh) implements AutoCloseable {
     static RunningCluster start(ClusterSpec spec, Path runDirectory) {
         RunningCluster running = prepare(spec, runDirectory);
         try {
@@ -28,5 +34,16 @@ record RunningCluster(ProcessCluster cluster, LinkMesh mesh) implements AutoClos
     public void close() {
         cluster.close();
         mesh.close();
+    }
+
+    /** Creates a topic. On a busy machine a broker asks its controller twice, and is told that the topic exists. */
+    public static void create(Admin admin, NewTopic topic) throws Exception {
+        try {
+            admin.createTopics(List.of(topic)).all().get(60, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof TopicExistsException)) {
+                throw e;
+            }
+        }
     }
 }

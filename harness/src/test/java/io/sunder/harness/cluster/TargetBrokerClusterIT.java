@@ -11,7 +11,6 @@ import io.sunder.harness.target.Target;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -37,9 +36,7 @@ class TargetBrokerClusterIT {
             try (Admin admin = Admin.create(reach);
                     KafkaProducer<String, String> producer =
                             new KafkaProducer<>(reach, new StringSerializer(), new StringSerializer())) {
-                admin.createTopics(List.of(new NewTopic("t", 3, (short) 3)))
-                        .all()
-                        .get(20, TimeUnit.SECONDS);
+                RunningCluster.create(admin, new NewTopic("t", 3, (short) 3));
                 write(producer);
                 assertTrue(!cluster.checkMesh().isEmpty());
                 cluster.kill(2);

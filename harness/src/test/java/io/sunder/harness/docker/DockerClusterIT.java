@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
+import io.sunder.harness.cluster.RunningCluster;
 import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.LinkId;
@@ -25,7 +26,6 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -243,7 +243,7 @@ class DockerClusterIT {
     private void createTopic(String name, int partitions) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", (Object) cluster.bootstrapServers()))) {
             NewTopic topic = new NewTopic(name, partitions, (short) 3);
-            admin.createTopics(List.of(topic)).all().get(SOON.toSeconds(), TimeUnit.SECONDS);
+            RunningCluster.create(admin, topic);
         }
     }
 

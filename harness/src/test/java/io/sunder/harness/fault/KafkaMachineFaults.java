@@ -9,6 +9,7 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
+import io.sunder.harness.cluster.RunningCluster;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Target;
 import java.nio.file.Files;
@@ -50,10 +51,10 @@ abstract class KafkaMachineFaults {
             try (Admin admin = Admin.create(reach);
                     KafkaProducer<String, String> producer =
                             new KafkaProducer<>(reach, new StringSerializer(), new StringSerializer())) {
-                admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(1, 2, 3)))
-                                .configs(Map.of("message.timestamp.type", "LogAppendTime"))))
-                        .all()
-                        .get(20, TimeUnit.SECONDS);
+                RunningCluster.create(
+                        admin,
+                        new NewTopic("orders", Map.of(0, List.of(1, 2, 3)))
+                                .configs(Map.of("message.timestamp.type", "LogAppendTime")));
                 AskedRoles roles = new AskedRoles(admin, "orders");
                 await().atMost(SOON).until(() -> roles.isr("orders-0").size() == 3);
                 send(producer, 20);

@@ -10,6 +10,7 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
+import io.sunder.harness.cluster.RunningCluster;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.target.Target;
 import java.nio.file.Files;
@@ -184,9 +185,7 @@ abstract class KafkaNodeFaults {
             cluster = started.cluster();
             try (Admin opened = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
                 admin = opened;
-                admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(1, 2, 3)))))
-                        .all()
-                        .get(20, TimeUnit.SECONDS);
+                RunningCluster.create(admin, new NewTopic("orders", Map.of(0, List.of(1, 2, 3))));
                 awaitWhole();
                 write();
                 body.run();
