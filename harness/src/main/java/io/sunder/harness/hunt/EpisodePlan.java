@@ -37,9 +37,9 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
             name: hunt
             topics:
               - {name: $T, partitions: 6, replicas: [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]], config: {%s}}
-            workload: {name: %s, producers: 2, in-flight: 100, rate: 100, record-size: 16, %s,
+            workload: {name: %s, producers: 2, in-flight: 100, rate: 60, record-size: 16, %s,
                        producer: {request.timeout.ms: 1000, reconnect.backoff.max.ms: 100, retry.backoff.max.ms: 100},
-                       consumer: {reconnect.backoff.max.ms: 100, retry.backoff.max.ms: 100, fetch.max.wait.ms: 100%s}}
+                       consumer: {reconnect.backoff.max.ms: 100, retry.backoff.max.ms: 100%s}}
             time-limit: 12s
             recovery-limit: 45s
             min-acknowledged: 10
@@ -192,7 +192,7 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
     /** As a scenario that {@code sunder run} takes, too: its faults wait for the load, however cold the cluster is. */
     Scenario scenario(String topic, String target, ClusterSettings cluster, long seed) {
         String faults = strikes.stream()
-                .map(strike -> "{when: {acked: 20, delay: " + strike.atMs + "ms}, " + strike.fault + ", for: "
+                .map(strike -> "{when: {acked: 12, delay: " + strike.atMs + "ms}, " + strike.fault + ", for: "
                         + strike.forMs + "ms, optional: true}")
                 .collect(Collectors.joining(", "));
         return ScenarioFile.parse(

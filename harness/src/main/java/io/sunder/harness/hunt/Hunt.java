@@ -260,7 +260,7 @@ public final class Hunt {
         List<String> account = new ArrayList<>();
         account.add(String.format(
                 Locale.ROOT,
-                "%d episodes in %.1f min, %.1f a minute; %d of them without a verdict, since their faults missed",
+                "%d episodes in %.1f min, %.1f a minute, not counting tries of findings; %d of them without a verdict, since their faults missed",
                 episodes,
                 seconds() / 60,
                 60 * episodes / seconds(),

@@ -44,6 +44,8 @@ public record HuntSettings(
                 patient ? "5000" : "1000",
                 "log.segment.delete.delay.ms",
                 "1000",
+                "replica.fetch.wait.max.ms",
+                "200",
                 "replica.selector.class",
                 "org.apache.kafka.common.replica.RackAwareReplicaSelector",
                 "broker.rack@1",

@@ -27,6 +27,7 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.explain.DeltaDebugging;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -123,17 +124,22 @@ final class Hunter implements AutoCloseable {
         }
     }
 
-    /** What tells a finding from others: its first anomaly, and whether an election or a truncation began it. */
+    /** What tells a finding from others: its first anomaly, and whether a new leader had truncated what is missing or never had it. */
     static Optional<String> symptom(Verdict verdict) {
         return verdict.findings().stream()
                 .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
                 .findFirst()
-                .map(found -> found.kind().json()
-                        + found.extents().get(0).causes().stream()
-                                .findFirst()
-                                .map(cause -> cause.election() ? " by an election" : " by a truncation")
-                                .orElse(""))
+                .map(found -> (found.kind().losesAcknowledged() ? AnomalyKind.LOST_WRITE : found.kind()).json()
+                        + origin(found.extents().get(0).causes()))
                 .or(() -> Optional.of(NO_RECOVERY).filter(name -> isBroken(verdict)));
+    }
+
+    private static String origin(List<Cause> causes) {
+        boolean byElection = causes.stream()
+                .filter(Cause::election)
+                .anyMatch(election ->
+                        causes.stream().noneMatch(other -> !other.election() && other.broker() == election.broker()));
+        return causes.isEmpty() ? "" : byElection ? " by an election" : " by a truncation";
     }
 
     /** An episode that is unknown for more than faults that missed. */
@@ -171,6 +177,11 @@ final class Hunter implements AutoCloseable {
     /** Ends the load a moment after the last fault. */
     private static final class UntilHealed implements Script {
         private Optional<LiveRun> live = Optional.empty();
+
+        @Override
+        public boolean sendsWhileRecovering() {
+            return false;
+        }
 
         @Override
         public void begun(LiveRun run) {
@@ -211,8 +222,13 @@ final class Hunter implements AutoCloseable {
                 : "on a fresh cluster it showed again in " + again;
         if (!smallest.equals(plan)) {
             Proportion shown = rate(smallest, found, TRIES);
-            words += "; shrunk to " + smallest.strikes().size() + " of "
-                    + plan.strikes().size() + " faults" + (shown.tries() == 0 ? "" : ", in " + shown);
+            // What showed it once, by luck, is worse than the whole.
+            if (shown.hits() == 0) {
+                smallest = plan;
+            } else {
+                words += "; shrunk to " + smallest.strikes().size() + " of "
+                        + plan.strikes().size() + " faults, in " + shown;
+            }
         }
         RunDirectory.write(
                 directory.path().resolve(Hunt.SHRUNK),

@@ -249,6 +249,9 @@ public final class ScenarioRun {
                 if (cutShort) {
                     callOff(nemesis, journal);
                 }
+                if (!script.sendsWhileRecovering()) {
+                    workload.sendNoMore(scenario.limits().recovery());
+                }
                 heal(end, journal);
             } finally {
                 RunDirectory.write(directory.schedule(), schedule.text(nemesis.struck(), length));

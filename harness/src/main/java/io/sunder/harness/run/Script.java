@@ -35,6 +35,11 @@ public interface Script {
         return limit;
     }
 
+    /** Whether producers go on while the cluster recovers. Without them, nodes start much sooner on a small machine. */
+    default boolean sendsWhileRecovering() {
+        return true;
+    }
+
     /** Lets the schedule do everything until a time limit. */
     static Script until(Duration limit) {
         return elapsed -> elapsed.compareTo(limit) >= 0;

@@ -173,13 +173,19 @@ public final class RunningWorkload implements AutoCloseable {
      * @throws InterruptedException if interrupted while waiting; the producers stop all the same
      */
     public boolean stopProducing(Duration limit) throws InterruptedException {
-        long deadline = clock.nanoTime() + limit.toNanos();
-        senders.forEach(sender -> sender.stop(deadline));
+        long deadline = sendNoMore(limit);
         if (await(sending, deadline + Duration.ofSeconds(1).toNanos())) {
             return true;
         }
         sending.forEach(Thread::interrupt);
         return await(sending, clock.nanoTime() + Duration.ofSeconds(1).toNanos());
+    }
+
+    /** The same without waiting; returns when the limit will have passed, by the workload's clock. */
+    public long sendNoMore(Duration limit) {
+        long deadline = clock.nanoTime() + limit.toNanos();
+        senders.forEach(sender -> sender.stop(deadline));
+        return deadline;
     }
 
     /** Waits for threads to end; whether they did until {@code deadline}. */

@@ -1,0 +1,50 @@
+package io.sunder.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.cli.SunderProcess.Ended;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A hunt finds a planted bug without its scenario, and leaves what a person needs. */
+class HuntIT {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void findsAPlantedBugAndKnowsItWhenCalledAgain() throws IOException, InterruptedException {
+        Ended first = hunt("8m");
+        assertEquals(ExitCode.INVALID, first.exitCode(), first.output());
+        assertThat(first.output())
+                .contains("found      ", "never reached: ")
+                .containsPattern("[1-9]\\d+ of \\d+ branches");
+        assertThat(folder.resolve("night/summary.html")).content().contains("Z/report.html");
+        assertThat(folder.resolve("night/coverage/io.sunder.broker.replica/Partition.java.html"))
+                .exists();
+        assertThat(folder.resolve("learned/corpus.json")).content().contains("strikes");
+        assertThat(folder.resolve("night/clusters")).doesNotExist();
+
+        Ended again = hunt("0s");
+        assertEquals(ExitCode.INVALID, again.exitCode(), again.output());
+        assertThat(again.output()).contains("in 1 of the episodes").doesNotContain("found      ");
+    }
+
+    private Ended hunt(String budget) throws IOException, InterruptedException {
+        return SunderProcess.run(
+                folder,
+                Duration.ofMinutes(11),
+                "hunt",
+                "--defect=KAFKA-9835",
+                "--defect=RP-3039",
+                "--defect=KAFKA-9807",
+                "--first",
+                "--jobs=1",
+                "--budget=" + budget,
+                "--folder=night",
+                "--corpus=learned");
+    }
+}
