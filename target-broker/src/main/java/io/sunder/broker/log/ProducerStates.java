@@ -33,6 +33,9 @@ public final class ProducerStates {
     private final TransactionIndex transactions;
     private final Map<Long, ProducerState> producers = new HashMap<>();
 
+    /** Whether a producer may have written here and be unknown all the same. */
+    private boolean hasForgotten;
+
     ProducerStates(Path directory, Behaviour behaviour) {
         this.directory = directory;
         this.behaviour = behaviour;
@@ -63,8 +66,9 @@ public final class ProducerStates {
     }
 
     /**
-     * Checks a producer's batch. A producer that the log does not know may begin with any sequence: its records may have
-     * been deleted (KIP-360). A known one must go on where it stopped, or begin a new epoch with sequence 0.
+     * Checks a producer's batch. A producer that the log does not know must begin with sequence 0: else its
+     * second batch could overtake a first one that was refused (KAFKA-15591). Where producers were forgotten, any will do (KIP-360).
+     * A known one must go on where it stopped, or begin a new epoch with sequence 0.
      *
      * @throws InvalidProducerEpochException if a newer epoch of the producer has written
      * @throws OutOfOrderSequenceException if the sequence is not the next one; a coordinator's batches have none
@@ -89,7 +93,7 @@ public final class ProducerStates {
         }
         boolean inOrder = batch.producerEpoch() == state.epoch()
                 ? state.isNext(batch.baseSequence())
-                : state.isUnknown() || batch.baseSequence() == 0;
+                : (state.isUnknown() && hasForgotten) || batch.baseSequence() == 0;
         if (!inOrder && !ofCoordinator) {
             throw new OutOfOrderSequenceException("producer " + batch.producerId() + " with epoch "
                     + batch.producerEpoch() + ": sequence " + batch.baseSequence() + " follows " + state.lastSequence()
@@ -122,18 +126,20 @@ public final class ProducerStates {
 
     /** Forgets all, in memory and on disk. */
     void clear() throws IOException {
+        hasForgotten = true;
         producers.clear();
         deleteSnapshotsAfter(-1);
         transactions.load(0);
     }
 
     void expire(long nowMs, long expirationMs) {
-        producers.values().removeIf(p -> !p.inTransaction() && nowMs - p.lastTimestampMs() >= expirationMs);
+        hasForgotten |=
+                producers.values().removeIf(p -> !p.inTransaction() && nowMs - p.lastTimestampMs() >= expirationMs);
     }
 
     /** Only the defect KAFKA-7190 does this. */
     void forgetBefore(long startOffset) {
-        producers.values().removeIf(p -> !p.inTransaction() && p.lastOffset() < startOffset);
+        hasForgotten |= producers.values().removeIf(p -> !p.inTransaction() && p.lastOffset() < startOffset);
     }
 
     /** Writes the state up to the log end, durable when the call returns. */
@@ -145,6 +151,7 @@ public final class ProducerStates {
     /** Begins again with the newest readable snapshot that fits the log, and replays the batches behind it. */
     void restore(Segments segments, long nowMs, long expirationMs) throws IOException {
         long end = segments.end().offset();
+        hasForgotten |= segments.firstBaseOffset() > 0;
         long from = load(segments.firstBaseOffset(), end, nowMs, expirationMs);
         transactions.load(from);
         producers.values().stream()
@@ -169,6 +176,7 @@ public final class ProducerStates {
                 read.get().stream()
                         .filter(p -> p.inTransaction() || nowMs - p.lastTimestampMs() < expirationMs)
                         .forEach(p -> producers.put(p.producerId(), p));
+                hasForgotten |= producers.size() < read.get().size();
                 return offset;
             }
             delete(offset);

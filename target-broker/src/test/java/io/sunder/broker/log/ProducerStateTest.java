@@ -44,7 +44,11 @@ class ProducerStateTest {
     @Test
     void aNewEpochBeginsAtZeroAndFencesTheOldOne() {
         try (Broker broker = new Broker(path, Map.of())) {
-            assertEquals(0, send(broker, 1, 40, "a").baseOffset(), "an unknown producer begins anywhere");
+            assertThrows(
+                    OutOfOrderSequenceException.class,
+                    () -> send(broker, 1, 40, "a"),
+                    "its first batch is still to come");
+            assertEquals(0, send(broker, 1, 0, "a").baseOffset());
             assertThrows(OutOfOrderSequenceException.class, () -> send(broker, 2, 41, "b"));
             assertEquals(1, send(broker, 2, 0, "b").baseOffset());
             assertThrows(InvalidProducerEpochException.class, () -> send(broker, 1, 41, "c"));
@@ -54,6 +58,8 @@ class ProducerStateTest {
     @Test
     void sequencesWrapAround() {
         try (Broker broker = new Broker(path, Map.of())) {
+            broker.log.truncateFullyAndStartAt(5); // so that a producer may begin anywhere
+
             send(broker, 0, Integer.MAX_VALUE - 1, "a", "b", "c");
             assertFalse(send(broker, 0, 1, "d").duplicate());
             broker.restart();
@@ -104,6 +110,7 @@ class ProducerStateTest {
             broker.nowMs = 2_000;
             broker.directory.housekeep();
             assertEquals(0, broker.log.producers().size());
+            assertEquals(1, send(broker, 0, 1, "b").baseOffset(), "it goes on where it was");
         }
     }
 
