@@ -18,7 +18,7 @@ import java.util.Set;
  * @param lasts how long until it is healed; whatever is still on at the time limit is healed then
  * @param fault what it does
  * @param optional whether the run may do without it: that it does not begin or shows no effect is no reason to call the
- *     verdict unknown, as long as half of all such faults have a witness
+ *     verdict unknown, as long as half of all such faults have a witness, or it alone misses and another fault has one
  */
 public record FaultSpec(String id, Anchor anchor, Duration lasts, Fault fault, boolean optional) {
     /** The length of a fault without one: it is healed when everything is, at the time limit. */

@@ -88,13 +88,17 @@ final class UnknownReasons {
         history.faults().recoveryProblems().forEach(words -> reasons.add("recovery: " + words));
     }
 
-    /** Single faults of chance may miss, but a run in which most of them do has not been tried by them. */
+    /**
+     * Single faults of chance may miss, but a run in which most of them do has not been tried by them. The only optional fault may miss too,
+     * if another fault took effect.
+     */
     private void enoughOptional() {
         List<RecordedFault> optional =
                 history.faults().all().stream().filter(RecordedFault::optional).toList();
         long seen =
                 optional.stream().filter(fault -> fault.witness().isPresent()).count();
-        if (2 * seen < optional.size()) {
+        boolean singleMiss = optional.size() - seen == 1 && history.faults().all().stream().anyMatch(fault -> fault.witness().isPresent());
+if (2 * seen < optional.size() && !singleMiss) {
             reasons.add("vacuous: only " + seen + " of " + optional.size()
                     + " optional faults show a sign of having taken effect, at least half were expected");
         }

@@ -125,6 +125,21 @@ class UnknownVerdictsTest extends HistoryCases {
                         nemesis: cut f2 end 3>1
                         2: read a 0=10
                         """),
+                drawn("the only optional fault may miss beside a fault that took effect", "valid", """
+                        1: send a 10 @ 0
+                        nemesis: cut f1 begin 2>1
+                        nemesis: cut f1 witness 3 connections reset
+                        nemesis: cut f1 end 2>1
+                        nemesis: cut f2 begin 3>1 ?
+                        nemesis: cut f2 end 3>1
+                        2: read a 0=10
+                        """),
+                drawn("the only fault is optional and missed", "unknown", """
+                        1: send a 10 @ 0
+                        nemesis: cut f1 begin 3>1 ?
+                        nemesis: cut f1 end 3>1
+                        2: read a 0=10
+                        """),
                 drawn("most optional faults missed", "unknown", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1 ?
