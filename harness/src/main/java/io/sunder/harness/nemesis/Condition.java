@@ -41,7 +41,10 @@ public sealed interface Condition {
      * @param healed whether a fault, by its id, has struck and is healed
      */
     record Seen(Roles roles, RunProgress progress, Predicate<String> healed) {
-        /** Without a leader nobody says who is in sync. */
+        /** A partition that no broker describes may well have a leader. */
+private boolean isLeaderless(String key) { return !roles.replicas(key).isEmpty() && roles.leader(key).isEmpty(); }
+
+/** Without a leader nobody says who is in sync. */
         private boolean isShrunk(String key) {
             return roles.leader(key).isPresent()
                     && roles.isr(key).size() < roles.replicas(key).size();
@@ -111,7 +114,7 @@ public sealed interface Condition {
         }
     }
 
-    /** Every replica of the partition is in sync again, after its ISR was seen shrunk in this run. */
+    /** Every replica of the partition is in sync again, after it was seen with a shrunk ISR or without a leader. */
     record IsrRestored(String key) implements Condition {
         @Override
         public String word() {
@@ -127,7 +130,7 @@ public sealed interface Condition {
         public Watch watch(Seen run) {
             AtomicBoolean shrunkBefore = new AtomicBoolean();
             return () -> {
-                if (run.isShrunk(key)) {
+                if (run.isShrunk(key) || run.isLeaderless(key)) {
                     shrunkBefore.set(true);
                     return Optional.empty();
                 }

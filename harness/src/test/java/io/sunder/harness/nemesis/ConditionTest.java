@@ -81,4 +81,20 @@ class ConditionTest {
         lags.put(3, 500L);
         assertEquals(Optional.of("broker-3 lacks 500 records of orders-0"), three.look());
     }
+
+    @Test
+    void anIsrIsRestoredAfterATimeWithoutALeaderButNotAfterOneWithoutAnswers() {
+        Condition.Watch trigger = trigger(new Condition.IsrRestored("orders-0"));
+        roles.leader = OptionalInt.empty();
+        roles.replicas = List.of();
+        assertEquals(Optional.empty(), trigger.look());
+        roles.leader = OptionalInt.of(1);
+        roles.replicas = List.of(1, 2, 3);
+        assertEquals(Optional.empty(), trigger.look());
+
+        roles.leader = OptionalInt.empty();
+        assertEquals(Optional.empty(), trigger.look());
+        roles.leader = OptionalInt.of(1);
+        assertEquals(Optional.of("the ISR of orders-0 is [1, 2, 3] again"), trigger.look());
+    }
 }
