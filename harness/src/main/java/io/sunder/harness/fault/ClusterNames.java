@@ -6,17 +6,27 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** What a scenario has that its faults may name: nodes and partitions. Whatever else a fault names is an error, at its place. */
 public final class ClusterNames {
     private static final int FEWEST = 3;
 
     private final Set<String> partitions;
+    private final Set<String> internal;
     private final int brokers;
     private final int controllers;
 
     /** @param partitions the keys of all partitions, {@code topic-number} */
     public ClusterNames(Collection<String> partitions, int brokers, int controllers) {
+        this(partitions, List.of(), brokers, controllers);
+    }
+
+    /** @param coordinatorTopics the internal topics that the workload uses; partition 0 of each has roles and elections */
+    public ClusterNames(
+            Collection<String> partitions, Collection<String> coordinatorTopics, int brokers, int controllers) {
+        this.internal = coordinatorTopics.stream().map(topic -> topic + "-0").collect(Collectors.toUnmodifiableSet());
         this.partitions = Set.copyOf(partitions);
         this.brokers = brokers;
         this.controllers = controllers;
@@ -28,6 +38,23 @@ public final class ClusterNames {
             throw value.error("no topic of this scenario has a partition '" + value.text() + "'");
         }
         return value.text();
+    }
+
+    /** The key of a partition whose leader and ISR are observed: one of the scenario's, or an internal one. */
+    public String observedPartition(YamlValue value) {
+        requireObserved(value.text(), value);
+        return value.text();
+    }
+
+    private void requireObserved(String key, YamlValue at) {
+        if (!partitions.contains(key) && !isInternal(key)) {
+            throw at.error("no topic of this scenario has a partition '" + key + "'"
+                    + (key.startsWith("__") ? "; the internal ones of its workload: " + new TreeSet<>(internal) : ""));
+        }
+    }
+
+    boolean isInternal(String key) {
+        return internal.contains(key);
     }
 
     String topic(YamlValue value) {
@@ -65,8 +92,12 @@ public final class ClusterNames {
             throw at.error("there is no node " + byId.id() + "; brokers are 1.." + brokers + ", controllers 101.."
                     + (100 + controllers));
         }
-        if (selector instanceof Selector.ByPartitionRole role && !partitions.contains(role.key())) {
-            throw at.error("no topic of this scenario has a partition '" + role.key() + "'");
+        if (selector instanceof Selector.ByPartitionRole role) {
+            requireObserved(role.key(), at);
+        }
+        if (selector instanceof Selector.OtherThan other
+                && node(other.excluded().toString(), at).isController()) {
+            throw at.error("'" + selector + "' chooses among brokers, and '" + other.excluded() + "' is a controller");
         }
         return selector;
     }

@@ -62,7 +62,7 @@ public record CorruptFault(Selector nodes, String key, How how, Where where) imp
         Selector broker = names.brokers(node, "have logs to corrupt");
         return new CorruptFault(
                 broker,
-                entries.find("partition").map(names::partition).orElseGet(() -> keyOf(broker, node)),
+                entries.find("partition").map(names::partition).orElseGet(() -> keyOf(broker, node, names)),
                 entries.find("how")
                         .map(how -> how.oneOf(List.of(How.values()), "is no damage"))
                         .orElse(How.FLIP),
@@ -72,8 +72,8 @@ public record CorruptFault(Selector nodes, String key, How how, Where where) imp
     }
 
     /** Whose node is named by its role towards a partition has that partition damaged. */
-    private static String keyOf(Selector broker, YamlValue node) {
-        if (broker instanceof Selector.ByPartitionRole role) {
+    private static String keyOf(Selector broker, YamlValue node, ClusterNames names) {
+        if (broker instanceof Selector.ByPartitionRole role && !names.isInternal(role.key())) {
             return role.key();
         }
         throw node.error("the key 'partition' is missing: '" + broker + "' doesn't tell which partition is meant");

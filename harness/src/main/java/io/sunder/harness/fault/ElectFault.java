@@ -26,7 +26,7 @@ public record ElectFault(String key, Selector leader) implements Fault {
 
     private static Fault read(YamlValue value, ClusterNames names) {
         Entries entries = value.entries("partition", "leader", "type");
-        String key = names.partition(entries.required("partition"));
+        String key = names.observedPartition(entries.required("partition"));
         Optional<YamlValue> type = entries.find("type");
         Optional<YamlValue> leader = entries.find("leader");
         if (type.isEmpty() && leader.isEmpty()) {
@@ -38,7 +38,13 @@ public record ElectFault(String key, Selector leader) implements Fault {
                             "belongs to an election whose leader is not chosen; one of 'type' and 'leader' was expected");
         }
         if (type.isPresent()) {
-            return new Ordered(key, type.get().oneOf(List.of(Type.values()), "is no type of election"));
+            Type chosen = type.get().oneOf(List.of(Type.values()), "is no type of election");
+            if (chosen == Type.UNCLEAN && names.isInternal(key)) {
+                throw type.get()
+                        .error(
+                                "an internal partition can't have an unclean election: no contract says what it may lose");
+            }
+            return new Ordered(key, chosen);
         }
         if (leader.get().isList()) {
             throw leader.get().error("one node was expected: a partition has one leader");
@@ -71,6 +77,10 @@ public record ElectFault(String key, Selector leader) implements Fault {
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
+        if (key.startsWith("__") && context.roles().replicas(key).isEmpty()) {
+            // An internal topic appears when it is first needed.
+            return Optional.empty();
+        }
         Administrator administrator = context.administrator();
         FaultContext.Lock placement = ReassignFault.placement(context, key);
         int broker = leader.ids().get(0);

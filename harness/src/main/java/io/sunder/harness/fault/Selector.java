@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 public sealed interface Selector {
     /** What {@link #parse} accepts, for messages and help. */
     String FORMS = "a node id (2), leader(TOPIC-PARTITION), follower(..), followers(..), isr-follower(..),"
-            + " last-in-isr(..), coordinator(GROUP), txn-coordinator(ID), controller, any, minority or majority";
+            + " last-in-isr(..), coordinator(GROUP), txn-coordinator(ID), not(..), controller, any, minority or majority";
 
     /**
      * The ids, in a stable order; empty if nobody plays the role now.
@@ -116,6 +116,22 @@ public sealed interface Selector {
         @Override
         public String toString() {
             return parts.stream().map(Selector::toString).collect(Collectors.joining(", ", "[", "]"));
+        }
+    }
+
+    /** One broker that another selector does not name, drawn from the run's seed; nobody while that one names nobody. */
+    record OtherThan(Selector excluded) implements Selector {
+        @Override
+        public List<Integer> resolve(Roles roles, RandomGenerator random) {
+            List<Integer> named = excluded.resolve(roles, random);
+            List<Integer> others =
+                    roles.brokers().stream().filter(id -> !named.contains(id)).toList();
+            return named.isEmpty() ? List.of() : draw(others, 1, random);
+        }
+
+        @Override
+        public String toString() {
+            return "not(" + excluded + ")";
         }
     }
 
@@ -244,6 +260,10 @@ public sealed interface Selector {
         String trimmed = text.trim();
         if (trimmed.matches("\\d{1,6}")) {
             return Optional.of(new ById(Integer.parseInt(trimmed)));
+        }
+        if (trimmed.startsWith("not(") && trimmed.endsWith(")")) {
+            return parse(trimmed.substring("not(".length(), trimmed.length() - 1))
+                    .map(OtherThan::new);
         }
         Matcher call = Pattern.compile("([a-z-]+)\\(([^()]+)\\)").matcher(trimmed);
         if (call.matches()) {

@@ -42,9 +42,11 @@ public sealed interface Condition {
      */
     record Seen(Roles roles, RunProgress progress, Predicate<String> healed) {
         /** A partition that no broker describes may well have a leader. */
-private boolean isLeaderless(String key) { return !roles.replicas(key).isEmpty() && roles.leader(key).isEmpty(); }
+        private boolean isLeaderless(String key) {
+            return !roles.replicas(key).isEmpty() && roles.leader(key).isEmpty();
+        }
 
-/** Without a leader nobody says who is in sync. */
+        /** Without a leader nobody says who is in sync. */
         private boolean isShrunk(String key) {
             return roles.leader(key).isPresent()
                     && roles.isr(key).size() < roles.replicas(key).size();
@@ -55,9 +57,9 @@ private boolean isLeaderless(String key) { return !roles.replicas(key).isEmpty()
     static Condition read(String word, YamlValue value, ClusterNames names) {
         return switch (word) {
             case "acked" -> new Acked(value.number(1, Long.MAX_VALUE));
-            case "isr-shrunk" -> new IsrShrunk(names.partition(value));
-            case "isr-restored" -> new IsrRestored(names.partition(value));
-            case "leader-changed" -> new LeaderChanged(names.partition(value));
+            case "isr-shrunk" -> new IsrShrunk(names.observedPartition(value));
+            case "isr-restored" -> new IsrRestored(names.observedPartition(value));
+            case "leader-changed" -> new LeaderChanged(names.observedPartition(value));
             case "lag" -> Lag.read(value.entries("partition", "over", "replica"), names);
             default -> new Healed(value.text());
         };

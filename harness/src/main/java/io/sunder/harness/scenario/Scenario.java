@@ -95,7 +95,7 @@ public record Scenario(
 
     /** What its faults may name. */
     public ClusterNames names() {
-        return new ClusterNames(keys(), cluster.brokers(), cluster.controllers());
+        return new ClusterNames(keys(), workload.kind().coordinatorTopics(), cluster.brokers(), cluster.controllers());
     }
 
     /**

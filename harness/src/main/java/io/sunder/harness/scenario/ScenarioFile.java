@@ -113,7 +113,7 @@ public final class ScenarioFile {
         var workload = mistakes.read(() -> workload(file, expect.orElse("invalid")));
         var seed = file.find("seed").flatMap(one -> mistakes.read(() -> one.number(Long.MIN_VALUE, Long.MAX_VALUE)));
         var claim = file.find("claim").flatMap(one -> mistakes.read(() -> claim(one)));
-        var names = topics.map(all -> names(all, cluster.orElseThrow()));
+        var names = topics.map(all -> names(all, workload, cluster.orElseThrow()));
         var schedule = names.flatMap(all -> limits.map(limit -> new ScheduleReader(all, limit.time(), asPlanned)));
         var faults = file.find("faults").flatMap(list -> schedule.flatMap(one -> mistakes.read(() -> one.read(list))));
         var nemesis = file.find("nemesis")
@@ -140,9 +140,11 @@ public final class ScenarioFile {
                 .orElseGet(() -> WorkloadSettings.of(Workload.all().get(0)));
     }
 
-    private static ClusterNames names(List<TopicSpec> topics, ClusterSettings cluster) {
+    private static ClusterNames names(List<TopicSpec> topics, Optional<WorkloadSettings> workload, ClusterSettings cluster) {
+// A mistake in the workload must not show as mistakes in faults too.
+List<String> internal = workload.map(one -> List.of(one.kind())).orElseGet(Workload::all).stream().flatMap(kind -> kind.coordinatorTopics().stream()).toList();
         return new ClusterNames(
-                topics.stream().flatMap(TopicSpec::keys).toList(), cluster.brokers(), cluster.controllers());
+                topics.stream().flatMap(TopicSpec::keys).toList(), internal, cluster.brokers(), cluster.controllers());
     }
 
     private static String name(YamlValue root, Map<String, YamlValue> entries) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
@@ -118,5 +119,19 @@ class SelectorTest {
 
     private static List<Integer> resolved(Selector selector, Roles roles) {
         return selector.resolve(roles, chance(1));
+    }
+
+    @Test
+    void notIsAnyOtherBrokerAndNobodyWhileTheRoleIsVacant() {
+        Selector other = Selector.parse("not(leader(orders-0))").orElseThrow();
+        FakeRoles cluster = new FakeRoles();
+        Set<List<Integer>> drawn = new HashSet<>();
+        for (int seed = 0; seed < 30; seed++) {
+            drawn.add(other.resolve(cluster, new SplittableRandom(seed)));
+        }
+        assertEquals(Set.of(List.of(2), List.of(3)), drawn);
+
+        cluster.leader = OptionalInt.empty();
+        assertEquals(List.of(), other.resolve(cluster, new SplittableRandom(1)));
     }
 }
