@@ -27,7 +27,7 @@ final class FrameEffects {
     static final List<FaultKind> KINDS = List.of(
             LinkFault.kind(
                             "hold",
-                            "holds chosen requests or responses: api, message, nth, count, client-id, partition",
+                            "holds chosen requests or responses: api, message, nth, count, client-id, transactional-id, partition",
                             "{from: leader(orders-0), to: controller, api: AlterPartition, message: request}")
                     .notAtRandom(NOT_AT_RANDOM),
             LinkFault.kind(
@@ -48,8 +48,19 @@ final class FrameEffects {
 
     private static final String ANSWER = "error";
 
-    private static final Set<String> SETTINGS =
-            Set.of("link", "from", "to", "links", "node", "api", "message", "nth", "count", "client-id", "partition");
+    private static final Set<String> SETTINGS = Set.of(
+            "link",
+            "from",
+            "to",
+            "links",
+            "node",
+            "api",
+            "message",
+            "nth",
+            "count",
+            "client-id",
+            "partition",
+            "transactional-id");
 
     private FrameEffects() {}
 
@@ -91,7 +102,10 @@ final class FrameEffects {
                 entries.find("nth").map(nth -> nth.number(1, Long.MAX_VALUE)).orElse(1L),
                 entries.find("count").map(FrameEffects::count).orElse(1L),
                 entries.find("client-id").map(YamlValue::text).orElse(""),
-                entries.find("partition").map(key -> partition(key, api, names)).orElse(""));
+                entries.find("partition").map(key -> partition(key, api, names)).orElse(""),
+                entries.find("transactional-id")
+                        .map(id -> transactionalId(id, api, direction(kind, entries)))
+                        .orElse(""));
         if (kind.equals(ANSWER)) {
             return answer(choice, entries.required("code"));
         }
@@ -118,6 +132,13 @@ final class FrameEffects {
                         + String.join(", ", ApiNames.like(name.text())) + " was expected"));
     }
 
+    private static String transactionalId(YamlValue id, String api, Direction direction) {
+        if (direction != Direction.REQUEST || !ApiNames.TRANSACTIONAL.contains(api)) {
+            throw id.error("only requests of " + ApiNames.TRANSACTIONAL + " tell a transactional id");
+        }
+        return id.text();
+    }
+
     private static String partition(YamlValue key, String api, ClusterNames names) {
         if (!ApiNames.tellsPartitions(ApiNames.api(api).orElseThrow())) {
             throw key.error("only frames of Fetch and Produce tell their partitions, those of " + api + " don't");
@@ -137,6 +158,9 @@ final class FrameEffects {
         settings.put("count", choice.count() == 0 ? "all" : choice.count());
         if (!choice.clientId().isEmpty()) {
             settings.put("client-id", choice.clientId());
+        }
+        if (!choice.transactionalId().isEmpty()) {
+            settings.put("transactional-id", choice.transactionalId());
         }
         if (!choice.partition().isEmpty()) {
             settings.put("partition", choice.partition());

@@ -49,8 +49,14 @@ public record OnFrames(Action action, Choice choice, Duration latency, String er
      * @param count how many in a row; 0 for all from then on
      * @param clientId those of this client only; empty for all
      * @param partition those that name this partition, such as {@code orders-0}; empty for all
+     * @param transactionalId requests that name it; empty for all
      */
-    public record Choice(String api, long nth, long count, String clientId, String partition) {
+    public record Choice(String api, long nth, long count, String clientId, String partition, String transactionalId) {
+        /** Frames of any transactional id, or of none. */
+        public Choice(String api, long nth, long count, String clientId, String partition) {
+            this(api, nth, count, clientId, partition, "");
+        }
+
         public Choice {
             if (ApiNames.find(api).isEmpty()) {
                 throw new IllegalArgumentException("Kafka has no API '" + api + "'");
@@ -107,12 +113,20 @@ public record OnFrames(Action action, Choice choice, Duration latency, String er
     @Override
     public LinkToxic toxic() {
         Map<String, Object> attributes = new LinkedHashMap<>(Map.of(
-                "api", choice.api(),
-                "client_id", choice.clientId(),
-                "partition", choice.partition(),
-                "topic_id", topicId,
-                "nth", choice.nth(),
-                "count", choice.count()));
+                "api",
+                choice.api(),
+                "client_id",
+                choice.clientId(),
+                "transactional_id",
+                choice.transactionalId(),
+                "partition",
+                choice.partition(),
+                "topic_id",
+                topicId,
+                "nth",
+                choice.nth(),
+                "count",
+                choice.count()));
         if (action == Action.DELAY) {
             attributes.put("latency", latency.toMillis());
         } else if (action == Action.ERROR) {

@@ -8,6 +8,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The APIs of Kafka's protocol by the names that its documentation uses: {@code Fetch}, {@code AlterPartition}. */
 public final class ApiNames {
+    /** The APIs whose requests name a transactional id. No response does. */
+    public static final List<String> TRANSACTIONAL =
+            List.of("Produce", "InitProducerId", "AddPartitionsToTxn", "AddOffsetsToTxn", "TxnOffsetCommit", "EndTxn");
+
     private ApiNames() {}
 
     /** The API's name as it is written, for a name in whatever case; empty if there is no such API. */

@@ -5,14 +5,20 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
+import org.jspecify.annotations.Nullable;
 
 /** Reads what a whole frame is about, by kafka-clients' own protocol classes. */
 final class FrameContents {
@@ -83,6 +89,37 @@ final class FrameContents {
                         : produced(new ProduceResponseData(body, version));
             default -> List.of();
         };
+    }
+
+    /**
+     * The transactional ids that a request names; a broker's AddPartitionsToTxn may have several.
+     *
+     * @param frame the request without its length field
+     */
+    static List<String> transactionalIds(ByteBuffer frame) {
+        RequestHeader header = RequestHeader.parse(frame);
+        short version = header.apiVersion();
+        ByteBufferAccessor body = new ByteBufferAccessor(frame);
+        return switch (header.apiKey()) {
+            case PRODUCE -> ifAny(new ProduceRequestData(body, version).transactionalId());
+            case INIT_PRODUCER_ID -> ifAny(new InitProducerIdRequestData(body, version).transactionalId());
+            case ADD_OFFSETS_TO_TXN -> ifAny(new AddOffsetsToTxnRequestData(body, version).transactionalId());
+            case TXN_OFFSET_COMMIT -> ifAny(new TxnOffsetCommitRequestData(body, version).transactionalId());
+            case END_TXN -> ifAny(new EndTxnRequestData(body, version).transactionalId());
+            case ADD_PARTITIONS_TO_TXN -> {
+                AddPartitionsToTxnRequestData data = new AddPartitionsToTxnRequestData(body, version);
+                yield data.transactions().isEmpty()
+                        ? ifAny(data.v3AndBelowTransactionalId())
+                        : data.transactions().stream()
+                                .map(one -> one.transactionalId())
+                                .toList();
+            }
+            default -> List.of();
+        };
+    }
+
+    private static List<String> ifAny(@Nullable String id) {
+        return id == null ? List.of() : List.of(id);
     }
 
     private static List<Partition> fetched(FetchRequestData data) {

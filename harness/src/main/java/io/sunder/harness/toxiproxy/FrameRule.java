@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,7 @@ record FrameRule(
      * The settings of a Kafka-aware toxic.
      *
      * @param clientId only frames of the client with this name, and the responses to it; empty for all
+     * @param transactionalId only requests that name it; empty for all
      * @param topicId the id of the partition's topic, by which newer frames name it
      * @param error a name such as {@code NOT_LEADER_OR_FOLLOWER}; there for {@link Action#ERROR} only
      * @param latency milliseconds; there for {@link Action#DELAY} only
@@ -53,6 +55,7 @@ record FrameRule(
     record Attributes(
             String api,
             String clientId,
+            String transactionalId,
             String partition,
             String topicId,
             @Nullable String error,
@@ -63,7 +66,7 @@ record FrameRule(
         static Attributes of(Action action) {
             String error = action == Action.ERROR ? "" : null;
             Long latency = action == Action.DELAY ? 0L : null;
-            return new Attributes("", "", "", "", error, latency, 0, 0);
+            return new Attributes("", "", "", "", "", error, latency, 0, 0);
         }
 
         /** It acts before all other toxics, in the flow's {@link FrameStage}. */
@@ -89,6 +92,11 @@ record FrameRule(
                                 : "Kafka has no API '" + attributes.api() + "'"));
         if (!attributes.partition().isEmpty() && !ApiNames.tellsPartitions(api)) {
             throw new IllegalArgumentException("only frames of Fetch and Produce tell their partitions");
+        }
+        if (!attributes.transactionalId().isEmpty()
+                && (toxic.direction() != Stream.UPSTREAM || !ApiNames.TRANSACTIONAL.contains(api.name))) {
+            throw new IllegalArgumentException(
+                    "only requests of " + ApiNames.TRANSACTIONAL + " tell a transactional id");
         }
         if (action == Action.ERROR && toxic.direction() != Stream.UPSTREAM) {
             throw new IllegalArgumentException("requests are answered with an error, so the stream must be upstream");
@@ -120,9 +128,16 @@ record FrameRule(
         return partition.isEmpty() || named.stream().anyMatch(partition.get()::matches);
     }
 
+    /** Whether a request that names these transactional ids is meant; they are read only if that matters. */
+    boolean matchesTransaction(Supplier<List<String>> named) {
+        return attributes.transactionalId().isEmpty() || named.get().contains(attributes.transactionalId());
+    }
+
     /** Whether a frame's head is not enough to choose it and to act on it. */
     boolean needsWholeFrame() {
-        return partition.isPresent() || answer.isPresent();
+        return partition.isPresent()
+                || answer.isPresent()
+                || !attributes.transactionalId().isEmpty();
     }
 
     /** Counts one more of the frames that it is about; says whether it acts on this one. */

@@ -165,7 +165,9 @@ final class FrameStage extends FlowStage {
                     frame -> FrameContents.partitions(scanner.request().orElseThrow(), requests, frame), List.of());
         }
         for (FrameRule rule : concerned) {
-            if (!rule.matches(partitions)) {
+            if (!rule.matches(partitions)
+                    || !rule.matchesTransaction(
+                            () -> whole ? read(FrameContents::transactionalIds, List.of()) : List.of())) {
                 continue;
             }
             Optional<ByteBuffer> answer =

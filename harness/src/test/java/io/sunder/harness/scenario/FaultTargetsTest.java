@@ -1,5 +1,6 @@
 package io.sunder.harness.scenario;
 
+import io.sunder.harness.cluster.FetchTap.Fetch;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import io.sunder.harness.yaml.ScenarioException;
@@ -14,6 +15,7 @@ return ScenarioFile.parse("s", "{name: s, workload: {name: " + workload + "}, fa
 
 @ParameterizedTest @ValueSource(strings = {
 "{at: 1s, kill: leader(__consumer_offsets-0)}",
+"{at: 1s, hold: {links: client, api: EndTxn, message: request, transactional-id: a}}",
 "{when: {leader-changed: __transaction_state-0}, stop: not(txn-coordinator(a))}",
 "{at: 1s, elect: {partition: __transaction_state-0, leader: isr-follower(__transaction_state-0)}}",
 })
@@ -28,6 +30,8 @@ assertEquals(read, ScenarioFile.parse("again", ScenarioWriter.text(read))); }
             txn | {at: 1s, corrupt: {node: leader(__transaction_state-0)}} | partition
             log | {at: 1s, kill: not(leader(nope-0))} | has a partition 'nope-0'
             log | {at: 1s, kill: not(controller)} | chooses among brokers
+            txn | {at: 1s, hold: {links: client, api: EndTxn, message: response, transactional-id: a}} | only requests of
+            txn | {at: 1s, hold: {links: client, api: Fetch, message: request, transactional-id: a}} | only requests of
             """)
 void isRefused(String workload, String faults, String problem) {
 String message = assertThrows(ScenarioException.class, () -> scenario(workload, faults)).getMessage();

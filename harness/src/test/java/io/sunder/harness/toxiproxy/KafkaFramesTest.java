@@ -19,9 +19,14 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -29,6 +34,7 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -410,7 +416,7 @@ class KafkaFramesTest {
     @Test
     void theApiShowsItsSettings() throws IOException {
         assertEquals(
-                "200 {\"attributes\":{\"api\":\"Fetch\",\"client_id\":\"\",\"partition\":\"o-1\",\"topic_id\":\"\",\"nth\":3,"
+                "200 {\"attributes\":{\"api\":\"Fetch\",\"client_id\":\"\",\"transactional_id\":\"\",\"partition\":\"o-1\",\"topic_id\":\"\",\"nth\":3,"
                         + "\"count\":0},\"name\":\"kafka_drop_upstream\",\"type\":\"kafka_drop\",\"stream\":\"upstream\",\"toxicity\":1}",
                 fixture.answer(
                         "POST",
@@ -430,5 +436,44 @@ class KafkaFramesTest {
         awaitCounter("frames_waiting", 10);
         remove();
         assertArrives(server, frames.subList(50, 60).toArray(byte[][]::new));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Produce,9",
+        "InitProducerId,4",
+        "AddPartitionsToTxn,3",
+        "AddPartitionsToTxn,4",
+        "AddOffsetsToTxn,3",
+        "TxnOffsetCommit,3",
+        "EndTxn,3"
+    })
+    void requestsAreChosenByTheirTransactionalId(String api, short version) throws IOException {
+        RequestHeader header = new RequestHeader(ApiNames.api(api).orElseThrow(), version, "c", 1);
+        add("kafka_hold", "upstream", "'api':'" + api + "','transactional_id':'pay'");
+        send(client, naming("other", header), naming("pay", header));
+
+        assertArrives(server, naming("other", header));
+        awaitCounter("frames_waiting", 1);
+        remove();
+        assertArrives(server, naming("pay", header));
+    }
+
+    private static byte[] naming(String id, RequestHeader header) {
+        AddPartitionsToTxnRequestData ofBroker = new AddPartitionsToTxnRequestData();
+        ofBroker.transactions()
+                .add(new AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction().setTransactionalId(id));
+        var body = switch (header.apiKey()) {
+            case PRODUCE -> new ProduceRequestData().setTransactionalId(id);
+            case INIT_PRODUCER_ID -> new InitProducerIdRequestData().setTransactionalId(id);
+            case ADD_OFFSETS_TO_TXN -> new AddOffsetsToTxnRequestData().setTransactionalId(id);
+            case TXN_OFFSET_COMMIT -> new TxnOffsetCommitRequestData().setTransactionalId(id);
+            case END_TXN -> new EndTxnRequestData().setTransactionalId(id);
+            default ->
+                header.apiVersion() > 3
+                        ? ofBroker
+                        : new AddPartitionsToTxnRequestData().setV3AndBelowTransactionalId(id);
+        };
+        return framed(RequestUtils.serialize(header.data(), header.headerVersion(), body, header.apiVersion()));
     }
 }
