@@ -130,6 +130,6 @@ public record DefectCatalogue(List<PlantedDefect> defects) {
         }
         all.addAll(ids);
         properties.put(PROPERTY, String.join(",", all));
-        return new ClusterSettings(cluster.brokers(), cluster.controllers(), properties, cluster.images());
+        return cluster.withProperties(properties);
     }
 }

@@ -96,7 +96,8 @@ final class ScenarioOverrides {
                         atLeast(1, "--brokers", brokers).orElse(settings.brokers()),
                         atLeast(1, "--controllers", controllers).orElse(settings.controllers()),
                         merged,
-                        settings.images()),
+                        settings.images(),
+                        settings.features()),
                 knownDefects());
     }
 

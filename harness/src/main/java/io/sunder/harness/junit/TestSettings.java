@@ -101,7 +101,8 @@ final class TestSettings {
     private static ClusterSettings over(ClusterSettings cluster, int brokers) {
         return brokers == 0
                 ? cluster
-                : new ClusterSettings(brokers, cluster.controllers(), cluster.properties(), cluster.images());
+                : new ClusterSettings(
+                        brokers, cluster.controllers(), cluster.properties(), cluster.images(), cluster.features());
     }
 
     /** A method with its class and those around it: {@code OrdersTest.WithAcksOne.losesNothing}. */

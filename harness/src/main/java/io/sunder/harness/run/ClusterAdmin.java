@@ -27,10 +27,12 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.FeatureMetadata;
+import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -276,6 +278,36 @@ final class ClusterAdmin implements AutoCloseable {
     boolean keepsEligibleLeaders() throws InterruptedException {
         FinalizedVersionRange finalized = features().finalizedFeatures().get(ELIGIBLE_LEADERS);
         return finalized != null && finalized.maxVersionLevel() >= 1;
+    }
+
+    /**
+     * Raises or lowers features. A broker that knows a topic made afterwards knows these levels too: both come by the metadata log.
+     *
+     * @throws RunException if the cluster refuses a level
+     */
+    void setFeatures(Map<String, Integer> levels) throws InterruptedException {
+        Map<String, FeatureUpdate> updates = updates(levels, features().finalizedFeatures());
+
+        await(
+                "the scenario's features " + levels + " can't be set",
+                admin.updateFeatures(updates, new UpdateFeaturesOptions()).all(),
+                DEADLINE);
+    }
+
+    /** A feature that is not finalized has level 0. */
+    static Map<String, FeatureUpdate> updates(
+            Map<String, Integer> levels, Map<String, FinalizedVersionRange> finalized) {
+        Map<String, FeatureUpdate> updates = new HashMap<>();
+        levels.forEach((name, level) -> {
+            FinalizedVersionRange now = finalized.get(name);
+            boolean raised = level > (now == null ? 0 : now.maxVersionLevel());
+            updates.put(
+                    name,
+                    new FeatureUpdate(
+                            level.shortValue(),
+                            raised ? FeatureUpdate.UpgradeType.UPGRADE : FeatureUpdate.UpgradeType.SAFE_DOWNGRADE));
+        });
+        return updates;
     }
 
     private FeatureMetadata features() throws InterruptedException {

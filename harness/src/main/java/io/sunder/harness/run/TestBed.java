@@ -58,6 +58,7 @@ final class TestBed implements AutoCloseable {
                 throw new Interruption.StoppedException();
             }
             bed.start(directory, console, clock);
+bed.setFeatures(settings.scenario().cluster().features());
             return bed;
         } catch (RuntimeException e) {
             try {
@@ -134,7 +135,12 @@ final class TestBed implements AutoCloseable {
                 connections));
     }
 
-    /** For whoever wants to look at links or change them by hand; a line for each engine. */
+    private void setFeatures(Map<String, Integer> levels) {
+if (levels.isEmpty()) { return; }
+try (ClusterAdmin admin = new ClusterAdmin(directBootstrapServers())) { admin.setFeatures(levels); }
+catch (InterruptedException e) { Thread.currentThread().interrupt(); throw new RunException("interrupted while setting the features " + levels, e); } }
+
+/** For whoever wants to look at links or change them by hand; a line for each engine. */
     private void tellEngines(Path file) {
         String lines = mesh.engines().stream().map(engine -> engine + "\n").collect(Collectors.joining());
         try {

@@ -59,17 +59,29 @@ public record Scenario(
      * @param controllers number of controllers
      * @param properties node properties by Kafka's names, over the harness's own
      * @param images container images by {@code kafka}, {@code target-broker} or {@code toxiproxy}; empty for those that are found
+     * @param features levels by feature, such as {@code transaction.version}; the others stay as the release has them
      */
     public record ClusterSettings(
-            int brokers, int controllers, Map<String, String> properties, Map<String, String> images) {
+            int brokers,
+            int controllers,
+            Map<String, String> properties,
+            Map<String, String> images,
+            Map<String, Integer> features) {
+        /** With the feature levels of the release. */
+        public ClusterSettings(
+                int brokers, int controllers, Map<String, String> properties, Map<String, String> images) {
+            this(brokers, controllers, properties, images, Map.of());
+        }
+
         public ClusterSettings {
             properties = Map.copyOf(properties);
             images = Map.copyOf(images);
+            features = Map.copyOf(features);
         }
 
         /** The same with other node properties. */
         public ClusterSettings withProperties(Map<String, String> newProperties) {
-            return new ClusterSettings(brokers, controllers, newProperties, images);
+            return new ClusterSettings(brokers, controllers, newProperties, images, features);
         }
     }
 

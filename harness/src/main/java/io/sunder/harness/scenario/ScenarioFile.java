@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ public final class ScenarioFile {
             "racks",
             "properties",
             "images",
+            "features",
             "topics",
             "workload",
             "time-limit",
@@ -140,9 +142,12 @@ public final class ScenarioFile {
                 .orElseGet(() -> WorkloadSettings.of(Workload.all().get(0)));
     }
 
-    private static ClusterNames names(List<TopicSpec> topics, Optional<WorkloadSettings> workload, ClusterSettings cluster) {
-// A mistake in the workload must not show as mistakes in faults too.
-List<String> internal = workload.map(one -> List.of(one.kind())).orElseGet(Workload::all).stream().flatMap(kind -> kind.coordinatorTopics().stream()).toList();
+    private static ClusterNames names(
+            List<TopicSpec> topics, Optional<WorkloadSettings> workload, ClusterSettings cluster) {
+        // A mistake in the workload must not show as mistakes in faults too.
+        List<String> internal = workload.map(one -> List.of(one.kind())).orElseGet(Workload::all).stream()
+                .flatMap(kind -> kind.coordinatorTopics().stream())
+                .toList();
         return new ClusterNames(
                 topics.stream().flatMap(TopicSpec::keys).toList(), internal, cluster.brokers(), cluster.controllers());
     }
@@ -181,7 +186,14 @@ List<String> internal = workload.map(one -> List.of(one.kind())).orElseGet(Workl
                 brokers,
                 entries.containsKey("controllers") ? entries.get("controllers").integer(1, 9) : 1,
                 Racks.in(properties, Optional.ofNullable(entries.get("racks")), brokers),
-                entries.containsKey("images") ? images(entries.get("images")) : Map.of());
+                entries.containsKey("images") ? images(entries.get("images")) : Map.of(),
+                entries.containsKey("features") ? features(entries.get("features")) : Map.of());
+    }
+
+    private static Map<String, Integer> features(YamlValue features) {
+        Map<String, Integer> levels = new HashMap<>();
+        features.map().forEach((name, level) -> levels.put(name, level.integer(0, Short.MAX_VALUE)));
+        return levels;
     }
 
     private static Map<String, String> images(YamlValue images) {

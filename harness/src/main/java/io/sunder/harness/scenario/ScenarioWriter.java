@@ -73,6 +73,7 @@ public final class ScenarioWriter {
         entries.put("controllers", cluster.controllers());
         putUnlessEmpty(entries, "properties", cluster.properties());
         putUnlessEmpty(entries, "images", cluster.images());
+        putUnlessEmpty(entries, "features", cluster.features());
     }
 
     private static void putLimits(Map<String, Object> entries, Limits limits) {
@@ -83,9 +84,9 @@ public final class ScenarioWriter {
     }
 
     /** Sorted, so that equal scenarios have equal texts. */
-    private static void putUnlessEmpty(Map<String, Object> entries, String key, Map<String, String> strings) {
-        if (!strings.isEmpty()) {
-            entries.put(key, new TreeMap<>(strings));
+    private static void putUnlessEmpty(Map<String, Object> entries, String key, Map<String, ?> values) {
+        if (!values.isEmpty()) {
+            entries.put(key, new TreeMap<>(values));
         }
     }
 }

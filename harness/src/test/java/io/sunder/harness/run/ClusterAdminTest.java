@@ -3,9 +3,12 @@ package io.sunder.harness.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigType;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.junit.jupiter.api.Test;
 
 class ClusterAdminTest {
@@ -28,5 +31,17 @@ class ClusterAdminTest {
     @Test
     void aBrokerThatTellsNoTypesIsBelieved() {
         assertEquals(List.of(), ClusterAdmin.ignored(List.of("replica.lag.time.mx.ms"), List.of(MISSPELT)));
+    }
+
+    @Test
+    void aFeatureIsLoweredOrRaisedFromItsPresentLevel() {
+        assertEquals(
+                Map.of(
+                        "a",
+                        new FeatureUpdate((short) 1, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE),
+                        "b",
+                        new FeatureUpdate((short) 1, FeatureUpdate.UpgradeType.UPGRADE)),
+                ClusterAdmin.updates(
+                        Map.of("a", 1, "b", 1), Map.of("a", new FinalizedVersionRange((short) 2, (short) 2))));
     }
 }

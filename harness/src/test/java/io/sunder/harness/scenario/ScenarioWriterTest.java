@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -138,5 +139,13 @@ class ScenarioWriterTest {
 
     private static List<FaultSpec> faults() {
         return ScenarioFile.parse("all kinds", ALL_KINDS).faults();
+    }
+
+    @Test
+    void keepsFeatureLevels() {
+        String written = ScenarioWriter.text(ScenarioFile.parse("s", "{name: s, features: {transaction.version: 1}}"));
+        assertEquals(
+                Map.of("transaction.version", 1),
+                ScenarioFile.parse("s", written).cluster().features());
     }
 }
