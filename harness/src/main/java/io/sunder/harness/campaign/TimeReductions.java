@@ -62,7 +62,9 @@ final class TimeReductions {
         if (anchor instanceof Anchor.At at) {
             return new Anchor.At(notNegative(at.time().minus(by)));
         }
-        Anchor.On on = (Anchor.On) anchor;
+        if (!(anchor instanceof Anchor.On on)) {
+            return anchor;
+        }
         return new Anchor.On(
                 on.condition(),
                 notNegative(on.notBefore().minus(by)),

@@ -1,10 +1,14 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.link.OnFrames;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -141,8 +145,25 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
+        return inject(context.cluster(), context.mesh());
+    }
+
+    /** Makes it ready to strike, also on a cluster that has not started; empty if there are no such links. */
+    public Optional<Injection> inject(BrokerCluster cluster, LinkMesh mesh) {
         return LinkInjection.oneWay(
-                context, links instanceof Between between ? on(between) : on((OfGroup) links), this);
+                cluster, mesh, links instanceof Between between ? on(between) : on((OfGroup) links), this);
+    }
+
+    /** Whether it names neither a role nor a partition, which only a running cluster has. */
+    public boolean needsNoCluster() {
+        List<Selector> named = new ArrayList<>();
+        aimedAt(selector -> {
+            named.addAll(selector instanceof Selector.All all ? all.parts() : List.of(selector));
+            return selector;
+        });
+        return named.stream().allMatch(Selector.ById.class::isInstance)
+                && !(effect instanceof OnFrames frames
+                        && !frames.choice().partition().isEmpty());
     }
 
     private static Predicate<LinkId> on(Between links) {

@@ -1,5 +1,6 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.link.AppliedEffect;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.LinkEffect;
@@ -28,11 +29,14 @@ final class LinkInjection implements Injection {
     private final Set<String> controllers;
     private final List<AppliedEffect> applied = new ArrayList<>();
 
-    private LinkInjection(FaultContext context, Map<LinkId, Direction> links, LinkEffect effect) {
-        this.mesh = context.mesh();
+    private LinkInjection(BrokerCluster cluster, LinkMesh mesh, Map<LinkId, Direction> links, LinkEffect effect) {
+        this.mesh = mesh;
         this.links = links;
         this.effect = effect;
-        this.controllers = Set.copyOf(context.names(Role.CONTROLLER));
+        this.controllers = cluster.nodes().stream()
+                .filter(node -> node.role() == Role.CONTROLLER)
+                .map(node -> Integer.toString(node.id()))
+                .collect(Collectors.toSet());
     }
 
     /** Who does not hear whom. */
@@ -42,10 +46,10 @@ final class LinkInjection implements Injection {
     }
 
     /** The fault's effect on all these links in its direction; empty if there are none. */
-    static Optional<Injection> oneWay(FaultContext context, Predicate<LinkId> chosen, LinkFault fault) {
+    static Optional<Injection> oneWay(BrokerCluster cluster, LinkMesh mesh, Predicate<LinkId> chosen, LinkFault fault) {
         Map<LinkId, Direction> links = new TreeMap<>();
-        context.mesh().links().stream().filter(chosen).forEach(link -> links.put(link, fault.direction()));
-        return of(context, links, fault.effect());
+        mesh.links().stream().filter(chosen).forEach(link -> links.put(link, fault.direction()));
+        return of(cluster, mesh, links, fault.effect());
     }
 
     /**
@@ -64,11 +68,12 @@ final class LinkInjection implements Injection {
                         requests && responses ? Direction.BOTH : requests ? Direction.REQUEST : Direction.RESPONSE);
             }
         }
-        return of(context, links, effect);
+        return of(context.cluster(), context.mesh(), links, effect);
     }
 
-    private static Optional<Injection> of(FaultContext context, Map<LinkId, Direction> links, LinkEffect effect) {
-        return links.isEmpty() ? Optional.empty() : Optional.of(new LinkInjection(context, links, effect));
+    private static Optional<Injection> of(
+            BrokerCluster cluster, LinkMesh mesh, Map<LinkId, Direction> links, LinkEffect effect) {
+        return links.isEmpty() ? Optional.empty() : Optional.of(new LinkInjection(cluster, mesh, links, effect));
     }
 
     /** What is hit, with the way that suffers. */

@@ -14,6 +14,19 @@ public sealed interface Anchor {
     /** The id of the fault that this one waits for; empty if it waits for none. */
     Optional<String> awaitedFault();
 
+    /** The fault is on before the first node starts, and healed before the workload does; see {@link StartFaults}. */
+    record Start() implements Anchor {
+        @Override
+        public void putInto(Map<String, Object> entry, Duration timeLimit) {
+            entry.put("at", "start");
+        }
+
+        @Override
+        public Optional<String> awaitedFault() {
+            return Optional.empty();
+        }
+    }
+
     /** The clock does; {@code time} counts from the workload's start. */
     record At(Duration time) implements Anchor {
         @Override

@@ -66,7 +66,7 @@ public final class FaultScheduler implements AutoCloseable {
     }
 
     /**
-     * @param schedule the faults
+     * @param schedule the faults; those at the start are left to {@link StartFaults}
      * @param preparation makes them ready to strike when they are due; empty while a role is played by nobody ({@link
      *     FaultContext#prepare})
      * @param roles what conditions about partitions look at
@@ -87,7 +87,8 @@ public final class FaultScheduler implements AutoCloseable {
         this.progress = progress;
         this.elapsed = elapsed;
         this.make = spec -> new ScheduledFault(spec, preparation, log, elapsed, () -> random.of(spec.id()));
-        this.faults = new CopyOnWriteArrayList<>(schedule.stream().map(make).toList());
+        this.faults = new CopyOnWriteArrayList<>(
+                schedule.stream().filter(spec -> !spec.atStart()).map(make).toList());
         this.threads = new ScheduledThreadPoolExecutor(THREADS, task -> {
             Thread thread = new Thread(task, "nemesis");
             thread.setDaemon(true);

@@ -39,6 +39,11 @@ public record FaultSpec(String id, Anchor anchor, Duration lasts, Fault fault, b
         return lasts.equals(TO_THE_END);
     }
 
+    /** Whether it begins with the nodes, before the workload. */
+    public boolean atStart() {
+        return anchor instanceof Anchor.Start;
+    }
+
     /** The same with another beginning. */
     public FaultSpec withAnchor(Anchor newAnchor) {
         return new FaultSpec(id, newAnchor, lasts, fault, optional);

@@ -3,6 +3,7 @@ package io.sunder.harness.nemesis;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
+import io.sunder.harness.fault.LinkFault;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.Mistakes;
 import io.sunder.harness.yaml.Suggestion;
@@ -81,6 +82,7 @@ public final class ScheduleReader {
         }
         mistakes.throwAny();
         checkAwaited(ids);
+        faults.stream().filter(FaultSpec::atStart).forEach(this::requireNotAwaited);
         return faults;
     }
 
@@ -89,7 +91,22 @@ public final class ScheduleReader {
         if (!ids.add(fault.id())) {
             throw item.error("the fault id '" + fault.id() + "' stands twice");
         }
+        if (fault.atStart() && !(fault.fault() instanceof LinkFault link && link.needsNoCluster())) {
+            throw item.error(
+                    "'at: start' is for effects on links between node ids; there are no roles and partitions yet");
+        }
+        if (fault.atStart() && fault.lastsToTheEnd()) {
+            throw item.error("'at: start' needs 'for': the workload begins when the fault is healed");
+        }
         return fault;
+    }
+
+    private void requireNotAwaited(FaultSpec early) {
+        for (YamlValue name : awaited.values()) {
+            if (name.text().equals(early.id())) {
+                throw name.error("'" + early.id() + "' is healed before the workload begins; write 'at: 0s'");
+            }
+        }
     }
 
     private FaultSpec fault(YamlValue item, String standardId) {
@@ -171,6 +188,9 @@ public final class ScheduleReader {
     private Anchor at(YamlValue anchor, Optional<YamlValue> waiting) {
         if (waiting.isPresent()) {
             throw waiting.get().error("belongs to 'after' and 'when'; 'at' waits for nothing");
+        }
+        if (!anchor.isMap() && !anchor.isList() && anchor.text().equals("start")) {
+            return new Anchor.Start();
         }
         if (anchor.duration().compareTo(timeLimit) >= 0) {
             throw anchor.error(

@@ -3,10 +3,12 @@ package io.sunder.harness.run;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.docker.ImageSettings;
+import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.target.Target;
+import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
@@ -109,6 +111,25 @@ public record RunSettings(
                 .withReadyTimeout(readyTimeout)
                 .withJvmOptions(jvmOptions)
                 .withFaultSupport(faultSupport());
+    }
+
+    /**
+     * Said before anything is started.
+     *
+     * @throws ScenarioException if the target can't serve the workload, or a fault leaves the nodes no time to get ready
+     */
+    public void requireRunnable() {
+        RunWorkload.requireServed(scenario);
+        for (FaultSpec fault : scenario.faults()) {
+            if (fault.atStart() && fault.lasts().compareTo(readyTimeout) >= 0) {
+                throw new ScenarioException(
+                        scenario.name(),
+                        0,
+                        0,
+                        "the fault '" + fault.id() + "' takes all of the " + DurationText.format(readyTimeout)
+                                + " in which the cluster has to get ready; shorten it, or raise --ready-timeout");
+            }
+        }
     }
 
     /** What the scenario's faults ask of the nodes. */

@@ -101,7 +101,7 @@ public final class ScenarioRun {
 
     /** The same, with a script that says how long workload and faults go on, and that may strike faults by hand. */
     public Result execute(Instant now, Script script) throws InterruptedException {
-        RunWorkload.requireServed(scenario);
+        settings.requireRunnable();
         RunDirectory directory = RunDirectory.create(settings.store(), scenario.name(), now);
         console.say("run       " + directory.path());
         script.created(directory);
@@ -233,7 +233,8 @@ public final class ScenarioRun {
                         fault -> clock.chance(scenario.seed(), fault.hashCode()));
                 SuspensionDetector suspensions =
                         new SuspensionDetector(journal::nanos, System::currentTimeMillis, clock, journal::suspended)) {
-            suspensions.start();
+            bed.startFaults().tell(journal::fault);
+suspensions.start();
             workload.start();
             nemesis.start();
             script.begun(new LiveRun(
@@ -254,7 +255,8 @@ public final class ScenarioRun {
                 }
                 heal(end, journal);
             } finally {
-                RunDirectory.write(directory.schedule(), schedule.text(nemesis.struck(), length));
+                var struck = Stream.concat(bed.startFaults().struck().stream(), nemesis.struck().stream());
+RunDirectory.write(directory.schedule(), schedule.text(struck.toList(), length));
             }
             end.readAll(scenario.limits().recovery());
             if (stop.isAsked() && !cutShort) {

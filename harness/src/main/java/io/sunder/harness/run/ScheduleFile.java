@@ -88,7 +88,7 @@ public final class ScheduleFile {
         FaultSpec concrete = concrete(fault, planned, limit);
         Map<String, Object> entry =
                 new LinkedHashMap<>(concrete.withoutSecrets().yaml(limit));
-        if (!(planned.anchor() instanceof Anchor.At) || !planned.fault().equals(concrete.fault())) {
+        if (planned.anchor() instanceof Anchor.On || !planned.fault().equals(concrete.fault())) {
             Anchor anchor = within(planned.anchor(), limit);
             FaultSpec words =
                     new FaultSpec(planned.id(), anchor, planned.lasts(), planned.fault(), concrete.optional());
@@ -110,6 +110,14 @@ public final class ScheduleFile {
 
     /** A fault without a witness had no effect: a replay may do without it. */
     private static FaultSpec concrete(StruckFault fault, FaultSpec planned, Duration limit) {
+        if (planned.atStart()) {
+            return new FaultSpec(
+                    planned.id(),
+                    planned.anchor(),
+                    planned.lasts(),
+                    planned.fault(),
+                    planned.optional() || fault.witness().isEmpty());
+        }
         Duration last = limit.minusMillis(1);
         Duration began = fault.began().compareTo(last) < 0 ? fault.began() : last;
         return new FaultSpec(

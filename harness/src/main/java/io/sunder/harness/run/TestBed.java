@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.nemesis.StartFaults;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ProcessCluster;
 import io.sunder.harness.docker.DockerCluster;
@@ -38,7 +39,9 @@ final class TestBed implements AutoCloseable {
     /** Engines that live in containers go with the cluster, so the mesh has to let go of them before. */
     private final boolean meshFirst;
 
-    private TestBed(LinkMesh mesh, BrokerCluster cluster, boolean meshFirst) {
+    private StartFaults startFaults = new StartFaults(List.of(), fault -> Optional.empty());
+
+private TestBed(LinkMesh mesh, BrokerCluster cluster, boolean meshFirst) {
         this.mesh = mesh;
         this.cluster = cluster;
         this.meshFirst = meshFirst;
@@ -57,7 +60,7 @@ final class TestBed implements AutoCloseable {
             if (stop.isAsked()) {
                 throw new Interruption.StoppedException();
             }
-            bed.start(directory, console, clock);
+            bed.start(settings, directory, console, stop, clock);
 bed.setFeatures(settings.scenario().cluster().features());
             return bed;
         } catch (RuntimeException e) {
@@ -116,12 +119,12 @@ bed.setFeatures(settings.scenario().cluster().features());
         }
     }
 
-    private void start(RunDirectory directory, Console console, Clock clock) {
+    private void start(RunSettings settings, RunDirectory directory, Console console, Interruption stop, Clock clock) {
         mesh.add(cluster.links());
         tellEngines(directory.links());
         rehearse();
         long began = clock.nanoTime();
-        cluster.start();
+        startNodes(settings.scenario().faults(), stop);
         double seconds = (clock.nanoTime() - began) / 1e9;
         int connections = cluster.checkMesh().values().stream()
                 .mapToInt(Integer::intValue)
@@ -135,7 +138,19 @@ bed.setFeatures(settings.scenario().cluster().features());
                 connections));
     }
 
-    private void setFeatures(Map<String, Integer> levels) {
+    /** Returns when the nodes serve and the faults of their start are healed. */
+private void startNodes(List<FaultSpec> schedule, Interruption stop) {
+try (StartFaults faults = new StartFaults(schedule, fault -> fault.inject(cluster, mesh))) {
+startFaults = faults;
+faults.begin();
+cluster.start();
+while (!faults.awaitOver(Duration.ofMillis(100))) { if (stop.isAsked()) { throw new Interruption.StoppedException(); } }
+} catch (InterruptedException e) { Thread.currentThread().interrupt(); throw new RunException("interrupted while the nodes started", e); } }
+
+/** What was done to the links while the nodes started. */
+StartFaults startFaults() { return startFaults; }
+
+private void setFeatures(Map<String, Integer> levels) {
 if (levels.isEmpty()) { return; }
 try (ClusterAdmin admin = new ClusterAdmin(directBootstrapServers())) { admin.setFeatures(levels); }
 catch (InterruptedException e) { Thread.currentThread().interrupt(); throw new RunException("interrupted while setting the features " + levels, e); } }

@@ -12,7 +12,10 @@ import io.sunder.harness.fault.FaultContext.Prepared;
 import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.KillFault;
+import io.sunder.harness.fault.LinkFault;
 import io.sunder.harness.fault.Selector;
+import io.sunder.harness.link.Cut;
+import io.sunder.harness.link.Direction;
 import io.sunder.histories.history.FaultEffects;
 import java.time.Duration;
 import java.util.Iterator;
@@ -406,5 +409,39 @@ class FaultSchedulerTest {
                 throw new FaultException("no controller");
             }
         }
+    }
+
+    private static FaultSpec atStart(Duration lasts) {
+        return new FaultSpec(
+                "early",
+                new Anchor.Start(),
+                lasts,
+                LinkFault.fromClients(new Cut(), Direction.BOTH, new Selector.ById(1)));
+    }
+
+    @Test
+    void aFaultAtTheStartIsHealedOnTimeToldLaterAndNotStruckAgain() throws InterruptedException {
+        List<FaultSpec> schedule = List.of(atStart(Duration.ofMillis(50)));
+        fault.bites = true;
+        try (StartFaults early = new StartFaults(schedule, link -> Optional.of(fault))) {
+            early.begin();
+            assertTrue(early.awaitOver(Duration.ofSeconds(20)));
+            early.tell((kind, value) -> events.add(kind + " " + value.get("phase")));
+        }
+        nemesis = nemesis(schedule, (action, chance) -> prepared(fault));
+        nemesis.start();
+        nemesis.healAll();
+
+        assertEquals(List.of("cut begin", "cut witness", "cut end"), events);
+        assertEquals(List.of("begin", "heal"), fault.calls);
+    }
+
+    @Test
+    void aFaultAtTheStartIsOnAtOnceAndHealedIfTheStartFails() {
+        try (StartFaults early = new StartFaults(List.of(atStart(FOR_EVER)), link -> Optional.of(fault))) {
+            early.begin();
+            assertEquals(List.of("begin"), fault.calls);
+        }
+        assertEquals(List.of("begin", "heal"), fault.calls);
     }
 }
