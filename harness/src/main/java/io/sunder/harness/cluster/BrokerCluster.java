@@ -91,9 +91,19 @@ public abstract class BrokerCluster implements AutoCloseable {
         }
         try {
             nodes.values().parallelStream().forEach(ClusterNode::start);
-            readiness(nodes.values()).await("the cluster is not ready", spec.readyTimeout());
+            awaitReady();
         } catch (RuntimeException e) {
             close();
+            throw e;
+        }
+    }
+
+    private void awaitReady() {
+        try {
+            readiness(nodes.values()).await("the cluster is not ready", spec.readyTimeout());
+        } catch (NeverReadyException e) {
+            // If the link engine has died meanwhile, no node is to blame.
+            requireLinks();
             throw e;
         }
     }

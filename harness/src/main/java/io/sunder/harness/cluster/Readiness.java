@@ -37,7 +37,8 @@ final class Readiness {
      * Returns when nothing is missing.
      *
      * @param failure what a failure's message begins with
-     * @throws ClusterException as soon as a node has ended, or at the deadline
+     * @throws ClusterException as soon as a node has ended
+     * @throws NeverReadyException at the deadline
      */
     void await(String failure, Duration limit) {
         List<Node> members = nodes.stream().map(ClusterNode::node).toList();
@@ -51,7 +52,7 @@ final class Readiness {
                             },
                             ASK_EVERY);
             if (!held) {
-                throw new ClusterException(failure + " after " + limit.toMillis() + " ms: " + what() + "; " + logs());
+                throw new NeverReadyException(failure + " after " + limit.toMillis() + " ms: " + what(), logs());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

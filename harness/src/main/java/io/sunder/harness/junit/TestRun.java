@@ -66,6 +66,9 @@ final class TestRun implements Script, AutoCloseable {
         try {
             result.complete(new io.sunder.harness.run.ScenarioRun(settings, silent, stop, Clock.system())
                     .execute(Instant.now(), this));
+            // A cluster that never got ready has a verdict, but no workload to wait for.
+            live.completeExceptionally(new IllegalStateException(
+                    String.join("; ", result.join().verdict().unknown())));
         } catch (InterruptedException | RuntimeException | Error e) {
             live.completeExceptionally(e);
             result.completeExceptionally(e);

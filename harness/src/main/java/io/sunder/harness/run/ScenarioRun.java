@@ -111,6 +111,8 @@ public final class ScenarioRun {
         try {
             try (TestBed bed = setUp(directory)) {
                 experiment(bed, directory, script);
+            } catch (FailedStartException e) {
+                e.record(settings, directory, console, clock);
             } catch (StoppedException e) {
                 condense(directory, List.of());
                 throw e;
@@ -234,7 +236,7 @@ public final class ScenarioRun {
                 SuspensionDetector suspensions =
                         new SuspensionDetector(journal::nanos, System::currentTimeMillis, clock, journal::suspended)) {
             bed.startFaults().tell(journal::fault);
-suspensions.start();
+            suspensions.start();
             workload.start();
             nemesis.start();
             script.begun(new LiveRun(
@@ -256,7 +258,7 @@ suspensions.start();
                 heal(end, journal);
             } finally {
                 var struck = Stream.concat(bed.startFaults().struck().stream(), nemesis.struck().stream());
-RunDirectory.write(directory.schedule(), schedule.text(struck.toList(), length));
+                RunDirectory.write(directory.schedule(), schedule.text(struck.toList(), length));
             }
             end.readAll(scenario.limits().recovery());
             if (stop.isAsked() && !cutShort) {

@@ -1,7 +1,7 @@
 package io.sunder.harness.run;
 
-import io.sunder.harness.nemesis.StartFaults;
 import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.cluster.NeverReadyException;
 import io.sunder.harness.cluster.ProcessCluster;
 import io.sunder.harness.docker.DockerCluster;
 import io.sunder.harness.evidence.ServerLogs.LogPositions;
@@ -13,6 +13,7 @@ import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.link.OnFrames;
 import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.nemesis.StartFaults;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.ClusterException;
@@ -41,7 +42,7 @@ final class TestBed implements AutoCloseable {
 
     private StartFaults startFaults = new StartFaults(List.of(), fault -> Optional.empty());
 
-private TestBed(LinkMesh mesh, BrokerCluster cluster, boolean meshFirst) {
+    private TestBed(LinkMesh mesh, BrokerCluster cluster, boolean meshFirst) {
         this.mesh = mesh;
         this.cluster = cluster;
         this.meshFirst = meshFirst;
@@ -61,7 +62,7 @@ private TestBed(LinkMesh mesh, BrokerCluster cluster, boolean meshFirst) {
                 throw new Interruption.StoppedException();
             }
             bed.start(settings, directory, console, stop, clock);
-bed.setFeatures(settings.scenario().cluster().features());
+            bed.setFeatures(settings.scenario().cluster().features());
             return bed;
         } catch (RuntimeException e) {
             try {
@@ -139,23 +140,42 @@ bed.setFeatures(settings.scenario().cluster().features());
     }
 
     /** Returns when the nodes serve and the faults of their start are healed. */
-private void startNodes(List<FaultSpec> schedule, Interruption stop) {
-try (StartFaults faults = new StartFaults(schedule, fault -> fault.inject(cluster, mesh))) {
-startFaults = faults;
-faults.begin();
-cluster.start();
-while (!faults.awaitOver(Duration.ofMillis(100))) { if (stop.isAsked()) { throw new Interruption.StoppedException(); } }
-} catch (InterruptedException e) { Thread.currentThread().interrupt(); throw new RunException("interrupted while the nodes started", e); } }
+    private void startNodes(List<FaultSpec> schedule, Interruption stop) {
+        try (StartFaults faults = new StartFaults(schedule, fault -> fault.inject(cluster, mesh))) {
+            startFaults = faults;
+            faults.begin();
+            cluster.start();
+            while (!faults.awaitOver(Duration.ofMillis(100))) {
+                if (stop.isAsked()) {
+                    throw new Interruption.StoppedException();
+                }
+            }
+        } catch (NeverReadyException e) {
+            throw new FailedStartException(e, startFaults);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RunException("interrupted while the nodes started", e);
+        }
+    }
 
-/** What was done to the links while the nodes started. */
-StartFaults startFaults() { return startFaults; }
+    /** What was done to the links while the nodes started. */
+    StartFaults startFaults() {
+        return startFaults;
+    }
 
-private void setFeatures(Map<String, Integer> levels) {
-if (levels.isEmpty()) { return; }
-try (ClusterAdmin admin = new ClusterAdmin(directBootstrapServers())) { admin.setFeatures(levels); }
-catch (InterruptedException e) { Thread.currentThread().interrupt(); throw new RunException("interrupted while setting the features " + levels, e); } }
+    private void setFeatures(Map<String, Integer> levels) {
+        if (levels.isEmpty()) {
+            return;
+        }
+        try (ClusterAdmin admin = new ClusterAdmin(directBootstrapServers())) {
+            admin.setFeatures(levels);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RunException("interrupted while setting the features " + levels, e);
+        }
+    }
 
-/** For whoever wants to look at links or change them by hand; a line for each engine. */
+    /** For whoever wants to look at links or change them by hand; a line for each engine. */
     private void tellEngines(Path file) {
         String lines = mesh.engines().stream().map(engine -> engine + "\n").collect(Collectors.joining());
         try {

@@ -56,26 +56,19 @@ public final class BrokerProbe {
      * takes part in the quorum. A broker that lists itself serves: it opens its listeners only once it is unfenced.
      */
     static Optional<Target.NotReady> missing(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
-        Set<Integer> brokers = ids(nodes, Node::isBroker);
+        Function<Node, BrokerProbe> probe = node -> new BrokerProbe(listener.apply(node), ANSWER_WITHIN_MS);
+        List<Node> brokers = nodes.stream().filter(Node::isBroker).toList();
+        Optional<Target.NotReady> broker = missingBroker(brokers, listener, probe.andThen(BrokerProbe::knownBrokers));
         Set<Integer> controllers = ids(nodes, node -> !node.isBroker());
-        Set<Integer> voters = Set.of();
-        for (Node node : nodes) {
-            if (node.isBroker()) {
-                InetSocketAddress address = listener.apply(node);
-                BrokerProbe probe = new BrokerProbe(address, ANSWER_WITHIN_MS);
-                Optional<Set<Integer>> known = probe.knownBrokers();
-                if (known.filter(ids -> ids.containsAll(brokers)).isEmpty()) {
-                    String what = known.map(ids -> " knows only the brokers " + ids + " of " + brokers)
-                            .orElse(" doesn't answer at " + address);
-                    return Optional.of(new Target.NotReady(node, node + what));
-                }
-                // A single controller has unfenced the brokers.
-                if (controllers.size() > 1 && voters.isEmpty()) {
-                    voters = probe.liveVoters().orElse(Set.of());
-                }
-            }
+        // A single controller has unfenced the brokers.
+        if (broker.isPresent() || controllers.size() <= 1) {
+            return broker;
         }
-        Set<Integer> live = controllers.size() > 1 ? voters : controllers;
+        Set<Integer> live = brokers.stream()
+                .map(node -> probe.apply(node).liveVoters().orElse(Set.of()))
+                .filter(voters -> !voters.isEmpty())
+                .findFirst()
+                .orElse(Set.of());
         return nodes.stream()
                 .filter(node -> !node.isBroker() && !live.contains(node.id()))
                 .findFirst()
@@ -83,6 +76,27 @@ public final class BrokerProbe {
                         absent,
                         absent + " takes no part in the quorum; those of " + controllers + " that do: "
                                 + (live.isEmpty() ? "unknown, since no broker could tell" : live)));
+    }
+
+    /** A broker that doesn't serve is to blame before those that miss it. If all serve, it is the one that knows too few. */
+    static Optional<Target.NotReady> missingBroker(
+            List<Node> brokers,
+            Function<Node, InetSocketAddress> listener,
+            Function<Node, Optional<Set<Integer>>> knownBy) {
+        Set<Integer> all = ids(brokers, Node::isBroker);
+        Optional<Target.NotReady> behind = Optional.empty();
+        for (Node node : brokers) {
+            Optional<Set<Integer>> known = knownBy.apply(node);
+            if (known.isEmpty()) {
+                return Optional.of(new Target.NotReady(node, node + " doesn't answer at " + listener.apply(node)));
+            }
+            if (!known.get().contains(node.id())
+                    || (behind.isEmpty() && !known.get().containsAll(all))) {
+                behind = Optional.of(
+                        new Target.NotReady(node, node + " knows only the brokers " + known.get() + " of " + all));
+            }
+        }
+        return behind;
     }
 
     private static Set<Integer> ids(Collection<Node> nodes, Predicate<Node> wanted) {

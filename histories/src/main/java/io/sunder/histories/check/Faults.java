@@ -23,7 +23,8 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>A row {@code recovery} with {@code {"phase":"note","problems":["broker-2 ended by itself"]}} is no fault: it tells
  * what was still wrong before the final read. A row {@code stopped} of the same form tells that somebody ended the run
- * early. A row {@code harness} with {@code from} and {@code to} tells that the harness itself stood still.
+ * early, and {@code never-ready} that the cluster did not start to serve.
+ * A row {@code harness} with {@code from} and {@code to} tells that the harness itself stood still.
  */
 public final class Faults {
     /**
@@ -96,6 +97,8 @@ public final class Faults {
     private static final String RECOVERY = "recovery";
 
     private static final String STOPPED = "stopped";
+
+    private static final String NEVER_READY = "never-ready";
     /** Kind of the row that tells that the harness itself stood still. */
     private static final String HARNESS = "harness";
     /** So long after the heal a client may learn that it was taken for dead. */
@@ -107,6 +110,7 @@ public final class Faults {
     private final Map<String, Integer> unpaired = new LinkedHashMap<>();
     private final List<String> recoveryProblems = new ArrayList<>();
     private final List<String> stopped = new ArrayList<>();
+    private final List<String> neverReady = new ArrayList<>();
     private final List<Standstill> standstills = new ArrayList<>();
 
     /**
@@ -127,6 +131,10 @@ public final class Faults {
             words(value.path("problems")).stream()
                     .filter(problem -> !problem.isBlank())
                     .forEach((event.f().equals(STOPPED) ? stopped : recoveryProblems)::add);
+            return false;
+        }
+        if (event.f().equals(NEVER_READY)) {
+            neverReady.addAll(words(value.path("problems")));
             return false;
         }
         if (event.f().equals(HARNESS) && value.path("from").isIntegralNumber()) {
@@ -260,6 +268,11 @@ public final class Faults {
     /** What was still wrong with the cluster before the final read. */
     public List<String> recoveryProblems() {
         return List.copyOf(recoveryProblems);
+    }
+
+    /** What was missing of a cluster that never got ready. */
+    List<String> neverReady() {
+        return List.copyOf(neverReady);
     }
 
     /** When the harness itself stood still. */

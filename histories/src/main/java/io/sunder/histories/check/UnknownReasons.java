@@ -36,6 +36,10 @@ final class UnknownReasons {
     }
 
     static List<String> of(HistoryIndex history, List<Findings> findings) {
+        if (!history.faults().neverReady().isEmpty()) {
+            // That nothing was sent or read follows from it.
+            return new ArrayList<>(history.faults().neverReady());
+        }
         UnknownReasons unknown = new UnknownReasons(history);
         history.summary().cutOff().ifPresent(reason -> unknown.reasons.add("the history is cut off: " + reason));
         unknown.traffic();
@@ -97,8 +101,10 @@ final class UnknownReasons {
                 history.faults().all().stream().filter(RecordedFault::optional).toList();
         long seen =
                 optional.stream().filter(fault -> fault.witness().isPresent()).count();
-        boolean singleMiss = optional.size() - seen == 1 && history.faults().all().stream().anyMatch(fault -> fault.witness().isPresent());
-if (2 * seen < optional.size() && !singleMiss) {
+        boolean singleMiss = optional.size() - seen == 1
+                && history.faults().all().stream()
+                        .anyMatch(fault -> fault.witness().isPresent());
+        if (2 * seen < optional.size() && !singleMiss) {
             reasons.add("vacuous: only " + seen + " of " + optional.size()
                     + " optional faults show a sign of having taken effect, at least half were expected");
         }

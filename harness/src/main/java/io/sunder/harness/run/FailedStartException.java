@@ -1,0 +1,51 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.NeverReadyException;
+import io.sunder.harness.evidence.ServerLogs;
+import io.sunder.harness.nemesis.StartFaults;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.target.ClusterException;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.workloads.client.Clock;
+import java.util.List;
+import java.util.Map;
+
+/** A run whose cluster never got ready. No client has worked, but its folder has a history that says so, the nodes' log lines and a schedule. */
+final class FailedStartException extends ClusterException {
+    private static final long serialVersionUID = 1L;
+
+    private final String summary;
+    private final transient StartFaults faults;
+
+    FailedStartException(NeverReadyException cause, StartFaults faults) {
+        super(cause.getMessage(), cause);
+        this.summary = cause.summary();
+        this.faults = faults;
+    }
+
+    /** Writes the run's files, so that it can be checked, shown and replayed like any other. */
+    void record(RunSettings settings, RunDirectory directory, Console console, Clock clock) {
+        Scenario scenario = settings.scenario();
+        ClusterSpec cluster = settings.cluster();
+        HistoryHeader header = RunHeader.of(scenario, directory, Map.of(), false);
+        try (RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
+            faults.tell(journal::fault);
+            console.say("note      " + getMessage());
+            journal.note("never-ready", List.of(summary));
+            new ServerLogs(
+                            directory.path(),
+                            new ServerLogs.LogPositions(directory.path(), cluster.nodes()),
+                            cluster.target().logPatterns(),
+                            journal.started(),
+                            false,
+                            (key, row) -> {})
+                    .look(journal.elapsed());
+        }
+        RunDirectory.write(
+                directory.schedule(),
+                new ScheduleFile(settings, key -> List.of())
+                        .text(faults.struck(), scenario.limits().time()));
+    }
+}

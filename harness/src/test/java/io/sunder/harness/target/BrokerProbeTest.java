@@ -1,0 +1,32 @@
+package io.sunder.harness.target;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class BrokerProbeTest {
+    private static Optional<Integer> blamed(Map<Integer, Set<Integer>> answers) {
+        return BrokerProbe.missingBroker(
+                        List.of(Node.broker(1), Node.broker(2)),
+                        node -> new InetSocketAddress(9092),
+                        node -> Optional.ofNullable(answers.get(node.id())))
+                .map(missing -> missing.node().id());
+    }
+
+    @Test
+    void blamesTheBrokerThatIsMissingAndNotTheOneThatMissesIt() {
+        assertEquals(Optional.of(2), blamed(Map.of(1, Set.of(1))));
+        assertEquals(Optional.of(2), blamed(Map.of(1, Set.of(1), 2, Set.of(1))));
+    }
+
+    @Test
+    void waitsUntilAllKnowEachOther() {
+        assertEquals(Optional.of(1), blamed(Map.of(1, Set.of(1), 2, Set.of(1, 2))));
+        assertEquals(Optional.empty(), blamed(Map.of(1, Set.of(1, 2), 2, Set.of(1, 2))));
+    }
+}
