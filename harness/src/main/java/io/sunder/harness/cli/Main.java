@@ -23,6 +23,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = {"Tests whether Apache Kafka keeps its guarantees when networks, nodes and disks fail.", ""},
         subcommands = {
             RunCommand.class,
+            ScenarioCommand.class,
             CampaignCommand.class,
             HuntCommand.class,
             ReplayCommand.class,

@@ -124,7 +124,7 @@ final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        String text = text();
+        String text = text(scenario);
         Scenario asWritten = ScenarioFile.parse(scenario, text, overrides::over);
         Scenario wanted = overrides.over(asWritten).withSeed(seed.orElse(asWritten.seed()));
         RunSettings settings =
@@ -135,6 +135,7 @@ final class RunCommand implements Callable<Integer> {
             throw new ParameterException(command.commandLine(), e.getMessage(), e);
         }
         if (print) {
+            settings.requireRunnable();
             // Only the text itself has its author's comments.
             System.out.print(describes(text, wanted) ? text : ScenarioWriter.text(wanted));
             return ExitCode.VALID;
@@ -234,7 +235,7 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** A name that is a file is that file; otherwise it is one of the library's. */
-    private String text() {
+    static String text(String scenario) {
         Path file = Path.of(scenario);
         Optional<String> ofLibrary = ScenarioLibrary.text(scenario);
         if (Files.isRegularFile(file) || (Files.exists(file) && ofLibrary.isEmpty())) {

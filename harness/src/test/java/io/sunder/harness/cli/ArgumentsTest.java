@@ -1,5 +1,7 @@
 package io.sunder.harness.cli;
 
+import java.io.IOException;
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -222,4 +224,15 @@ class ArgumentsTest {
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
         assertEquals(ended, sunder(line.replace("NAME", old).split(" ")));
     }
+
+@Test void checksEveryScenarioThoughOneHasAMistake() throws IOException {
+Path node = Files.writeString(folder.resolve("node.yaml"), "{name: a, faults: [{at: 1s, kill: 7}]}");
+Path target = Files.writeString(folder.resolve("target.yaml"), "{name: b, target: kafak}");
+
+Ended ended = sunder("scenario", "check", node.toString(), target.toString(), "quickstart");
+
+assertEquals(ExitCode.USAGE, ended.exitCode(), ended.output());
+for (String words : List.of("node.yaml:1:", "there is no node 7", "unknown target", "quickstart: ok")) { assertTrue(ended.output().contains(words), ended.output()); }
+assertEquals(ExitCode.VALID, sunder("scenario", "check", "quickstart").exitCode());
+assertEquals(ExitCode.USAGE, sunder("scenario").exitCode()); }
 }
