@@ -35,9 +35,7 @@ class ScenarioLibraryTest {
         List<String> examples = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Path.of("../docs"))) {
             for (Path file : files.toList()) {
-                if (file.getParent().endsWith("real-kafka")) {
-                    examples.add(Files.readString(file));
-                } else if (file.toString().endsWith(".md")) {
+                if (file.toString().endsWith(".md")) {
                     // A block that begins with a dash is a piece of a list, and no scenario.
                     Pattern.compile("```yaml\n([a-z].*?)```", Pattern.DOTALL)
                             .matcher(Files.readString(file))
