@@ -25,10 +25,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Runs a defect's scenario with the defect and without, and judges both; the folders of right runs are removed.
+ * Runs a defect's scenario with the defect and without, or a real bug's on a version with it and without, and judges both;
+ * the folders of right runs are removed.
  */
 public final class DefectTrials {
     private static final Duration READY = Duration.ofSeconds(60);
@@ -52,10 +54,30 @@ public final class DefectTrials {
      * Runs the scenario once, with the defect or without. May be called by several threads.
      */
     public Trial trial(PlantedDefect defect, boolean planted) throws InterruptedException {
+        Optional<String> text = defect.scenarioText();
+        if (text.isEmpty()) {
+            return new Trial(
+                    planted ? Mark.MISSED : Mark.UNPROVEN, "the library has no scenario " + defect.scenario(), 0);
+        }
+        return trial(List.of(defect.anomaly()), planted, () -> settings(defect, planted, text.get()));
+    }
+
+    /** The same for a bug of a release, on the affected version or on the other. */
+    public Trial trial(RealBug bug, boolean affected, long seed) throws InterruptedException {
+        Scenario scenario = bug.scenario(affected).withSeed(seed);
+        Path folder = store.resolve(affected ? "with" : "without");
+        return trial(
+                bug.anomalies(),
+                affected,
+                () -> new RunSettings(scenario, bug.scenarioText(), folder, new LinkEngine.Fitting(), READY));
+    }
+
+    private Trial trial(List<String> anomalies, boolean planted, Supplier<RunSettings> settings)
+            throws InterruptedException {
         long begun = System.nanoTime();
-        Ended ended = run(defect, planted);
+        Ended ended = run(anomalies.get(0), settings);
         Mark mark = ended.verdict()
-                .map(verdict -> mark(defect, planted, verdict))
+                .map(verdict -> mark(anomalies, planted, verdict))
                 .orElse(planted ? Mark.MISSED : Mark.UNPROVEN);
         if (mark == Mark.RIGHT) {
             ended.cleanUp().run();
@@ -63,27 +85,21 @@ public final class DefectTrials {
         return new Trial(mark, ended.text(), (System.nanoTime() - begun) / 1e9);
     }
 
-    private static Mark mark(PlantedDefect defect, boolean planted, Verdict verdict) {
+    private static Mark mark(List<String> anomalies, boolean planted, Verdict verdict) {
         if (planted) {
-            return finds(defect.anomaly(), verdict) ? Mark.RIGHT : Mark.MISSED;
+            return anomalies.stream().anyMatch(anomaly -> finds(anomaly, verdict)) ? Mark.RIGHT : Mark.MISSED;
         }
-        if (isFalseAlarm(defect.anomaly(), verdict)) {
+        if (anomalies.stream().anyMatch(anomaly -> isFalseAlarm(anomaly, verdict))) {
             return Mark.FALSE_ALARM;
         }
         return verdict.outcome() == Outcome.VALID ? Mark.RIGHT : Mark.UNPROVEN;
     }
 
-    private Ended run(PlantedDefect defect, boolean planted) throws InterruptedException {
-        Optional<String> text = defect.scenarioText();
-        if (text.isEmpty()) {
-            return new Ended(Optional.empty(), "the library has no scenario " + defect.scenario(), () -> {});
-        }
+    private Ended run(String anomaly, Supplier<RunSettings> settings) throws InterruptedException {
         try {
-            ScenarioRun.Result result = runs.execute(settings(defect, planted, text.get()));
+            ScenarioRun.Result result = runs.execute(settings.get());
             return new Ended(
-                    Optional.of(result.verdict()),
-                    phrase(defect.anomaly(), result.verdict()),
-                    result.directory()::delete);
+                    Optional.of(result.verdict()), phrase(anomaly, result.verdict()), result.directory()::delete);
         } catch (RunException
                 | ClusterException
                 | LinkException

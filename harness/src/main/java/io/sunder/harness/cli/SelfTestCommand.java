@@ -5,6 +5,7 @@ import io.sunder.harness.campaign.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.campaign.DefectResult;
 import io.sunder.harness.campaign.DefectResult.Trial;
 import io.sunder.harness.campaign.DefectTrials;
+import io.sunder.harness.campaign.RealBug;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.OngoingRuns;
 import io.sunder.histories.selftest.ConfusionMatrix;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -42,6 +44,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  sunder selftest --jobs 2",
             "  sunder selftest --only KIP-101,KIP-207 --json | tail -n 1 | jq .",
+            "  sunder selftest --real --times 10 --only KAFKA-20734",
             "  sunder selftest --histories",
             "  sunder selftest --histories --count 10000 --seed 7 --json | jq .diagonal",
             "",
@@ -57,10 +60,21 @@ final class SelfTestCommand implements Callable<Integer> {
     private boolean histories;
 
     @Option(
+            names = "--real",
+            description = "Run the known bugs of released Kafka, each on a version with the bug and on one without.")
+    private boolean real;
+
+    @Option(
+            names = "--times",
+            paramLabel = "N",
+            description = "With --real: runs on each version, with seeds from --seed on (default: 1).")
+    private Optional<Integer> times = Optional.empty();
+
+    @Option(
             names = "--only",
             paramLabel = "DEFECT",
             split = ",",
-            description = "Only these defects, with commas between.")
+            description = "Only these defects or real bugs, with commas between.")
     private List<String> only = new ArrayList<>();
 
     @Option(
@@ -96,6 +110,12 @@ final class SelfTestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (real) {
+            return realBugs();
+        }
+        if (times.isPresent()) {
+            throw new ParameterException(command.commandLine(), "--times belongs to --real");
+        }
         if (!histories) {
             return defects();
         }
@@ -113,6 +133,25 @@ final class SelfTestCommand implements Callable<Integer> {
         } finally {
             Files.deleteIfExists(work);
         }
+    }
+
+    private int realBugs() throws InterruptedException {
+        if (histories || jobs != 1) {
+            throw new ParameterException(command.commandLine(), "--real takes neither --histories nor --jobs");
+        }
+        int runs = times.orElse(1);
+        if (runs < 1) {
+            throw new ParameterException(command.commandLine(), "--times must be at least 1, not " + runs);
+        }
+        List<RealBug> bugs;
+        try {
+            bugs = only.isEmpty()
+                    ? RealBug.ALL
+                    : only.stream().map(RealBug::find).distinct().toList();
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(command.commandLine(), e.getMessage(), e);
+        }
+        return new RealBugRuns(keep, seed, runs).run(bugs, json);
     }
 
     private int defects() throws InterruptedException {

@@ -1,7 +1,5 @@
 package io.sunder.harness.cli;
 
-import java.io.IOException;
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -68,6 +68,10 @@ class ArgumentsTest {
             selftest --only nope                  | no defect 'nope'; 'sunder list defects' shows all
             selftest --jobs 0                     | --jobs must be at least 1, not 0
             selftest --histories --only KIP-101   | --only names defects; --histories has none
+            selftest --real --only KIP-101        | no real bug 'KIP-101'; known: KAFKA-20734
+            selftest --real --times 0             | --times must be at least 1, not 0
+            selftest --real --histories           | --real takes neither --histories nor --jobs
+            selftest --times 2                    | --times belongs to --real
             run --property listeners=x            | the property listeners can't be set
             run --property ssl.key.password=[hidden] | ssl.key.password (--property ssl.key.password=VALUE
             run --property foo                    | 'foo' gives no value to a name; NAME=VALUE was expected
@@ -225,14 +229,18 @@ class ArgumentsTest {
         assertEquals(ended, sunder(line.replace("NAME", old).split(" ")));
     }
 
-@Test void checksEveryScenarioThoughOneHasAMistake() throws IOException {
-Path node = Files.writeString(folder.resolve("node.yaml"), "{name: a, faults: [{at: 1s, kill: 7}]}");
-Path target = Files.writeString(folder.resolve("target.yaml"), "{name: b, target: kafak}");
+    @Test
+    void checksEveryScenarioThoughOneHasAMistake() throws IOException {
+        Path node = Files.writeString(folder.resolve("node.yaml"), "{name: a, faults: [{at: 1s, kill: 7}]}");
+        Path target = Files.writeString(folder.resolve("target.yaml"), "{name: b, target: kafak}");
 
-Ended ended = sunder("scenario", "check", node.toString(), target.toString(), "quickstart");
+        Ended ended = sunder("scenario", "check", node.toString(), target.toString(), "quickstart");
 
-assertEquals(ExitCode.USAGE, ended.exitCode(), ended.output());
-for (String words : List.of("node.yaml:1:", "there is no node 7", "unknown target", "quickstart: ok")) { assertTrue(ended.output().contains(words), ended.output()); }
-assertEquals(ExitCode.VALID, sunder("scenario", "check", "quickstart").exitCode());
-assertEquals(ExitCode.USAGE, sunder("scenario").exitCode()); }
+        assertEquals(ExitCode.USAGE, ended.exitCode(), ended.output());
+        for (String words : List.of("node.yaml:1:", "there is no node 7", "unknown target", "quickstart: ok")) {
+            assertTrue(ended.output().contains(words), ended.output());
+        }
+        assertEquals(ExitCode.VALID, sunder("scenario", "check", "quickstart").exitCode());
+        assertEquals(ExitCode.USAGE, sunder("scenario").exitCode());
+    }
 }
