@@ -108,7 +108,7 @@ class ArgumentsTest {
             run --target kafka:3.8.1              | Sunder needs Kafka 3.9 or later
             campaign quickstart --target kafka:3.8.1 | Sunder needs Kafka 3.9 or later
             list everything                       | 'everything' can't be listed
-            runn                                  | Did you mean: sunder run?
+            runn                                  | Did you mean: sunder run or sunder hunt?
             """)
     void refusesWithOneLineThatSaysWhy(String arguments, String words) {
         Ended ended = sunder(arguments.split(" "));
