@@ -19,6 +19,7 @@ time-limit: 18s
 faults:
   - {id: leader-stands-still, at: 1s, pause: leader(orders-0), for: 4s}
   # At 4 s the other one leads. It may not yet tell the controller that the follower is back.
-  - {id: return-held, at: 4s, hold: {from: leader(orders-0), to: controller, api: AlterPartition, message: request, count: all}, for: 5s}
+  # The controller is named by id: the question for its role may go to the paused broker, and be answered too late.
+  - {id: return-held, at: 4s, hold: {from: leader(orders-0), to: 101, api: AlterPartition, message: request, count: all}, for: 5s}
   - {id: fetch-held, at: 8500ms, hold: {from: followers(orders-0), to: leader(orders-0), api: Fetch, message: response, partition: orders-0}, for: 5s}
 expect: valid
