@@ -1,9 +1,7 @@
 package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.CaseResult.Meaning;
-import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -12,12 +10,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * How each scenario did night by night: {@value #FILE} in a campaign's folder. A campaign takes over the nights of the one that it is
@@ -37,10 +32,6 @@ public record Nights(List<NightResult> earlier, List<NightResult> own) {
      * @param unknown runs without a verdict, harness errors among them
      */
     public record NightResult(Instant at, String scenario, int ok, int failed, int unknown) {
-        public NightResult {
-            Objects.requireNonNull(at, "at");
-            Objects.requireNonNull(scenario, "scenario");
-        }
 
         LocalDate date() {
             return LocalDate.ofInstant(at, ZoneOffset.UTC);
@@ -58,18 +49,11 @@ public record Nights(List<NightResult> earlier, List<NightResult> own) {
      * @throws RunException if it can't be read
      */
     public static Nights read(Path folder) {
-        Path file = folder.resolve(FILE);
-        try {
-            return Files.exists(file)
-                    ? JsonMapper.shared().readValue(file, Nights.class)
-                    : new Nights(List.of(), List.of());
-        } catch (JacksonException e) {
-            throw new RunException(file + " can't be read; remove it, and the grid of nights begins again", e);
-        }
+        return JsonFile.read(folder.resolve(FILE), Nights.class).orElse(new Nights(List.of(), List.of()));
     }
 
     public void write(Path folder) {
-        RunDirectory.write(folder.resolve(FILE), JsonMapper.shared().writeValueAsString(this) + "\n");
+        JsonFile.write(folder.resolve(FILE), this);
     }
 
     /** For a folder whose results are forgotten: they are an earlier night now. */

@@ -1,5 +1,6 @@
 package io.sunder.harness.hunt;
 
+import io.sunder.harness.campaign.JsonFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,7 +34,7 @@ final class Corpus {
     /** @throws RunException if the folder has one that can't be read */
     Corpus(Path folder) {
         file = folder.resolve("corpus.json");
-        HuntFiles.read(file, Learned.class).ifPresent(learned -> {
+        JsonFile.read(file, Learned.class).ifPresent(learned -> {
             counts.putAll(learned.counts);
             plans.addAll(learned.plans);
         });
@@ -95,6 +96,6 @@ final class Corpus {
     }
 
     synchronized void save() {
-        HuntFiles.write(file, new Learned(counts, plans));
+        JsonFile.write(file, new Learned(counts, plans));
     }
 }

@@ -6,6 +6,7 @@ import io.sunder.harness.campaign.CampaignPlan.CaseKey;
 import io.sunder.harness.campaign.CampaignReport;
 import io.sunder.harness.campaign.CaseResult;
 import io.sunder.harness.campaign.CaseResult.Ending;
+import io.sunder.harness.campaign.JsonFile;
 import io.sunder.harness.campaign.ResultFile;
 import io.sunder.harness.campaign.RunFolders;
 import io.sunder.harness.cluster.DirectoryTree;
@@ -84,7 +85,7 @@ public final class Hunt {
         this.console = console;
         results = new ResultFile(settings.folder());
         folders = new RunFolders(settings.folder().resolve("runs"));
-        Optional<HuntState> state = HuntFiles.read(settings.folder().resolve(STATE), HuntState.class);
+        Optional<HuntState> state = JsonFile.read(settings.folder().resolve(STATE), HuntState.class);
         folders.requireOwn(state.isPresent());
         if (state.isEmpty()
                 && (results.exists() || Files.exists(settings.folder().resolve(CLUSTERS)))) {
@@ -251,7 +252,7 @@ public final class Hunt {
     }
 
     private synchronized void save() {
-        HuntFiles.write(
+        JsonFile.write(
                 settings.folder().resolve(STATE), new HuntState(episodes, seconds(), lastNew, vacuous, findings));
     }
 

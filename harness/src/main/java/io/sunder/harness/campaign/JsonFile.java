@@ -1,4 +1,4 @@
-package io.sunder.harness.hunt;
+package io.sunder.harness.campaign;
 
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
@@ -9,15 +9,20 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a hunt keeps between its calls, as JSON; each file is replaced at once. */
-final class HuntFiles {
+/** What campaigns and hunts keep between their calls, as JSON; each file is replaced at once. */
+public final class JsonFile {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
 
-    private HuntFiles() {}
+    private JsonFile() {}
 
-    static <T> Optional<T> read(Path file, Class<T> type) {
+    /**
+     * Empty if there is no such file.
+     *
+     * @throws RunException if it can't be read
+     */
+    public static <T> Optional<T> read(Path file, Class<T> type) {
         try {
             return Files.exists(file) ? Optional.of(JSON.readValue(file, type)) : Optional.empty();
         } catch (JacksonException e) {
@@ -25,7 +30,7 @@ final class HuntFiles {
         }
     }
 
-    static void write(Path file, Object value) {
+    public static void write(Path file, Object value) {
         RunDirectory.write(file, JSON.writeValueAsString(value) + "\n");
     }
 }
