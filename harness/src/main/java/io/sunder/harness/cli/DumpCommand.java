@@ -6,7 +6,6 @@ import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.Extent.OffsetRange;
-import io.sunder.histories.verdict.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,6 +147,6 @@ final class DumpCommand implements Callable<Integer> {
     }
 
     private ParameterException wrong(String words) {
-        return new ParameterException(command.commandLine(), Printable.line(words));
+        return new ParameterException(command.commandLine(), words);
     }
 }

@@ -7,7 +7,6 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryRecorder.HistoryWriteException;
-import io.sunder.histories.verdict.Printable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -92,7 +91,7 @@ public final class Main implements Runnable {
     static CommandLine commandLine() {
         Main main = new Main();
         CommandLine command = new CommandLine(main);
-        command.setExecutionExceptionHandler((error, line, parsed) -> main.report(error, line));
+        command.setExecutionExceptionHandler((error, line, parsed) -> main.report(error));
         command.setParameterExceptionHandler(Main::usage);
         Converters.register(command);
         command.setUsageHelpAutoWidth(true);
@@ -105,32 +104,30 @@ public final class Main implements Runnable {
         CommandLine.usage(this, System.out);
     }
 
-    private int report(Exception error, CommandLine line) {
+    private int report(Exception error) {
         if (debug) {
-            error.printStackTrace(line.getErr());
+            error.printStackTrace(System.err);
         }
         if (error instanceof ScenarioException || error instanceof HistoryException) {
-            line.getErr().println(Printable.lines("sunder: " + error.getMessage(), false));
+            System.err.println("sunder: " + error.getMessage());
             return ExitCode.USAGE;
         }
         boolean ours = error instanceof RunException
                 || error instanceof ClusterException
                 || error instanceof LinkException
                 || error instanceof HistoryWriteException;
-        line.getErr()
-                .println(Printable.lines(
-                        "sunder: " + (ours ? error.getMessage() : "unexpected error: " + error), false));
+        System.err.println("sunder: " + (ours ? error.getMessage() : "unexpected error: " + error));
         if (!ours && !debug) {
-            line.getErr().println("        (with --debug it says where)");
+            System.err.println("        (with --debug it says where)");
         }
         return ExitCode.HARNESS;
     }
 
     private static int usage(ParameterException error, String[] arguments) {
         CommandLine line = error.getCommandLine();
-        line.getErr().println("sunder: " + error.getMessage());
-        if (!UnmatchedArgumentException.printSuggestions(error, line.getErr())) {
-            line.getErr().println("        try: " + line.getCommandSpec().qualifiedName() + " --help");
+        System.err.println("sunder: " + error.getMessage());
+        if (!UnmatchedArgumentException.printSuggestions(error, System.err)) {
+            System.err.println("        try: " + line.getCommandSpec().qualifiedName() + " --help");
         }
         return ExitCode.USAGE;
     }
