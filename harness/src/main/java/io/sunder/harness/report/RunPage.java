@@ -6,7 +6,6 @@ import static io.sunder.histories.verdict.Extent.seconds;
 import io.sunder.harness.evidence.ReplicaDump;
 import io.sunder.harness.evidence.ServerLogs;
 import io.sunder.harness.evidence.ServerLogs.LogLine;
-import io.sunder.harness.report.PageSeries.Term;
 import io.sunder.harness.report.Pages.FileLink;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.HistoryIndex;
@@ -30,14 +29,11 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -142,11 +138,11 @@ public final class RunPage {
                         .map(each -> Map.of("f", each.getKey(), "counts", each.getValue()))
                         .toList());
         model.put("faults", verdict.faults().stream().map(this::fault).toList());
-        List<Outage> outages = outages();
+        List<Outage> outages = Outage.all(verdict, series);
         model.put("outages", outages);
         model.put(
                 "longest",
-                outages.stream().max(Comparator.comparingDouble(outage -> outage.to - outage.from)).stream()
+                outages.stream().max(Comparator.comparingDouble(outage -> outage.to() - outage.from())).stream()
                         .toList());
         model.put("tables", tables());
         String subject =
@@ -226,58 +222,6 @@ public final class RunPage {
                         + (fault.endNanos().isPresent()
                                 ? seconds(fault.endNanos().getAsLong())
                                 : "the end"));
-    }
-
-    /** A time in which a partition acknowledged nothing, in milliseconds, and what went on in it. */
-    record Outage(String key, double from, double to, String length, String span, String why) {}
-
-    private List<Outage> outages() {
-        List<Outage> outages = new ArrayList<>();
-        verdict.availability()
-                .forEach((key, availability) -> availability.windows().forEach(window -> {
-                    long from = TimeUnit.MILLISECONDS.toNanos(window.fromMs());
-                    long to = TimeUnit.MILLISECONDS.toNanos(window.toMs());
-                    outages.add(new Outage(
-                            key,
-                            ms(from),
-                            ms(to),
-                            seconds(to - from),
-                            seconds(from) + " to " + seconds(to),
-                            why(key, from, to)));
-                }));
-        outages.sort(Comparator.comparingDouble(Outage::from));
-        return outages;
-    }
-
-    private String why(String key, long from, long to) {
-        Set<String> reasons = new LinkedHashSet<>();
-        verdict.faults().stream()
-                .filter(fault -> fault.witness().isPresent()
-                        && fault.beginNanos() <= to
-                        && fault.endNanos().orElse(to) >= from)
-                .forEach(fault -> reasons.add(fault.kind() + " " + String.join(", ", fault.targets())));
-        List<Term> terms = series.terms(key);
-        for (int i = 0; i < terms.size(); i++) {
-            Term term = terms.get(i);
-            // The observer sees the change that ends an outage a moment after the clients.
-            if (term.time() > to + 300_000_000
-                    || (i + 1 < terms.size() && terms.get(i + 1).time() < from)) {
-                continue;
-            }
-            if (term.leader() < 0) {
-                reasons.add("no leader");
-            } else if (i > 0 && term.time() >= from && terms.get(i - 1).leader() != term.leader()) {
-                reasons.add("broker " + term.leader() + " was elected");
-            } else if (i > 0
-                    && term.time() >= from
-                    && terms.get(i - 1).isr().size() > term.isr().size()) {
-                reasons.add("the ISR shrank");
-            }
-            if (!term.isr().isEmpty() && term.isr().size() < verdict.contract().minInsyncReplicas()) {
-                reasons.add("ISR below min.insync.replicas");
-            }
-        }
-        return reasons.isEmpty() ? "no fault and no election is recorded in that time" : String.join("; ", reasons);
     }
 
     private List<WhoTable> tables() throws IOException {
