@@ -60,7 +60,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * What the description of follower fetching claims, section by section, measured on a running cluster from outside: by clients, on
  * the wire, in files and logs. {@code -Dsunder.claims.target=kafka} asks the same of Kafka; the lines that it prints are the table
- * in docs/explanation/target-broker-and-kafka.md. Broker 1 leads; 3 fetches 10,000 to 20,000 bytes at a time.
+ * in docs/target-broker.md. Broker 1 leads; 3 fetches 10,000 to 20,000 bytes at a time.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
