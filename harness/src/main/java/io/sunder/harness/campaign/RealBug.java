@@ -25,7 +25,9 @@ public record RealBug(String id, String unaffected, List<String> anomalies) {
     public static final List<RealBug> ALL = List.of(
             new RealBug("KAFKA-20734", "kafka:4.2.1", WRONG_END),
             new RealBug("KAFKA-18991", "kafka:3.9.1", List.of("lost-write", "vanished-read", "committed-truncation")),
-            new RealBug("KAFKA-17754", "kafka:4.4.0", WRONG_END));
+            new RealBug("KAFKA-17754", "kafka:4.4.0", WRONG_END),
+            // No release has the fix yet; the target broker has its rule.
+            new RealBug("KAFKA-15591", "target-broker", List.of("duplicate")));
 
     public RealBug {
         anomalies = List.copyOf(anomalies);

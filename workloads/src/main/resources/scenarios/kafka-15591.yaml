@@ -1,0 +1,16 @@
+name: kafka-15591
+about: >
+  A broker takes any sequence number from a producer that it doesn't know yet. The first batch gets a retriable error, the
+  second is appended, and its response is lost. The retry of the first is out of order now, so the producer bumps its epoch
+  and sends both again: the second is written twice, in spite of idempotence.
+target: kafka:4.4.0
+brokers: 1
+topics: [{name: orders, partitions: 1, replication-factor: 1}]
+workload: {name: log, producers: 1, in-flight: 100, consumers: 1, rate: 20, producer: {batch.size: 200}}
+time-limit: 10s
+min-acknowledged: 20
+faults:
+  - {id: slow, at: 0s, delay: {from: client, to: 1, direction: response, latency: 300ms}, for: 9s}
+  - {id: first-refused, at: 0s, error: {from: client, to: 1, api: Produce, code: NOT_ENOUGH_REPLICAS}, for: 9s}
+  - {id: second-unanswered, at: 0s, close: {from: client, to: 1, api: Produce, message: response, nth: 2}, for: 9s}
+expect: valid
