@@ -108,7 +108,16 @@ class ModuleDirectionsTest {
                 .mayOnlyAccessLayers("yaml", "link", "target", "cluster", "nemesis", "scenario", "report", "run")
                 .whereLayer("hunt")
                 .mayOnlyAccessLayers(
-                        "link", "target", "cluster", "docker", "nemesis", "scenario", "report", "run", "campaign")
+                        "yaml",
+                        "link",
+                        "target",
+                        "cluster",
+                        "docker",
+                        "nemesis",
+                        "scenario",
+                        "report",
+                        "run",
+                        "campaign")
                 .whereLayer("junit")
                 .mayOnlyAccessLayers(
                         "yaml", "link", "target", "cluster", "docker", "fault", "nemesis", "scenario", "report", "run")

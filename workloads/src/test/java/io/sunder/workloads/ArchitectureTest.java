@@ -68,10 +68,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyReadingReplicasSpeaksTheProtocolItself() {
+    void onlyAskingOneBrokerSpeaksTheProtocolItself() {
         noClasses()
                 .that()
-                .doNotHaveFullyQualifiedName("io.sunder.workloads.client.ReplicaConnection")
+                .haveNameNotMatching(".*(Replica|Broker)Connection")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                         "org.apache.kafka.common.protocol..",

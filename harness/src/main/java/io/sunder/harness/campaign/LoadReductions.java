@@ -68,7 +68,8 @@ final class LoadReductions {
                 partitions,
                 topic.replicationFactor(),
                 topic.replicas().stream().limit(partitions).toList(),
-                topic.config());
+                topic.config(),
+                topic.given());
     }
 
     /** Faults are written with all that they name; a key that stands in none of them is free. */

@@ -8,8 +8,8 @@ import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
+import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.Target;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -82,12 +82,12 @@ public final class BrokerBench {
      */
     public void run() throws IOException, InterruptedException {
         ProducerTool tool = new ProducerTool(ApacheKafka.tools(CacheDirectory.find(), ClusterProgress.silent()));
-        Target kafka = Target.parse("kafka");
-        Target own = Target.parse("target-broker");
-        Map<Target, List<BrokerFigures>> measured = new LinkedHashMap<>();
+        JvmTarget kafka = JvmTarget.parse("kafka");
+        JvmTarget own = JvmTarget.parse("target-broker");
+        Map<JvmTarget, List<BrokerFigures>> measured = new LinkedHashMap<>();
         out.println(BrokerFigures.header());
         for (int round = 0; round < settings.rounds(); round++) {
-            for (Target target : round % 2 == 0 ? List.of(kafka, own) : List.of(own, kafka)) {
+            for (JvmTarget target : round % 2 == 0 ? List.of(kafka, own) : List.of(own, kafka)) {
                 BrokerFigures figures = measure(target, tool);
                 measured.computeIfAbsent(target, any -> new ArrayList<>()).add(figures);
                 out.println(figures.row(target.toString()));
@@ -102,11 +102,11 @@ public final class BrokerBench {
                 + RECORD_BYTES + " bytes, acks=all, " + PARTITIONS + " partitions, 3 replicas.");
     }
 
-    private static String heap(Target target) {
+    private static String heap(JvmTarget target) {
         return target + " " + target.server().brokerHeapMb() + " MB";
     }
 
-    private BrokerFigures measure(Target target, ProducerTool tool) throws IOException, InterruptedException {
+    private BrokerFigures measure(JvmTarget target, ProducerTool tool) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory(settings.folder(), "sunder-bench-");
         ClusterSpec spec = ClusterSpec.of(target).withReadyTimeout(READY);
         try (LinkMesh mesh = LinkMesh.embedded();

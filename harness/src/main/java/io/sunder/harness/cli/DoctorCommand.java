@@ -5,7 +5,7 @@ import io.sunder.harness.docker.ImageFinder;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.docker.Images;
 import io.sunder.harness.target.ClusterException;
-import io.sunder.harness.target.Target;
+import io.sunder.harness.target.JvmTarget;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -191,7 +191,7 @@ final class DoctorCommand implements Callable<Integer> {
     private static Requirement images(DockerDaemon daemon, String name, String target) {
         try {
             Optional<Images> images = new ImageFinder(daemon, line -> {})
-                    .findPresent(Target.parse(target), ImageSettings.of(System.getenv()));
+                    .findPresent(JvmTarget.parse(target), ImageSettings.of(System.getenv()));
             return images.map(found -> Requirement.ok(name, "nodes " + found.nodes() + ", links " + found.links()))
                     .orElseGet(() -> Requirement.optional(
                             name,

@@ -157,6 +157,9 @@ final class HuntCommand implements Callable<Integer> {
         }
         try {
             Target wanted = Target.parse(target.orElse(defects.isEmpty() ? "kafka" : OwnBroker.NAME));
+            if (wanted.running().isPresent()) {
+                throw wrong("a hunt replaces its clusters, so it has to start them; describe yours in a target file");
+            }
             Map<String, String> all = ClusterSpec.of(wanted)
                     .withProperties(planted(NameValue.map(properties), defects))
                     .properties();

@@ -3,7 +3,7 @@ package io.sunder.harness.cli;
 import io.sunder.harness.docker.DockerDaemon;
 import io.sunder.harness.docker.ImageBuilder;
 import io.sunder.harness.target.CacheDirectory;
-import io.sunder.harness.target.Target;
+import io.sunder.harness.target.JvmTarget;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,7 +70,7 @@ final class ImagesCommand implements Runnable {
 
         @Override
         public Integer call() {
-            List<Target> wanted = targets();
+            List<JvmTarget> wanted = targets();
             Optional<Path> program = program();
             DockerDaemon daemon = DockerDaemon.connect();
             ImageBuilder builder = new ImageBuilder(daemon, CacheDirectory.find(), System.out::println);
@@ -87,9 +87,9 @@ final class ImagesCommand implements Runnable {
             return toxiproxy;
         }
 
-        private List<Target> targets() {
+        private List<JvmTarget> targets() {
             try {
-                return targets.stream().map(Target::parse).toList();
+                return targets.stream().map(JvmTarget::parse).toList();
             } catch (IllegalArgumentException e) {
                 throw new ParameterException(command.commandLine(), e.getMessage(), e);
             }

@@ -90,7 +90,8 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--keep-data",
-            description = "Keep the brokers' log segments however large they are, and dump them whole.")
+            description =
+                    "Keep the brokers' log segments however large they are, and dump them whole. On a cluster that runs already, keep the run's topics.")
     private boolean keepData;
 
     @Option(

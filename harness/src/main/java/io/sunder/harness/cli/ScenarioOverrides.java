@@ -5,6 +5,7 @@ import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.nemesis.NemesisSpec;
+import io.sunder.harness.run.TargetFit;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
@@ -33,8 +34,16 @@ final class ScenarioOverrides {
     @Option(
             names = "--target",
             paramLabel = "TARGET",
-            description = "The broker under test: kafka, kafka:VERSION (3.9 or later), target-broker.")
+            description =
+                    "The broker under test: kafka, kafka:VERSION (3.9 or later), target-broker, a target file (FILE.yaml, kfake, tansu,"
+                            + " tansu-s3, redpanda, automq), or a cluster that runs already (bootstrap:HOST:PORT).")
     private Optional<String> target = Optional.empty();
+
+    @Option(
+            names = "--adapt",
+            description =
+                    "Change what the target lacks, and say so: fewer brokers, faults on clients' links in place of brokers', other faults left out.")
+    private boolean adapt;
 
     @Option(names = "--kafka-home", paramLabel = "DIR", description = "Run this build of Kafka (a folder with libs/).")
     private Optional<Path> kafkaHome = Optional.empty();
@@ -48,7 +57,8 @@ final class ScenarioOverrides {
     @Option(
             names = "--property",
             paramLabel = "KEY=VALUE",
-            description = "Set a node property, overriding the scenario; may be repeated.")
+            description =
+                    "Set a node property, overriding the scenario; may be repeated. For a cluster that runs already: a client property for TLS or SASL.")
     private List<NameValue> properties = new ArrayList<>();
 
     @Option(
@@ -116,6 +126,17 @@ final class ScenarioOverrides {
 
     /** The scenario with what else was given on the command line. */
     Scenario over(Scenario scenario) {
+        Scenario changed = changed(scenario);
+        try {
+            return adapt
+                    ? new TargetFit(changed).adapted(change -> System.err.println("adapted   " + change))
+                    : changed;
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(command.commandLine(), e.getMessage(), e);
+        }
+    }
+
+    private Scenario changed(Scenario scenario) {
         if (target.isPresent() && kafkaHome.isPresent()) {
             throw new ParameterException(command.commandLine(), "--target and --kafka-home exclude each other");
         }

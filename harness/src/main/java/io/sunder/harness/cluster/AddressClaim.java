@@ -2,7 +2,7 @@ package io.sunder.harness.cluster;
 
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
-import io.sunder.harness.target.Node;
+import io.sunder.harness.target.Topology;
 import io.sunder.histories.history.IoReason;
 import java.io.Closeable;
 import java.io.IOException;
@@ -52,13 +52,14 @@ final class AddressClaim implements AutoCloseable {
      * @param progress hears if the ports aren't the usual ones, and why
      * @throws ClusterException if no number is free
      */
-    static AddressClaim take(Path directory, List<Node> nodes, ClusterProgress progress) {
+    static AddressClaim take(Path directory, Topology nodes, ClusterProgress progress) {
         return take(directory, nodes, progress, FIRST_BASE_PORT);
     }
 
-    static AddressClaim take(Path directory, List<Node> nodes, ClusterProgress progress, int firstBasePort) {
+    static AddressClaim take(Path directory, Topology nodes, ClusterProgress progress, int firstBasePort) {
+        requireFixedPortsFree(nodes);
         Obstacles obstacles = new Obstacles();
-        int firstPort = freePorts(firstBasePort, obstacles);
+        int firstPort = freePorts(firstBasePort, nodes, obstacles);
         String ports = LoopbackAddresses.portsFrom(firstPort);
         if (firstPort != firstBasePort) {
             progress.step("the usual ports " + LoopbackAddresses.portsFrom(firstBasePort) + " are busy ("
@@ -82,11 +83,27 @@ final class AddressClaim implements AutoCloseable {
                 + ". End other clusters, or free the ports " + ports);
     }
 
+    private static void requireFixedPortsFree(Topology nodes) {
+        nodes.ports()
+                .forEach((node, ports) -> ports.forEach(port -> port.fixed().ifPresent(number -> {
+                    if (isTaken(new InetSocketAddress(UNUSED, number))) {
+                        requireLoopback();
+                        throw new ClusterException(node + " is to listen on port " + number
+                                + ", which is in use or not this user's to take; end what listens there,"
+                                + " or leave 'port' out of the target file and pass ${port} to the program");
+                    }
+                })));
+    }
+
     /** Ports on which nothing listens on all addresses at once; that would take them from every cluster number. */
-    private static int freePorts(int firstBasePort, Obstacles obstacles) {
+    private static int freePorts(int firstBasePort, Topology nodes, Obstacles obstacles) {
         for (int attempt = 0; attempt < BASE_PORT_TRIES; attempt++) {
             int firstPort = firstBasePort + attempt * BASE_PORT_STEP;
-            Optional<String> busy = firstBusy(LoopbackAddresses.portsFrom(firstPort, UNUSED));
+            Optional<String> busy = firstBusy(nodes.ports().values().stream()
+                    .flatMap(List::stream)
+                    .map(port -> new InetSocketAddress(UNUSED, firstPort + port.slot()))
+                    .distinct()
+                    .toList());
             if (busy.isEmpty()) {
                 return firstPort;
             }

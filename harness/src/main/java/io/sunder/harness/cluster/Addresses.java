@@ -7,13 +7,16 @@ import io.sunder.harness.target.NodePlace;
 import io.sunder.harness.target.NodePlace.ControllerAddress;
 import io.sunder.harness.target.NodePlace.NodeListener;
 import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeRecipe;
+import io.sunder.harness.target.Topology;
+import io.sunder.harness.target.Topology.Port;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
  * Where everything of one cluster listens. Every node knows the others by name, and on each node such a name leads to
@@ -24,11 +27,17 @@ public abstract class Addresses {
     /** The {@code from} of the links that clients use. */
     public static final String CLIENT = "client";
 
+    private final Topology topology;
     private final List<Node> nodes;
 
     /** Those of a cluster with these members. */
-    protected Addresses(List<Node> nodes) {
-        this.nodes = List.copyOf(nodes);
+    protected Addresses(Topology topology) {
+        this.topology = topology;
+        this.nodes = topology.nodes();
+    }
+
+    public final Topology topology() {
+        return topology;
     }
 
     /** The address that only this node binds. */
@@ -41,7 +50,21 @@ public abstract class Addresses {
     protected abstract InetAddress clientEntrance(Node broker);
 
     /** On which a node listens for those; its link listens on the same one. */
-    public abstract int port(Node node, Purpose purpose);
+    public final int port(Node node, Purpose purpose) {
+        return port(node, Port.of(purpose));
+    }
+
+    private int port(Node node, Port port) {
+        return port.fixed().orElseGet(() -> portInSlot(node, port.slot()));
+    }
+
+    protected abstract int portInSlot(Node node, int slot);
+
+    /** Where observers reach a broker within its network; one without a port for them is asked on that for clients. */
+    public final InetSocketAddress observed(Node broker) {
+        return new InetSocketAddress(
+                own(broker), port(broker, topology.listens(broker, Purpose.DIRECT) ? Purpose.DIRECT : Purpose.CLIENT));
+    }
 
     /** Where the harness's machine reaches a broker's listener for clients, through its link, or for observers, past the mesh. */
     public abstract InetSocketAddress fromHere(Node broker, Purpose purpose);
@@ -59,36 +82,29 @@ public abstract class Addresses {
         List<LinkEndpoint> links = new ArrayList<>();
         for (Node from : nodes) {
             for (Node to : nodes) {
-                // Controllers never open connections to brokers: brokers fetch the metadata log, and they send the
-                // heartbeats.
-                if (!from.equals(to) && (from.isBroker() || !to.isBroker())) {
-                    links.add(link(Integer.toString(from.id()), entrance(from, to), to, forNodes(to)));
-                }
+                topology.between(from, to)
+                        .forEach(port -> links.add(link(Integer.toString(from.id()), entrance(from, to), to, port)));
             }
         }
         for (Node broker : brokers()) {
-            links.add(link(CLIENT, clientEntrance(broker), broker, Purpose.CLIENT));
+            links.add(link(CLIENT, clientEntrance(broker), broker, Port.of(Purpose.CLIENT)));
         }
         return links;
     }
 
-    private LinkEndpoint link(String from, InetAddress entrance, Node to, Purpose purpose) {
-        int port = port(to, purpose);
+    private LinkEndpoint link(String from, InetAddress entrance, Node to, Port which) {
+        int port = port(to, which);
         return new LinkEndpoint(
-                new LinkId(from, Integer.toString(to.id())),
+                new LinkId(from, to.id() + (which.slot() == which.purpose().slot() ? "" : "." + which.name())),
                 new InetSocketAddress(entrance, port),
                 new InetSocketAddress(own(to), port));
-    }
-
-    private static Purpose forNodes(Node to) {
-        return to.isBroker() ? Purpose.INTERNAL : Purpose.CONTROLLER;
     }
 
     /** What this node's resolver is told: itself, and every other node as the link that leads there. */
     public final Map<String, String> hosts(Node self) {
         Map<String, String> hosts = new LinkedHashMap<>();
         for (Node node : nodes) {
-            InetAddress address = node.equals(self) ? own(self) : entrance(self, node);
+            InetAddress address = topology.host(node).equals(self) ? own(node) : entrance(self, node);
             hosts.put(node.name(), address.getHostAddress());
         }
         return hosts;
@@ -97,7 +113,7 @@ public abstract class Addresses {
     /** What a node is configured by. */
     public final NodePlace place(Node node, String data) {
         List<ControllerAddress> controllers = nodes.stream()
-                .filter(each -> !each.isBroker())
+                .filter(each -> each.role() == Node.Role.CONTROLLER)
                 .map(each -> new ControllerAddress(each, port(each, Purpose.CONTROLLER)))
                 .toList();
         return new NodePlace(
@@ -109,17 +125,27 @@ public abstract class Addresses {
                 brokers().size());
     }
 
+    /** How a node of a target file is started; empty for other targets. */
+    public final Optional<NodeRecipe> recipe(Node node, ClusterSpec spec, String data, String cluster) {
+        return spec.target()
+                .file()
+                .map(file -> file.recipe(
+                        place(node, data),
+                        nodes.stream().map(each -> place(each, data)).toList(),
+                        spec.propertiesOf(node),
+                        cluster));
+    }
+
     final List<NodeListener> listeners(Node node) {
-        int port = port(node, forNodes(node));
-        NodeListener forNodes = new NodeListener(forNodes(node), port, node.name() + ":" + port);
-        return node.isBroker()
-                ? Stream.concat(
-                                Stream.of(forNodes),
-                                Stream.of(Purpose.CLIENT, Purpose.DIRECT)
-                                        .map(purpose -> new NodeListener(
-                                                purpose, port(node, purpose), text(fromHere(node, purpose)))))
-                        .toList()
-                : List.of(forNodes);
+        return topology.ports().get(node).stream()
+                .map(port -> new NodeListener(
+                        port.purpose(),
+                        port(node, port),
+                        switch (port.purpose()) {
+                            case CLIENT, DIRECT -> text(fromHere(node, port.purpose()));
+                            case INTERNAL, CONTROLLER, OWN -> node.name() + ":" + port(node, port);
+                        }))
+                .toList();
     }
 
     static String text(InetSocketAddress address) {

@@ -41,6 +41,7 @@ public abstract class BrokerCluster implements AutoCloseable {
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean exitIsOwners;
     private volatile boolean closed;
+    private volatile Optional<List<Integer>> ownIds = Optional.empty();
 
     /** A cluster of these nodes, which are ready to be started. */
     protected BrokerCluster(ClusterSpec spec, Addresses addresses, Collection<? extends ClusterNode> nodes) {
@@ -62,7 +63,29 @@ public abstract class BrokerCluster implements AutoCloseable {
      */
     protected abstract void release(boolean allEnded);
 
-    /** Brokers, then controllers, in id order. */
+    public Target target() {
+        return spec.target();
+    }
+
+    /** The nodes that run in one process with this one, itself among them; the first stands for that process. */
+    public List<Integer> together(int id) {
+        return addresses.topology().oneProcess() && Node.Role.of(id) == Node.Role.BROKER
+                ? addresses.brokers().stream().map(Node::id).toList()
+                : List.of(id);
+    }
+
+    /** The id that each broker has in the cluster's own answers, from broker 1 on; known after {@link #checkMesh}. */
+    public List<Integer> ownIds() {
+        return ownIds.orElseGet(
+                () -> nodes().stream().filter(Node::isBroker).map(Node::id).toList());
+    }
+
+    /** The client properties that it takes to log in. */
+    public Map<String, String> security() {
+        return Map.of();
+    }
+
+    /** Brokers, then controllers, then services, in id order. */
     public List<Node> nodes() {
         return addresses.nodes();
     }
@@ -90,6 +113,12 @@ public abstract class BrokerCluster implements AutoCloseable {
             Runtime.getRuntime().addShutdownHook(hook);
         }
         try {
+            for (ClusterNode service : nodes.values()) {
+                if (service.node().role() == Node.Role.SERVICE) {
+                    service.start();
+                    readiness(List.of(service)).await("a service is not ready", spec.readyTimeout());
+                }
+            }
             nodes.values().parallelStream().forEach(ClusterNode::start);
             awaitReady();
         } catch (RuntimeException e) {
@@ -172,7 +201,7 @@ public abstract class BrokerCluster implements AutoCloseable {
      * What a broker advertises there leads to the same kind of listener of the others, so an ordinary client works.
      */
     public InetSocketAddress directAddress(int brokerId) {
-        return addresses.fromHere(broker(brokerId).node(), Purpose.DIRECT);
+        return addresses.fromHere(new Node(brokerId, broker(brokerId).node().role()), Purpose.DIRECT);
     }
 
     /**
@@ -240,6 +269,11 @@ public abstract class BrokerCluster implements AutoCloseable {
      * @throws ClusterException if one goes past the mesh (naming both ends), or if this machine can't tell
      */
     public SortedMap<LinkId, Integer> checkMesh() {
+        ownIds = spec.target()
+                .file()
+                .map(file -> file.identify(addresses.brokers().stream()
+                        .map(broker -> addresses.fromHere(broker, Purpose.CLIENT))
+                        .toList()));
         return new MeshCheck(addresses).await(this::look);
     }
 
@@ -291,7 +325,7 @@ public abstract class BrokerCluster implements AutoCloseable {
     }
 
     private ClusterNode node(int id) {
-        ClusterNode node = nodes.get(id);
+        ClusterNode node = nodes.get(together(id).get(0));
         if (node == null) {
             throw new IllegalArgumentException("the cluster has no node " + id + "; it has " + nodes());
         }

@@ -4,12 +4,12 @@ import io.sunder.harness.cluster.NodeCommand.NodeProgram;
 import io.sunder.harness.target.BrokerProbe;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
+import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodePlace;
 import io.sunder.harness.target.NodePlace.ControllerAddress;
 import io.sunder.harness.target.NodePlace.NodeListener;
 import io.sunder.harness.target.NodePlace.Purpose;
-import io.sunder.harness.target.Target;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -84,7 +84,7 @@ public final class ClassDataArchive {
      * The names of the classes that a target's server loads, from which another JVM can make an archive of its own ({@code
      * -XX:SharedClassListFile}); empty if they can't be found out here.
      */
-    public static Optional<Path> classList(Target target, Path cacheDirectory, ClusterProgress progress) {
+    public static Optional<Path> classList(JvmTarget target, Path cacheDirectory, ClusterProgress progress) {
         NodeProgram program = NodeProgram.prepare(target, List.of(), cacheDirectory, progress);
         return program.archive()
                 .map(made -> new ClassDataArchive(cacheDirectory, program.classPath()).file(CLASS_LIST));
@@ -99,7 +99,7 @@ public final class ClassDataArchive {
      * The archive, made now if there is none. Empty if another run is making it this very moment, or it can't be made
      * here; the latter is remembered, since an attempt takes ten seconds.
      */
-    Optional<Path> findOrMake(Target target, ClusterProgress progress) {
+    Optional<Path> findOrMake(JvmTarget target, ClusterProgress progress) {
         if (find().isPresent() || Files.exists(file(".failed"))) {
             return find();
         }
@@ -121,7 +121,7 @@ public final class ClassDataArchive {
         return find();
     }
 
-    private void make(Target target) throws IOException {
+    private void make(JvmTarget target) throws IOException {
         Path workplace = file(".training");
         // One may be left from an attempt that was killed.
         DirectoryTree.delete(workplace);
@@ -141,7 +141,7 @@ public final class ClassDataArchive {
      * Starts a server of its own, broker and controller in one so that it loads the classes of both, asks it one question,
      * and ends it in good order; the JVM then writes the archive. It lives on 127.0.0.1 and belongs to no cluster.
      */
-    private void train(Target target, NodeFiles files, Path archive) {
+    private void train(JvmTarget target, NodeFiles files, Path archive) {
         int[] ports = freePorts();
         String client = "127.0.0.1:" + ports[1];
         Node node = Node.controller(Node.FIRST_CONTROLLER);

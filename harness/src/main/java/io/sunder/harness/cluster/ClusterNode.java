@@ -2,6 +2,7 @@ package io.sunder.harness.cluster;
 
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,6 +82,7 @@ public abstract class ClusterNode {
     private final boolean clocked;
     private volatile Target target;
     private volatile int lives;
+    private volatile long logAtStart;
     private volatile boolean over;
     /** Whether the present life was told to end, so that its end is no crash. */
     private volatile boolean endAsked;
@@ -138,6 +140,9 @@ public abstract class ClusterNode {
     /** How far the clock of the running process is ahead, by its own word. */
     protected abstract Duration shownClock();
 
+    /** How it is started, if a target file says so. */
+    protected abstract Optional<NodeRecipe> recipe();
+
     /** Gives back what the node has, which has ended for good. */
     protected abstract void release();
 
@@ -165,6 +170,7 @@ public abstract class ClusterNode {
         if (over) {
             throw new IllegalStateException("the cluster of " + node + " is closed");
         }
+        logAtStart = files.log().toFile().length();
         launch();
         lives++;
         endAsked = false;
@@ -242,13 +248,21 @@ public abstract class ClusterNode {
                 : new NodeLife(lives, target, process(), isAlive() ? OptionalInt.empty() : exitStatus());
     }
 
+    /** The sign of readiness that its target file names, while that is missing. */
+    final Optional<Target.NotReady> missing() {
+        return recipe().flatMap(told -> told.ready().missing(() -> files.logFrom(logAtStart)))
+                .map(what -> new Target.NotReady(node, node + " " + what));
+    }
+
     /** How the node ended by itself; empty if it didn't. */
     final Optional<String> crash() {
         if (state() != NodeState.CRASHED) {
             return Optional.empty();
         }
         awaitLog();
-        return Optional.of(node + " " + ending(exitStatus().orElse(-1)) + "; " + files.logTail());
+        return Optional.of(node + " " + ending(exitStatus().orElse(-1)) + "; " + files.logTail()
+                + recipe().map(told -> "\nIs its program installed, and its command in " + target + " right?")
+                        .orElse(""));
     }
 
     final synchronized void become(Target next) {

@@ -2,8 +2,8 @@ package io.sunder.harness.cluster;
 
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.Target;
+import io.sunder.harness.target.Topology;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -179,16 +179,13 @@ public record ClusterSpec(
         }
     }
 
-    /** The members in id order: brokers, then controllers. */
+    /** The members in id order: brokers, then controllers, then services. */
     public List<Node> nodes() {
-        List<Node> nodes = new ArrayList<>();
-        for (int id = 1; id <= brokers; id++) {
-            nodes.add(Node.broker(id));
-        }
-        for (int k = 0; k < controllers; k++) {
-            nodes.add(Node.controller(Node.FIRST_CONTROLLER + k));
-        }
-        return List.copyOf(nodes);
+        return topology().nodes();
+    }
+
+    public Topology topology() {
+        return target.topology(brokers, controllers);
     }
 
     private static void requireBetween(String what, int value, int least, int most) {

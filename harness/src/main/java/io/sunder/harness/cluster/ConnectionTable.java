@@ -49,7 +49,7 @@ public final class ConnectionTable {
     /**
      * All established connections that these processes hold, by process. One between two of them appears at both.
      *
-     * @throws ClusterException if this system doesn't tell, or a process has ended
+     * @throws ClusterException if this system doesn't tell
      */
     static Map<Long, List<TcpConnection>> of(Set<Long> pids) {
         try {
@@ -106,6 +106,8 @@ public final class ConnectionTable {
                     // Closed since the directory was listed.
                 }
             }
+        } catch (NoSuchFileException e) {
+            return List.of(); // a program may start others that end at any time
         }
         return inodes;
     }

@@ -2,19 +2,19 @@ package io.sunder.harness.cluster;
 
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.Topology;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The addresses of a cluster of local processes, all of them on loopback and none shared with another cluster.
  *
  * <p>With N the cluster's number, node j listens on {@code 127.N.j.j} and the link from i to j on {@code 127.N.i.j}, so
  * the third octet of a listener's address tells who may connect there. Clients count as node 200. Four ports in a row serve
- * all purposes, the same on each address.
+ * Kafka's purposes, those after them the further ones of a target file, the same on each address.
  */
 public final class LoopbackAddresses extends Addresses {
     private static final int CLIENT_OCTET = 200;
@@ -30,8 +30,8 @@ public final class LoopbackAddresses extends Addresses {
      * @param firstPort above the privileged ports and below the range from which the kernel takes ports for outgoing
      *     connections
      */
-    public LoopbackAddresses(int number, int firstPort, List<Node> nodes) {
-        super(nodes);
+    public LoopbackAddresses(int number, int firstPort, Topology topology) {
+        super(topology);
         if (number < 2 || number > 250) {
             throw new IllegalArgumentException("a cluster's number lies between 2 and 250, not " + number);
         }
@@ -55,13 +55,6 @@ public final class LoopbackAddresses extends Addresses {
         return firstPort + "-" + (firstPort + PORTS - 1);
     }
 
-    /** All ports on one address. */
-    static List<InetSocketAddress> portsFrom(int firstPort, InetAddress address) {
-        return IntStream.range(firstPort, firstPort + PORTS)
-                .mapToObj(port -> new InetSocketAddress(address, port))
-                .toList();
-    }
-
     @Override
     public InetAddress own(Node node) {
         return address(number, node.id(), node.id());
@@ -78,20 +71,15 @@ public final class LoopbackAddresses extends Addresses {
     }
 
     @Override
-    public int port(Node node, Purpose purpose) {
-        return firstPort
-                + switch (purpose) {
-                    case INTERNAL -> 0;
-                    case CONTROLLER -> 1;
-                    case CLIENT -> 2;
-                    case DIRECT -> 3;
-                };
+    protected int portInSlot(Node node, int slot) {
+        return firstPort + slot;
     }
 
     @Override
     public InetSocketAddress fromHere(Node broker, Purpose purpose) {
-        InetAddress address = purpose == Purpose.CLIENT ? clientEntrance(broker) : own(broker);
-        return new InetSocketAddress(address, port(broker, purpose));
+        return purpose == Purpose.CLIENT
+                ? new InetSocketAddress(clientEntrance(broker), port(broker, purpose))
+                : observed(broker);
     }
 
     /** Everything that nodes and links will listen on. */

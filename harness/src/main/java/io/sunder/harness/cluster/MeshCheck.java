@@ -5,6 +5,7 @@ import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.NodePlace.Purpose;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -47,21 +48,28 @@ public final class MeshCheck {
     private final Map<InetAddress, Node> owners = new HashMap<>();
     private final Set<InetSocketAddress> listeners = new HashSet<>();
 
+    /** Ports that the target says no fault is meant for. */
+    private final Set<InetSocketAddress> unconcerned = new HashSet<>();
+
+    private final boolean alwaysConnected;
+
     /** A check of one cluster. */
     public MeshCheck(Addresses addresses) {
+        alwaysConnected = addresses.topology().hasLinksTo(Node.Role.BROKER, Node.Role.CONTROLLER);
         for (LinkEndpoint link : addresses.links()) {
-            links.put(link.listen(), link.id());
+            links.put(link.listen(), link.id().withoutPort());
         }
         for (Node node : addresses.nodes()) {
-            owners.put(addresses.own(node), node);
+            owners.put(addresses.own(node), addresses.topology().host(node));
             addresses
                     .listeners(node)
-                    .forEach(each -> listeners.add(new InetSocketAddress(addresses.own(node), each.port())));
+                    .forEach(each -> (each.purpose() == Purpose.OWN ? unconcerned : listeners)
+                            .add(new InetSocketAddress(addresses.own(node), each.port())));
         }
     }
 
     /**
-     * Looks until each running broker has been seen with a connection, which it always has to a controller.
+     * Looks until each running broker has been seen with a connection, which it always has to a controller or a peer, if there is one.
      *
      * @return how many connections each link has, in link order; links without one are absent
      * @throws ClusterException if a connection goes past the mesh (naming both ends), or if nothing can be told
@@ -77,7 +85,7 @@ public final class MeshCheck {
                                 List<NodeConnections> seen = look.get();
                                 found.set(check(seen));
                                 silent.set(silentBrokers(seen, found.get()));
-                                return silent.get().isEmpty();
+                                return silent.get().isEmpty() || !alwaysConnected;
                             },
                             LOOK_EVERY);
             if (complete) {
@@ -103,7 +111,7 @@ public final class MeshCheck {
                 if (link != null
                         && link.from().equals(Integer.toString(from.node().id()))) {
                     proven.merge(link, 1, Integer::sum);
-                } else {
+                } else if (!unconcerned.contains(connection.local()) && !unconcerned.contains(connection.remote())) {
                     // Of a connection that the node accepted, the other end tells who opened it.
                     boolean accepted = listeners.contains(connection.local());
                     requireHarmless(connection, from, accepted ? null : holders.get(connection.remote()));
@@ -132,7 +140,7 @@ public final class MeshCheck {
         return new ClusterException("a connection goes past the link mesh: " + from.node() + " (" + end
                 + ") is connected to " + to + " at " + text(connection.remote())
                 + ". Faults on links would not reach it, so the run can't go on. Check the node's hosts file and any"
-                + " overridden listener property");
+                + " overridden listener property; a target file has to name other nodes by $host, not $address");
     }
 
     /** Running brokers of which no connection was seen: nothing is proven about them. */

@@ -3,11 +3,10 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
+import io.sunder.harness.target.JvmTarget;
+import io.sunder.harness.target.JvmTarget.Server;
 import io.sunder.harness.target.NodePlace;
-import io.sunder.harness.target.Target;
-import io.sunder.harness.target.Target.Server;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +25,8 @@ import java.util.Optional;
  *     server formats it itself
  */
 record NodeCommand(
-        List<Path> classPath, List<String> options, String mainClass, NodeFiles files, List<String> formatArguments) {
+        List<Path> classPath, List<String> options, String mainClass, NodeFiles files, List<String> formatArguments)
+        implements NodeLaunch {
 
     /**
      * A terminal sends Ctrl-C, and the news of its end, to everything that was started in it. Nodes must live on until
@@ -34,10 +34,6 @@ record NodeCommand(
      */
     private static final List<String> DEAF_TO_TERMINAL =
             List.of("/bin/sh", "-c", "trap '' INT HUP QUIT; exec \"$@\"", "sunder-node");
-
-    /** Read by every JVM; a debugger or agent meant for the harness would collide with itself in the nodes. */
-    private static final List<String> INHERITED_OPTIONS =
-            List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     /** A user who turned class data sharing off has no use for an archive. */
     private static final String SHARING_OFF = "-Xshare:off";
@@ -48,9 +44,9 @@ record NodeCommand(
      * @param unpacked where nodes put their temporary files, which are libraries' native code
      * @param archive class data made for exactly this class path, if there is any
      */
-    record NodeProgram(Target target, List<Path> classPath, Path unpacked, Optional<Path> archive) {
+    record NodeProgram(JvmTarget target, List<Path> classPath, Path unpacked, Optional<Path> archive) {
         /** Fetches what is missing, and makes the archive at the first use of a target. */
-        static NodeProgram prepare(Target target, List<String> jvmOptions, Path cache, ClusterProgress progress) {
+        static NodeProgram prepare(JvmTarget target, List<String> jvmOptions, Path cache, ClusterProgress progress) {
             List<Path> jars = target.jars(cache, progress);
             List<Path> classPath = new ArrayList<>();
             classPath.add(NodeJar.in(cache));
@@ -110,30 +106,11 @@ record NodeCommand(
         return command;
     }
 
-    /**
-     * Starts it. Its standard input stays open as long as this JVM lives, and no longer: the node ends when it closes.
-     *
-     * @param within a command that runs another one, such as {@code nsenter}; empty for none
-     * @param environment what is added to this process's
-     * @throws ClusterException if the process can't be made
-     */
-    Process launch(List<String> within, Map<String, String> environment) {
+    @Override
+    public Process launch(List<String> within, Map<String, String> environment) {
         List<String> deaf = new ArrayList<>(DEAF_TO_TERMINAL);
         deaf.addAll(within);
         deaf.addAll(arguments());
-        ProcessBuilder builder = new ProcessBuilder(deaf)
-                .directory(files.directory().toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(files.log().toFile()));
-        INHERITED_OPTIONS.forEach(builder.environment()::remove);
-        builder.environment().putAll(environment);
-        try {
-            return builder.start();
-        } catch (IOException e) {
-            throw new ClusterException(
-                    "a node can't be started in " + files.directory() + ": " + e.getMessage()
-                            + "; check that the directory can be written and that memory and processes are left",
-                    e);
-        }
+        return NodeLaunch.start(deaf, files, environment);
     }
 }

@@ -5,6 +5,7 @@ import io.sunder.harness.target.Node;
 import io.sunder.harness.target.WholeFile;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -101,6 +102,16 @@ public record NodeFiles(Path directory) {
             return tail.toString();
         } catch (IOException e) {
             return log() + " can't be read: " + IoReason.of(e);
+        }
+    }
+
+    /** What the node has printed from this byte of its log on. */
+    String logFrom(long position) {
+        try (InputStream in = Files.newInputStream(log())) {
+            in.skipNBytes(position);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return ""; // a container's log is made with its first line
         }
     }
 

@@ -2,6 +2,7 @@ package io.sunder.harness.cluster;
 
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.target.WholeFile;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeProcess extends ClusterNode {
     private static final Duration FREEZE = Duration.ofSeconds(5);
 
-    private final Map<Target, NodeCommand> commands;
+    private final Map<Target, NodeLaunch> commands;
     private final ProcessRecord record;
     private final Optional<MountedDisk> disk;
     private final Map<String, String> environment;
@@ -38,7 +39,7 @@ final class NodeProcess extends ClusterNode {
             Node node,
             NodeFiles files,
             ClusterSpec spec,
-            Map<Target, NodeCommand> commands,
+            Map<Target, NodeLaunch> commands,
             ProcessRecord record,
             Optional<MountedDisk> disk) {
         super(node, files, spec, disk);
@@ -58,7 +59,7 @@ final class NodeProcess extends ClusterNode {
 
     @Override
     protected void launch() {
-        NodeCommand command = commands.get(target());
+        NodeLaunch command = commands.get(target());
         if (command == null) {
             throw new IllegalStateException(node() + " has no command for " + target());
         }
@@ -90,7 +91,26 @@ final class NodeProcess extends ClusterNode {
 
     @Override
     protected void endNow() {
+        List<ProcessHandle> children = children();
         current().destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    @Override
+    protected Optional<NodeRecipe> recipe() {
+        return commands.get(target()) instanceof ProgramLaunch program
+                ? Optional.of(program.recipe())
+                : Optional.empty();
+    }
+
+    /** What a program of a target file has started; it is part of the node. */
+    List<ProcessHandle> children() {
+        return recipe().isPresent() ? current().descendants().toList() : List.of();
+    }
+
+    /** A negative number names a process group. */
+    private long signalled() {
+        return recipe().isPresent() ? -current().pid() : current().pid();
     }
 
     @Override
@@ -107,13 +127,13 @@ final class NodeProcess extends ClusterNode {
     protected void freeze() {
         // From here on it may stand still, whatever becomes of the wait.
         frozen = true;
-        signal(current().pid(), "STOP");
+        signal(signalled(), "STOP");
         awaitFrozen(true);
     }
 
     @Override
     protected void thaw() {
-        signal(current().pid(), "CONT");
+        signal(signalled(), "CONT");
         awaitFrozen(false);
         frozen = false;
     }

@@ -7,6 +7,7 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodePlace;
+import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,14 +47,14 @@ public final class ProcessCluster extends BrokerCluster {
         ProcessRecord.endOrphans(cache).forEach(progress::step);
         List<NodeProgram> programs = new ArrayList<>();
         for (Target target : spec.targets()) {
-            programs.add(NodeProgram.prepare(target, spec.jvmOptions(), cache, progress));
+            target.jvm().ifPresent(jvm -> programs.add(NodeProgram.prepare(jvm, spec.jvmOptions(), cache, progress)));
         }
-        AddressClaim claim = AddressClaim.take(cache.resolve("clusters"), spec.nodes(), progress);
+        AddressClaim claim = AddressClaim.take(cache.resolve("clusters"), spec.topology(), progress);
         Map<Node, MountedDisk> disks = new HashMap<>();
         try {
             Path directory = runDirectory.toAbsolutePath().normalize();
-            Map<Node, Map<Target, NodeCommand>> commands = new HashMap<>();
-            for (Node node : spec.nodes()) {
+            Map<Node, Map<Target, NodeLaunch>> commands = new HashMap<>();
+            for (Node node : spec.topology().hosts()) {
                 commands.put(node, prepare(node, spec, claim.addresses(), programs, directory));
                 if (node.isBroker() && spec.faultSupport().diskBytes().isPresent()) {
                     long bytes = spec.faultSupport().diskBytes().getAsLong();
@@ -66,7 +67,7 @@ public final class ProcessCluster extends BrokerCluster {
             // Last, since from here on something must delete it.
             ProcessRecord record = ProcessRecord.begin(cache, claim.addresses().number());
             List<NodeProcess> processes = new ArrayList<>();
-            for (Node node : spec.nodes()) {
+            for (Node node : spec.topology().hosts()) {
                 NodeFiles files = NodeFiles.of(directory, node);
                 Optional<MountedDisk> disk = Optional.ofNullable(disks.get(node));
                 processes.add(new NodeProcess(node, files, spec, commands.get(node), record, disk));
@@ -80,14 +81,19 @@ public final class ProcessCluster extends BrokerCluster {
     }
 
     /** Writes a node's files, which serve all programs that it may run, and makes the command for each of these. */
-    private static Map<Target, NodeCommand> prepare(
+    private static Map<Target, NodeLaunch> prepare(
             Node node, ClusterSpec spec, LoopbackAddresses addresses, List<NodeProgram> programs, Path runDirectory) {
         NodeFiles files = NodeFiles.of(runDirectory, node);
+        String cluster = runDirectory + "/" + addresses.number();
+        Optional<NodeRecipe> recipe = addresses.recipe(node, spec, files.data().toString(), cluster);
+        if (recipe.isPresent()) {
+            return Map.of(spec.target(), ProgramLaunch.prepare(recipe.get(), node, files, addresses));
+        }
         NodePlace place = addresses.place(node, files.data().toString());
-        files.write(spec.target().files(place, spec.propertiesOf(node)), addresses.hosts(node));
-        Map<Target, NodeCommand> commands = new HashMap<>();
+        files.write(programs.get(0).target().files(place, spec.propertiesOf(node)), addresses.hosts(node));
+        Map<Target, NodeLaunch> commands = new HashMap<>();
         for (NodeProgram program : programs) {
-            String cluster = runDirectory + "/" + addresses.number();
+
             commands.put(program.target(), program.commandFor(place, spec, files, cluster));
         }
         return commands;
@@ -108,7 +114,10 @@ public final class ProcessCluster extends BrokerCluster {
     @Override
     protected List<MeshCheck.NodeConnections> look() {
         Map<Long, Node> live = new HashMap<>();
-        processes.forEach(each -> each.pid().ifPresent(pid -> live.put(pid, each.node())));
+        processes.forEach(each -> each.pid().ifPresent(pid -> {
+            live.put(pid, each.node());
+            each.children().forEach(child -> live.put(child.pid(), each.node()));
+        }));
         List<MeshCheck.NodeConnections> seen = new ArrayList<>();
         ConnectionTable.of(live.keySet())
                 .forEach((pid, connections) ->

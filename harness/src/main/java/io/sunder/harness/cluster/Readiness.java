@@ -47,7 +47,10 @@ final class Readiness {
                     .await(
                             () -> {
                                 requireAlive(failure);
-                                missing = target.missing(members, listener);
+                                missing = nodes.stream()
+                                        .flatMap(node -> node.missing().stream())
+                                        .findFirst()
+                                        .or(() -> target.missing(members, listener));
                                 return missing.isEmpty();
                             },
                             ASK_EVERY);

@@ -4,9 +4,9 @@ import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.docker.RunNetwork.Subnet;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.Topology;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.function.IntFunction;
 
 /**
@@ -27,8 +27,8 @@ final class ContainerAddresses extends Addresses {
      * @param subnet the run's network
      * @param outside where the harness's machine reaches a port of the clients' engine
      */
-    ContainerAddresses(Subnet subnet, List<Node> nodes, IntFunction<InetSocketAddress> outside) {
-        super(nodes);
+    ContainerAddresses(Subnet subnet, Topology topology, IntFunction<InetSocketAddress> outside) {
+        super(topology);
         this.subnet = subnet;
         this.outside = outside;
         // Fails early if the network is too small.
@@ -37,7 +37,7 @@ final class ContainerAddresses extends Addresses {
 
     @Override
     public InetAddress own(Node node) {
-        return subnet.address(FIRST_PLACE + 2 * nodes().indexOf(node));
+        return subnet.address(FIRST_PLACE + 2 * nodes().indexOf(topology().host(node)));
     }
 
     /** The engine that carries this node's outgoing links. */
@@ -61,13 +61,11 @@ final class ContainerAddresses extends Addresses {
     }
 
     @Override
-    public int port(Node node, Purpose purpose) {
-        return node.id()
-                + switch (purpose) {
-                    case INTERNAL, CONTROLLER -> 10_000;
-                    case CLIENT -> 20_000;
-                    case DIRECT -> 30_000;
-                };
+    protected int portInSlot(Node node, int slot) {
+        if (slot <= Purpose.DIRECT.slot()) {
+            return 10_000 * Math.max(1, slot) + node.id();
+        }
+        return 10_000 + 200 * slot + node.id();
     }
 
     @Override

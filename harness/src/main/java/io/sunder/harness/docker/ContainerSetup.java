@@ -8,10 +8,12 @@ import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;
 import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.target.JvmTarget;
+import io.sunder.harness.target.JvmTarget.Server;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodePlace;
+import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
-import io.sunder.harness.target.Target.Server;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +50,8 @@ final class ContainerSetup {
     private final ContainerAddresses addresses;
     private final Node node;
     private final Optional<ContainerDisk> disk;
-    private final List<String> environment;
+    private final Map<String, String> environment = new TreeMap<>();
+    private final Optional<NodeRecipe> recipe;
     /** The files in the node's folder, by name; a name with a slash at its end is an empty folder. */
     private final Map<String, byte[]> contents = new ConcurrentHashMap<>();
 
@@ -70,26 +73,35 @@ final class ContainerSetup {
         this.addresses = addresses;
         this.node = node;
         this.disk = disk;
-        Target target = spec.target();
-        boolean clocked = spec.faultSupport().movableClocks();
-        NodePlace place = addresses.place(node, DATA);
-        Map<String, String> texts = new TreeMap<>(target.files(place, spec.propertiesOf(node)));
-        texts.put("start.sh", script(target, place, network.name(), spec.jvmOptions(), clocked));
+        this.recipe = addresses.recipe(node, spec, DATA, network.name());
+        Map<String, String> texts = new TreeMap<>();
+        spec.target().jvm().ifPresent(target -> texts.putAll(prepareJvm(target, spec)));
+        recipe.ifPresent(told -> {
+            texts.putAll(told.files());
+            environment.putAll(told.environment());
+        });
         files.write(texts, addresses.hosts(node));
         texts.forEach((name, text) -> contents.put(name, text.getBytes(StandardCharsets.UTF_8)));
         contents.put("data/", new byte[0]);
+    }
+
+    /** Returns the files that people read, too. */
+    private Map<String, String> prepareJvm(JvmTarget target, ClusterSpec spec) {
+        boolean clocked = spec.faultSupport().movableClocks();
         contents.put(LAUNCHER, NodeJar.content());
         if (clocked) {
             contents.put(LIBRARY, read(NodeClock.libraryHere()));
-
             setClock(Duration.ZERO);
-            environment = CLOCK.environment().entrySet().stream()
-                    .map(entry -> entry.getKey() + "=" + entry.getValue())
-                    .sorted()
-                    .toList();
-        } else {
-            environment = List.of();
+            environment.putAll(CLOCK.environment());
         }
+        NodePlace place = addresses.place(node, DATA);
+        Map<String, String> texts = new TreeMap<>(target.files(place, spec.propertiesOf(node)));
+        texts.put("start.sh", script(target, place, network.name(), spec.jvmOptions(), clocked));
+        return texts;
+    }
+
+    Optional<NodeRecipe> recipe() {
+        return recipe;
     }
 
     private static byte[] read(Path file) {
@@ -108,7 +120,7 @@ final class ContainerSetup {
      * @param cluster tells this cluster's ids apart from any other's
      * @param clocked whether the node has a clock that can be set, which it tells
      */
-    static String script(Target target, NodePlace place, String cluster, List<String> userOptions, boolean clocked) {
+    static String script(JvmTarget target, NodePlace place, String cluster, List<String> userOptions, boolean clocked) {
         Server server = target.server();
         List<String> options = new ArrayList<>(server.jvmOptions(server.heapMb(place.node())));
         options.add("-Dlog4j2.configurationFile=" + HOME + "/log4j2.properties");
@@ -165,18 +177,22 @@ final class ContainerSetup {
                         .toArray(String[]::new))
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE));
         disk.ifPresent(each -> host.withBinds(each.bind()));
+        String image = recipe.flatMap(NodeRecipe::image).orElseGet(() -> images.nodes(program));
         CreateContainerCmd command = daemon.client()
-                .createContainerCmd(images.nodes(program))
+                .createContainerCmd(image)
                 .withName(name())
                 .withHostName(node.name())
                 .withLabels(network.labels())
                 .withUser("0:0")
                 .withIpv4Address(addresses.own(node).getHostAddress())
-                .withEntrypoint("/bin/sh", HOME + "/start.sh")
-                .withEnv(environment)
+                .withWorkingDir(HOME)
+                .withEntrypoint(recipe.map(NodeRecipe::commandInImage).orElse(List.of("/bin/sh", HOME + "/start.sh")))
+                .withEnv(environment.entrySet().stream()
+                        .map(entry -> entry.getKey() + "=" + entry.getValue())
+                        .toList())
                 .withHostConfig(host);
         String id = daemon.ask(
-                "make the container of " + node + " of image " + images.nodes(program),
+                "make the container of " + node + " of image " + image,
                 () -> command.exec().getId());
         new ContainerFiles(daemon, id).put(HOME, contents);
         return id;

@@ -71,12 +71,12 @@ public final class DockerCluster extends BrokerCluster {
             Map<String, EngineContainer> engines = new LinkedHashMap<>();
             ContainerAddresses addresses = new ContainerAddresses(
                     network.subnet(),
-                    spec.nodes(),
+                    spec.topology(),
                     port -> engines.get(Addresses.CLIENT).reach(port));
             startEngines(network, addresses, images, seed, engines);
             progress.step("making the nodes' containers");
             List<NodeContainer> containers = new ArrayList<>();
-            for (Node node : spec.nodes()) {
+            for (Node node : spec.topology().hosts()) {
                 NodeFiles files = NodeFiles.of(directory, node);
                 Optional<ContainerDisk> disk = ContainerDisk.make(network, images, node, spec.faultSupport());
                 ContainerSetup setup = new ContainerSetup(network, images, addresses, node, spec, files, disk);
@@ -110,6 +110,9 @@ public final class DockerCluster extends BrokerCluster {
             long seed,
             Map<String, EngineContainer> engines) {
         for (Node node : addresses.nodes()) {
+            if (addresses.links().stream().noneMatch(link -> link.id().from().equals(Integer.toString(node.id())))) {
+                continue;
+            }
             engines.put(
                     Integer.toString(node.id()),
                     EngineContainer.start(
@@ -129,7 +132,7 @@ public final class DockerCluster extends BrokerCluster {
             clients.passThrough(
                     "direct-to-" + broker.id(),
                     new InetSocketAddress(addresses.clientEngine(), port),
-                    new InetSocketAddress(addresses.own(broker), port));
+                    addresses.observed(broker));
         }
     }
 

@@ -7,7 +7,7 @@ import io.sunder.harness.cluster.ClassDataArchive;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
-import io.sunder.harness.target.Target;
+import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.toxiproxy.EngineMain;
 import io.sunder.histories.history.IoReason;
 import java.io.BufferedOutputStream;
@@ -90,7 +90,7 @@ public final class ImageBuilder {
      * @return the names of the images, in the order in which they were built
      * @throws ClusterException if one can't be built
      */
-    public List<String> build(List<Target> targets, Optional<String> base, Optional<Path> toxiproxy, boolean fresh) {
+    public List<String> build(List<JvmTarget> targets, Optional<String> base, Optional<Path> toxiproxy, boolean fresh) {
         List<String> names = new ArrayList<>();
         String under = base.orElseGet(() -> java(fresh, names));
         targets.forEach(target -> names.add(nodes(target, under)));
@@ -104,7 +104,7 @@ public final class ImageBuilder {
         return names;
     }
 
-    private String nodes(Target target, String under) {
+    private String nodes(JvmTarget target, String under) {
         progress.step("looking for the jars of " + target);
         List<ContextEntry> content = new ArrayList<>();
         target.jars(cache, progress).forEach(jar -> content.add(ContextEntry.file("jars/" + jar.getFileName(), jar)));

@@ -8,7 +8,10 @@ import com.github.dockerjava.api.model.ContainerConfig;
 import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
+import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Target;
+import io.sunder.harness.target.TargetFile;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +42,10 @@ public final class ImageFinder {
      * @throws ClusterException if one can't be had; says how to build or name it
      */
     public Images find(Target target, List<Target> further, Optional<EngineKind> engine, ImageSettings settings) {
-        String nodes = settings.nodes(target)
-                .map(image -> named(image, target.family()))
-                .orElseGet(() -> nodes(target));
+        String nodes = target.file()
+                .map(this::ofFile)
+                .or(() -> settings.nodes(target).map(image -> named(image, target.family())))
+                .orElseGet(() -> nodes(target.jvm().orElseThrow()));
         String links =
                 settings.toxiproxy().map(image -> named(image, "toxiproxy")).orElseGet(() -> links(engine));
         EngineKind found = kindOf(links);
@@ -49,12 +53,12 @@ public final class ImageFinder {
             throw new ClusterException(unfit(links, engine.get()));
         }
         Map<Target, String> others = new LinkedHashMap<>();
-        further.forEach(each -> others.put(each, nodes(each)));
+        further.forEach(each -> others.put(each, nodes(each.jvm().orElseThrow())));
         return new Images(nodes, others, links, found);
     }
 
     /** The same without pulling: empty if an image isn't here. */
-    public Optional<Images> findPresent(Target target, ImageSettings settings) {
+    public Optional<Images> findPresent(JvmTarget target, ImageSettings settings) {
         Optional<String> nodes =
                 firstPresent(settings.nodes(target).map(List::of).orElseGet(() -> nodeNames(target)));
         Optional<String> links =
@@ -62,7 +66,19 @@ public final class ImageFinder {
         return nodes.flatMap(n -> links.map(l -> new Images(n, Map.of(), l, kindOf(l))));
     }
 
-    private String nodes(Target target) {
+    /** Sees to the images of all its nodes, and returns the brokers'. */
+    private String ofFile(TargetFile file) {
+        List<String> images = new ArrayList<>();
+        file.samples()
+                .forEach((node, recipe) -> images.add(named(
+                        recipe.image()
+                                .orElseThrow(() -> new ClusterException(file + " names no 'image' for " + node
+                                        + "; add one, or use --runtime process")),
+                        "")));
+        return images.get(0);
+    }
+
+    private String nodes(JvmTarget target) {
         return firstPresent(nodeNames(target)).orElseGet(() -> {
             if (target.image().published().isPresent()) {
                 return pull(target.image().published().get(), target.family());
@@ -95,7 +111,7 @@ public final class ImageFinder {
         };
     }
 
-    private static List<String> nodeNames(Target target) {
+    private static List<String> nodeNames(JvmTarget target) {
         return Stream.concat(
                         target.image().published().stream(),
                         Stream.of(target.image().local()))
@@ -161,8 +177,10 @@ public final class ImageFinder {
             String image, String key, String reason, @org.jspecify.annotations.Nullable Exception cause) {
         return new ClusterException(
                 "the image " + image + " is not here and can't be pulled: " + reason
-                        + "\n        build images without a registry: sunder images build"
-                        + "\n        or name one that is here:        --image " + key + "=IMAGE"
+                        + (key.isEmpty()
+                                ? "\n        name another in the target file"
+                                : "\n        build images without a registry: sunder images build"
+                                        + "\n        or name one that is here:        --image " + key + "=IMAGE")
                         + "\n        or do without containers:        --runtime process",
                 cause == null ? new IllegalStateException(reason) : cause);
     }

@@ -13,6 +13,7 @@ import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
 import java.io.IOException;
 import java.nio.ByteOrder;
@@ -80,6 +81,11 @@ final class NodeContainer extends ClusterNode {
                 LOG.info("{}: {} had no effect: {}", node(), verb, e.getMessage());
             }
         });
+    }
+
+    @Override
+    protected Optional<NodeRecipe> recipe() {
+        return setup.recipe();
     }
 
     @Override

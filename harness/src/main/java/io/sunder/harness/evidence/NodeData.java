@@ -40,7 +40,9 @@ public final class NodeData {
             long room = keep ? Long.MAX_VALUE : SMALL;
             // By name the internal topics come early, of which a dump tells the least.
             for (Path partition : list(new NodeFiles(node).data())) {
-                if (Files.isDirectory(partition)) {
+                // What is in another format than Kafka's stays as it is.
+                if (list(partition).stream()
+                        .anyMatch(file -> file.getFileName().toString().matches("\\d{20}\\.\\w*(log|index).*"))) {
                     String key = partition.getFileName().toString();
                     long bytes = dropIndexes(partition);
                     boolean fits = bytes <= room;

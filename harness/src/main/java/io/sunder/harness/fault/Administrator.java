@@ -3,7 +3,6 @@ package io.sunder.harness.fault;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** Acts on a cluster through its Admin API. Partitions are named by their key, {@code topic-number}. Thread-safe. */
 public interface Administrator {
@@ -60,14 +59,6 @@ public interface Administrator {
 
     /** How large a partition's logs are on these brokers; those that don't answer within a second are left out. */
     ReplicaSizes sizes(String key, List<Integer> brokers);
-
-    /**
-     * The broker that coordinates what has this name, empty if nobody does or tells.
-     *
-     * @param topic where coordinators keep their state, {@code __consumer_offsets} or {@code __transaction_state}
-     * @param name a group or a transactional id
-     */
-    OptionalInt coordinator(String topic, String name);
 
     /**
      * Raises the cluster's metadata version to the latest that all nodes support, after which none can go back.

@@ -1,6 +1,7 @@
 package io.sunder.harness.fault;
 
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.TargetFile;
 import io.sunder.harness.yaml.YamlValue;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -103,7 +104,12 @@ public final class ClusterNames {
     }
 
     private boolean exists(int id) {
-        return id < Node.FIRST_CONTROLLER ? id >= 1 && id <= brokers : id < Node.FIRST_CONTROLLER + controllers;
+        return switch (Node.Role.of(id)) {
+            case BROKER -> id >= 1 && id <= brokers;
+            case CONTROLLER -> id < Node.FIRST_CONTROLLER + controllers;
+            // Only the target knows, and is asked before the run.
+            case SERVICE -> id < Node.FIRST_SERVICE + TargetFile.MOST_SERVICES;
+        };
     }
 
     /**
@@ -115,8 +121,9 @@ public final class ClusterNames {
         Selector selector = nodes(value);
         List<Selector> parts = selector instanceof Selector.All all ? all.parts() : List.of(selector);
         for (Selector part : parts) {
-            if (part.isController()) {
-                throw value.error("'" + part + "' is a controller; only brokers " + only);
+            if (part.isController() || part.isService()) {
+                throw value.error("'" + part + "' is a " + (part.isService() ? "service" : "controller")
+                        + "; only brokers " + only);
             }
         }
         return selector;

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Settings changed while the cluster runs; the heal restores the old ones. Its witness: the cluster says that it has them.
@@ -109,6 +110,11 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
     @Override
     public Fault withoutSecrets() {
         return topic.isPresent() ? this : ofBrokers(brokers, SecretSettings.masked(settings));
+    }
+
+    @Override
+    public Set<ApiKeys> apis() {
+        return Set.of(ApiKeys.INCREMENTAL_ALTER_CONFIGS);
     }
 
     @Override

@@ -125,7 +125,7 @@ public record CorruptFault(Selector nodes, String key, How how, Where where) imp
 
         @Override
         public FaultEffects does() {
-            return kill.does().and(Effect.DAMAGES.on(ids));
+            return kill.does().and(Effect.DAMAGES.on(affected));
         }
 
         @Override

@@ -31,12 +31,21 @@ public final class DataDirectory {
     /**
      * Deletes everything, the mark of formatting last: a directory that was only half emptied still belongs to its node.
      *
-     * @return what each partition lost; records are not counted
+     * @return what each partition lost; records are not counted. Of a directory that is not Kafka's, one loss without a key
      */
     public List<Loss> wipe() throws IOException {
         List<Loss> losses = new ArrayList<>();
         for (Path partition : partitions()) {
             losses.add(new Loss(name(partition), 0, 0, logBytes(partition)));
+        }
+        if (losses.stream().allMatch(loss -> loss.bytes() == 0) && !Files.exists(path.resolve(FORMATTED))) {
+            try (Stream<Path> files = Files.walk(path)) {
+                losses = files.filter(Files::isRegularFile)
+                        .map(file -> file.toFile().length())
+                        .reduce(Long::sum)
+                        .map(bytes -> List.of(new Loss("", 0, 0, bytes)))
+                        .orElse(List.of());
+            }
         }
         List<Path> inside = new ArrayList<>(list(path));
         inside.sort(Comparator.comparing(entry -> name(entry).equals(FORMATTED)));

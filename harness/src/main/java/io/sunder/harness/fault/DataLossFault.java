@@ -81,7 +81,7 @@ public record DataLossFault(Loses loses, Selector nodes) implements NodeFault {
 
         @Override
         public FaultEffects does() {
-            return kill.does().and(Effect.TAKES.on(ids));
+            return cluster.target().isDiskless() ? kill.does() : kill.does().and(Effect.TAKES.on(affected));
         }
 
         @Override
@@ -112,6 +112,9 @@ public record DataLossFault(Loses loses, Selector nodes) implements NodeFault {
         }
 
         private String account(List<DataDirectory.Loss> losses) {
+            if (losses.get(0).key().isEmpty()) {
+                return losses.get(0).bytes() + " bytes of its files were deleted";
+            }
             List<DataDirectory.Loss> gravestFirst = losses.stream()
                     .filter(loss -> loss.bytes() > 0)
                     .sorted(Comparator.comparingLong(DataDirectory.Loss::bytes).reversed())

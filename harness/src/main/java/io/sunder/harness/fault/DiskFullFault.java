@@ -91,7 +91,7 @@ public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault 
 
         @Override
         public FaultEffects does() {
-            return Effect.SHUTS_DOWN.on(ids);
+            return Effect.SHUTS_DOWN.on(affected);
         }
 
         @Override

@@ -9,8 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * A clean election of a chosen leader, which becomes the preferred replica, the others following in their order. It must be in
@@ -73,6 +75,11 @@ public record ElectFault(String key, Selector leader) implements Fault {
     @Override
     public Optional<Selector> takesAway() {
         return Optional.empty();
+    }
+
+    @Override
+    public Set<ApiKeys> apis() {
+        return Set.of(ApiKeys.ELECT_LEADERS);
     }
 
     @Override

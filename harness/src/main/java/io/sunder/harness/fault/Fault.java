@@ -2,9 +2,13 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.link.LinkEffect;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Something that is done to a cluster, as data: what, and to whom, where targets may still be roles. Each fault is one class,
@@ -46,6 +50,31 @@ public interface Fault {
     /** The effect that it has on links, if it is one on links. */
     default Optional<LinkEffect> linkEffect() {
         return Optional.empty();
+    }
+
+    /** The nearest fault on clients' links, for a target whose nodes have none between them; itself if it is one. */
+    default Optional<Fault> onClientLinks() {
+        return Optional.empty();
+    }
+
+    /** The requests that a cluster has to take for it. */
+    default Set<ApiKeys> apis() {
+        return Set.of();
+    }
+
+    /** The word by which a target says whether it can be struck so. */
+    default String family() {
+        return linkEffect().isPresent() ? "links" : kind().word();
+    }
+
+    /** Each node and role that it names. */
+    default List<Selector> named() {
+        List<Selector> named = new ArrayList<>();
+        aimedAt(selector -> {
+            named.addAll(selector instanceof Selector.All all ? all.parts() : List.of(selector));
+            return selector;
+        });
+        return named;
     }
 
     /** What nodes have to have from the beginning so that it can be done to them. */

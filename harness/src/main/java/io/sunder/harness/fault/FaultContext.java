@@ -43,6 +43,9 @@ public final class FaultContext {
      *     since a replay has less to settle
      */
     public Optional<Prepared> prepare(Fault fault, Supplier<RandomGenerator> random) {
+        if (!cluster.target().takesFault(fault.family())) {
+            throw new FaultException(cluster.target() + " takes no fault of the kind '" + fault.family() + "'");
+        }
         RandomGenerator ofRoles = random.get();
         AtomicBoolean nobody = new AtomicBoolean();
         Fault resolved = fault.aimedAt(selector -> {

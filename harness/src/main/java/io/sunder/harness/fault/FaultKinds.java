@@ -20,7 +20,7 @@ public final class FaultKinds {
                     List.of(DiskFullFault.KIND, ClockSkewFault.KIND, RollingFault.UPGRADE),
                     DataLossFault.KINDS,
                     List.of(ElectFault.KIND, ReassignFault.KIND, ThrottleReplicationFault.KIND, ConfigFault.KIND),
-                    List.of(PauseFault.KIND))
+                    List.of(PauseFault.KIND, CommandFault.KIND))
             .flatMap(List::stream)
             .toList();
 

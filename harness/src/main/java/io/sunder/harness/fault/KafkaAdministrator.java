@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +31,6 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.utils.Utils;
 
 /** An administrator through kafka-clients. The client is its owner's to close. */
 public final class KafkaAdministrator implements Administrator {
@@ -42,13 +40,16 @@ public final class KafkaAdministrator implements Administrator {
     private static final Duration SIZES = Duration.ofSeconds(1);
 
     private final Admin admin;
+    private final List<Integer> ownIds;
     private final LongSupplier nanoTime;
 
     /**
      * @param admin reaches the cluster past the links
+     * @param ownIds the id that each broker has in the cluster's own answers, from broker 1 on
      * @param nanoTime a monotonic clock in nanoseconds
      */
-    public KafkaAdministrator(Admin admin, LongSupplier nanoTime) {
+    public KafkaAdministrator(Admin admin, List<Integer> ownIds, LongSupplier nanoTime) {
+        this.ownIds = ownIds;
         this.admin = admin;
         this.nanoTime = nanoTime;
     }
@@ -61,6 +62,7 @@ public final class KafkaAdministrator implements Administrator {
         return partitions(partition.topic()).get(partition.partition()).replicas().stream()
                 .map(Node::id)
                 .filter(id -> !leaving.contains(id))
+                .map(this::number)
                 .toList();
     }
 
@@ -85,7 +87,7 @@ public final class KafkaAdministrator implements Administrator {
         await(
                 key + " can't move to " + replicas,
                 admin.alterPartitionReassignments(
-                                Map.of(partition(key), Optional.of(new NewPartitionReassignment(replicas))))
+                                Map.of(partition(key), Optional.of(new NewPartitionReassignment(own(replicas)))))
                         .all(),
                 DEADLINE);
     }
@@ -149,13 +151,13 @@ public final class KafkaAdministrator implements Administrator {
                 DEADLINE);
     }
 
-    private static ConfigResource resource(SettingsOwner owner) {
+    private ConfigResource resource(SettingsOwner owner) {
         if (owner instanceof SettingsOwner.Topic topic) {
             return new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
         }
         return new ConfigResource(
                 ConfigResource.Type.BROKER,
-                owner instanceof SettingsOwner.Broker broker ? Integer.toString(broker.id()) : "");
+                owner instanceof SettingsOwner.Broker broker ? Integer.toString(ownIds.get(broker.id() - 1)) : "");
     }
 
     @Override
@@ -163,13 +165,13 @@ public final class KafkaAdministrator implements Administrator {
         TopicPartition partition = partition(key);
         DescribeLogDirsOptions options = new DescribeLogDirsOptions().timeoutMs((int) SIZES.toMillis());
         Map<Integer, Long> bytes = new HashMap<>();
-        admin.describeLogDirs(brokers, options)
+        admin.describeLogDirs(own(brokers), options)
                 .descriptions()
                 .forEach((broker, answer) -> directories(answer)
                         .ifPresent(found -> found.values().stream()
                                 .map(directory -> directory.replicaInfos().get(partition))
                                 .filter(replica -> replica != null && !replica.isFuture())
-                                .forEach(replica -> bytes.merge(broker, replica.size(), Long::sum))));
+                                .forEach(replica -> bytes.merge(number(broker), replica.size(), Long::sum))));
         return new ReplicaSizes(nanoTime.getAsLong(), bytes);
     }
 
@@ -186,21 +188,6 @@ public final class KafkaAdministrator implements Administrator {
     }
 
     @Override
-    public OptionalInt coordinator(String topic, String name) {
-        try {
-            List<TopicPartitionInfo> partitions = partitions(topic);
-            // As GroupCoordinator and TransactionCoordinator themselves choose.
-            Node leader = partitions
-                    .get(Utils.abs(name.hashCode()) % partitions.size())
-                    .leader();
-            return leader == null || leader.isEmpty() ? OptionalInt.empty() : OptionalInt.of(leader.id());
-        } catch (AdminException e) {
-            // The topic appears when it is first needed.
-            return OptionalInt.empty();
-        }
-    }
-
-    @Override
     public String finalizeLatest() {
         FeatureMetadata features = await(
                 "the features can't be described", admin.describeFeatures().featureMetadata(), DEADLINE);
@@ -213,6 +200,14 @@ public final class KafkaAdministrator implements Administrator {
                         .all(),
                 DEADLINE);
         return "; then " + METADATA_VERSION + " was raised from " + before + " to " + latest;
+    }
+
+    private List<Integer> own(List<Integer> brokers) {
+        return brokers.stream().map(broker -> ownIds.get(broker - 1)).toList();
+    }
+
+    private int number(int ownId) {
+        return ownIds.indexOf(ownId) + 1;
     }
 
     private static TopicPartition partition(String key) {

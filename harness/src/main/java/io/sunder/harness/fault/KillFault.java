@@ -39,7 +39,7 @@ public record KillFault(Selector nodes) implements NodeFault {
 
         @Override
         public FaultEffects does() {
-            return Effect.ENDS.on(ids);
+            return Effect.ENDS.on(affected);
         }
 
         @Override

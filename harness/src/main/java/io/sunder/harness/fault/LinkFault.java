@@ -8,7 +8,6 @@ import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.link.OnFrames;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,7 +97,11 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
         if (ends.length != 2) {
             throw link.error("'" + link.text() + "' is no link; '2>1' or 'client>1' was expected");
         }
-        Selector to = names.node(ends[1], link);
+        Selector to = names.node(
+                Selector.parse(ends[1]).isEmpty() && ends[1].matches("(?!client$)[a-z]\\w*")
+                        ? "service(" + ends[1] + ")"
+                        : ends[1],
+                link);
         return new Between(
                 ends[0].trim().equals("client") ? Optional.empty() : Optional.of(names.node(ends[0], link)), to);
     }
@@ -139,6 +142,17 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     }
 
     @Override
+    public Optional<Fault> onClientLinks() {
+        Links ofClients = links instanceof Between between
+                ? new Between(Optional.empty(), between.to())
+                : new OfGroup(LinkGroup.CLIENT, ((OfGroup) links).node());
+        // Clients send other requests than nodes do.
+        return effect instanceof OnFrames && !ofClients.equals(links)
+                ? Optional.empty()
+                : Optional.of(new LinkFault(effect, direction, ofClients));
+    }
+
+    @Override
     public Optional<LinkEffect> linkEffect() {
         return Optional.of(effect);
     }
@@ -156,12 +170,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
 
     /** Whether it names neither a role nor a partition, which only a running cluster has. */
     public boolean needsNoCluster() {
-        List<Selector> named = new ArrayList<>();
-        aimedAt(selector -> {
-            named.addAll(selector instanceof Selector.All all ? all.parts() : List.of(selector));
-            return selector;
-        });
-        return named.stream().allMatch(Selector.ById.class::isInstance)
+        return named().stream().allMatch(Selector.ById.class::isInstance)
                 && !(effect instanceof OnFrames frames
                         && !frames.choice().partition().isEmpty());
     }

@@ -61,6 +61,6 @@ public enum LinkGroup {
     }
 
     private static boolean isController(String end) {
-        return !end.equals(CLIENTS) && Integer.parseInt(end) >= Node.FIRST_CONTROLLER;
+        return !end.equals(CLIENTS) && Node.Role.of(Integer.parseInt(end)) == Node.Role.CONTROLLER;
     }
 }

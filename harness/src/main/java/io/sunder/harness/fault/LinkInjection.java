@@ -6,6 +6,7 @@ import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.target.Node;
 import io.sunder.harness.target.Node.Role;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One effect on some links, on each in a direction of its own. Its witness is the union of what the links' byte counters prove.
@@ -27,12 +29,16 @@ final class LinkInjection implements Injection {
     private final Map<LinkId, Direction> links;
     private final LinkEffect effect;
     private final Set<String> controllers;
+    private final Map<String, String> services;
     private final List<AppliedEffect> applied = new ArrayList<>();
 
     private LinkInjection(BrokerCluster cluster, LinkMesh mesh, Map<LinkId, Direction> links, LinkEffect effect) {
         this.mesh = mesh;
         this.links = links;
         this.effect = effect;
+        this.services = cluster.nodes().stream()
+                .filter(node -> node.role() == Role.SERVICE)
+                .collect(Collectors.toMap(node -> Integer.toString(node.id()), Node::name));
         this.controllers = cluster.nodes().stream()
                 .filter(node -> node.role() == Role.CONTROLLER)
                 .map(node -> Integer.toString(node.id()))
@@ -83,7 +89,11 @@ final class LinkInjection implements Injection {
 
     @Override
     public List<String> targets() {
-        return links.keySet().stream().map(LinkId::toString).toList();
+        return links.keySet().stream().map(this::name).toList();
+    }
+
+    private String name(LinkId link) {
+        return link.from() + ">" + services.getOrDefault(link.to(), link.to());
     }
 
     @Override
@@ -93,7 +103,17 @@ final class LinkInjection implements Injection {
 
     /** Who loses touch with a controller; controllers that don't hear one another still are controllers. */
     private List<Integer> deafened() {
+        if (controllers.isEmpty()) { // then any broker may be the controller
+            return links.keySet().stream()
+                    .filter(LinkGroup.FETCH::holds)
+                    .flatMap(link -> Stream.of(link.from(), link.to()))
+                    .map(Integer::valueOf)
+                    .distinct()
+                    .sorted()
+                    .toList();
+        }
         return links.keySet().stream()
+                .filter(link -> !services.containsKey(link.to()))
                 .filter(link -> controllers.contains(link.from()) != controllers.contains(link.to()))
                 .map(link -> controllers.contains(link.to()) ? link.from() : link.to())
                 .map(Integer::valueOf)
@@ -104,14 +124,15 @@ final class LinkInjection implements Injection {
 
     @Override
     public void begin() {
-        links.forEach((link, direction) -> applied.add(mesh.apply(link, effect, direction)));
+        links.forEach((link, direction) ->
+                mesh.ports(link).forEach(port -> applied.add(mesh.apply(port, effect, direction))));
     }
 
     @Override
     public Optional<String> witness() {
         String proofs = applied.stream()
-                .flatMap(one ->
-                        one.witness().stream().map(proof -> links.size() == 1 ? proof : one.link() + ": " + proof))
+                .flatMap(one -> one.witness().stream()
+                        .map(proof -> links.size() == 1 ? proof : name(one.link()) + ": " + proof))
                 .collect(Collectors.joining("; "));
         return proofs.isEmpty() ? Optional.empty() : Optional.of(proofs);
     }

@@ -10,24 +10,37 @@ import java.util.Optional;
 /** Something done to nodes: what all such faults share. */
 abstract class NodeInjection implements Injection {
     final BrokerCluster cluster;
+
+    /** One node for each process that is struck. */
     final List<Integer> ids;
+
+    /** All nodes in those processes. */
+    final List<Integer> affected;
 
     /** The nodes that this fault itself hit: only they are its witnesses, and only they are its to heal. */
     final List<Integer> struck = new ArrayList<>();
 
     NodeInjection(FaultContext context, Selector nodes) {
         this.cluster = context.cluster();
-        this.ids = nodes.ids();
+        this.ids = nodes.ids().stream()
+                .map(id -> cluster.together(id).get(0))
+                .distinct()
+                .toList();
+        this.affected =
+                ids.stream().flatMap(id -> cluster.together(id).stream()).toList();
     }
 
     @Override
     public List<String> targets() {
-        return ids.stream().map(NodeInjection::name).toList();
+        return affected.stream()
+                .flatMap(id -> cluster.nodes().stream().filter(node -> node.id() == id))
+                .map(Node::name)
+                .toList();
     }
 
     /** A node as events and reports name it: {@code broker-2}, {@code controller-101}. */
     static String name(int id) {
-        return (id < Node.FIRST_CONTROLLER ? Node.broker(id) : Node.controller(id)).name();
+        return new Node(id, Node.Role.of(id)).name();
     }
 
     /** @throws FaultException unless the node runs; {@code what} can't be done then */

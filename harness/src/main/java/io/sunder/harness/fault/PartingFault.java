@@ -117,6 +117,14 @@ public record PartingFault(Shape shape, Selector group, LinkEffect effect, boole
     }
 
     @Override
+    public Optional<Fault> onClientLinks() {
+        return Optional.of(
+                links == LinkGroup.CLIENT
+                        ? this
+                        : new PartingFault(Shape.ISOLATE, group, effect, true, flow, LinkGroup.NODES));
+    }
+
+    @Override
     public Optional<LinkEffect> linkEffect() {
         return Optional.of(effect);
     }

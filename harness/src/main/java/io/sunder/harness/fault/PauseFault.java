@@ -41,7 +41,7 @@ public record PauseFault(Selector nodes) implements NodeFault {
 
         @Override
         public FaultEffects does() {
-            return Effect.STILLS.on(ids);
+            return Effect.STILLS.on(affected);
         }
 
         @Override

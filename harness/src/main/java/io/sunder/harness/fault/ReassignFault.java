@@ -9,8 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Other replicas for a partition; the heal gives it the old ones. Its witness: the move is under way, or done. */
 public record ReassignFault(String key, Goal goal) implements Fault {
@@ -121,6 +123,11 @@ public record ReassignFault(String key, Goal goal) implements Fault {
                                 context.roles().brokers(),
                                 random)))
                 : this;
+    }
+
+    @Override
+    public Set<ApiKeys> apis() {
+        return Set.of(ApiKeys.ALTER_PARTITION_REASSIGNMENTS);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.Target;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -58,14 +59,16 @@ final class Rejoining {
         if (cluster.state(id) != NodeState.RUNNING) {
             throw new FaultException(NodeInjection.name(id) + " ended after it had been started again");
         }
-        return id < Node.FIRST_CONTROLLER ? missing().isEmpty() : takesPart();
+        return id < Node.FIRST_CONTROLLER ? missing().isEmpty() : id >= Node.FIRST_SERVICE || takesPart();
     }
 
     /** A partition without a leader is missing too: nobody says who is in sync. */
     private List<String> missing() {
         return roles.keys().stream()
                 .filter(key -> roles.leader(key).isEmpty()
-                        || (roles.replicas(key).contains(id) && !roles.isr(key).contains(id)))
+                        || (cluster.target().whole() == Target.Whole.ISR
+                                && roles.replicas(key).contains(id)
+                                && !roles.isr(key).contains(id)))
                 .toList();
     }
 

@@ -30,4 +30,9 @@ public interface Roles {
 
     /** The broker that coordinates a group or a transactional id of this name, empty while none is known. */
     OptionalInt coordinator(CoordinatorRole role, String name);
+
+    /** The id of a target file's service, empty if it has none of this name. */
+    default OptionalInt service(String name) {
+        return OptionalInt.empty();
+    }
 }

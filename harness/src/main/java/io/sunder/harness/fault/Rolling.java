@@ -47,7 +47,7 @@ final class Rolling extends NodeInjection {
 
     @Override
     public FaultEffects does() {
-        return Effect.SHUTS_DOWN.on(ids);
+        return Effect.SHUTS_DOWN.on(affected);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.sunder.harness.fault;
 
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
+import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.YamlValue;
@@ -55,7 +56,7 @@ public record RollingFault(Selector nodes, Duration eachWithin, Optional<Upgrade
         Entries entries = value.entriesOr("to", "nodes", "finalize", "each-within");
         YamlValue to = entries.required("to");
         try {
-            Target.parse(to.text());
+            JvmTarget.parse(to.text());
         } catch (IllegalArgumentException e) {
             throw to.error(String.valueOf(e.getMessage()));
         }

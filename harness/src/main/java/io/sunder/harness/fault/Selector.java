@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 public sealed interface Selector {
     /** What {@link #parse} accepts, for messages and help. */
     String FORMS = "a node id (2), leader(TOPIC-PARTITION), follower(..), followers(..), isr-follower(..),"
-            + " last-in-isr(..), coordinator(GROUP), txn-coordinator(ID), not(..), controller, any, minority or majority";
+            + " last-in-isr(..), coordinator(GROUP), txn-coordinator(ID), service(NAME), not(..), controller, any, minority or majority";
 
     /**
      * The ids, in a stable order; empty if nobody plays the role now.
@@ -39,6 +39,10 @@ public sealed interface Selector {
 
     /** Whether only controllers can be meant. */
     default boolean isController() {
+        return false;
+    }
+
+    default boolean isService() {
         return false;
     }
 
@@ -68,7 +72,12 @@ public sealed interface Selector {
 
         @Override
         public boolean isController() {
-            return id >= Node.FIRST_CONTROLLER;
+            return Node.Role.of(id) == Node.Role.CONTROLLER;
+        }
+
+        @Override
+        public boolean isService() {
+            return Node.Role.of(id) == Node.Role.SERVICE;
         }
 
         @Override
@@ -208,6 +217,24 @@ public sealed interface Selector {
         }
     }
 
+    /** A service of a target file, such as its object store. */
+    record ByService(String name) implements Selector {
+        @Override
+        public List<Integer> resolve(Roles roles, RandomGenerator random) {
+            return one(roles.service(name));
+        }
+
+        @Override
+        public boolean isService() {
+            return true;
+        }
+
+        @Override
+        public String toString() {
+            return "service(" + name + ")";
+        }
+    }
+
     /** A role in the cluster. */
     record ByClusterRole(ClusterRole role) implements Selector {
         @Override
@@ -276,6 +303,9 @@ public sealed interface Selector {
     }
 
     private static Optional<Selector> called(String role, String name) {
+        if (role.equals("service")) {
+            return Optional.of(new ByService(name));
+        }
         Optional<Selector> coordinator = Arrays.stream(CoordinatorRole.values())
                 .filter(one -> one.word().equals(role))
                 .findFirst()

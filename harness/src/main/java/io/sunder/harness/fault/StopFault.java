@@ -74,7 +74,7 @@ public record StopFault(Selector nodes) implements NodeFault {
 
         @Override
         public FaultEffects does() {
-            return Effect.SHUTS_DOWN.on(ids);
+            return Effect.SHUTS_DOWN.on(affected);
         }
 
         @Override

@@ -13,10 +13,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * A throttle on the replication of one partition, at its leader and at its followers; the heal removes it. A follower in sync
@@ -60,6 +62,11 @@ public record ThrottleReplicationFault(String key, long bytesPerSecond) implemen
     }
 
     @Override
+    public Set<ApiKeys> apis() {
+        return Set.of(ApiKeys.INCREMENTAL_ALTER_CONFIGS, ApiKeys.DESCRIBE_LOG_DIRS);
+    }
+
+    @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         return context.roles().replicas(key).isEmpty() ? Optional.empty() : Optional.of(new Throttling(context, this));
     }
@@ -79,7 +86,7 @@ public record ThrottleReplicationFault(String key, long bytesPerSecond) implemen
             String number = key.substring(dash + 1);
             String rate = Long.toString(fault.bytesPerSecond());
             String whom = context.roles().replicas(key).stream()
-                    .map(id -> number + ":" + id)
+                    .map(id -> number + ":" + context.cluster().ownIds().get(id - 1))
                     .collect(Collectors.joining(","));
             this.changes = List.of(
                     change(context, new SettingsOwner.AllBrokers(), "rate", rate),

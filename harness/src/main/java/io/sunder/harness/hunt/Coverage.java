@@ -2,7 +2,7 @@ package io.sunder.harness.hunt;
 
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterProgress;
-import io.sunder.harness.target.Target;
+import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.WholeFile;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -37,12 +37,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Which branches of a target's replication code have run, by JaCoCo's agent in every node. Thread-safe. */
 final class Coverage {
-    private final Target target;
+    private final JvmTarget target;
     private final File file;
     private final ExecutionDataStore all = new ExecutionDataStore();
 
     /** @param corpus has what earlier hunts reached; that of other builds of a class counts for nothing */
-    Coverage(Target target, Path corpus) throws IOException {
+    Coverage(JvmTarget target, Path corpus) throws IOException {
         this.target = target;
         this.file = corpus.resolve("coverage.exec").toFile();
         if (file.exists()) {

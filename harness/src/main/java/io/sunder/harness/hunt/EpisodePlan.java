@@ -1,8 +1,10 @@
 package io.sunder.harness.hunt;
 
+import io.sunder.harness.run.TargetFit;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.yaml.ScenarioException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -189,18 +191,22 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
         return new EpisodePlan(load, changed);
     }
 
-    /** As a scenario that {@code sunder run} takes, too: its faults wait for the load, however cold the cluster is. */
+    /** As a scenario that {@code sunder run} takes, too: its faults wait for the load, however cold the cluster is.
+     *
+     * @throws ScenarioException if the target can take none of them
+     */
     Scenario scenario(String topic, String target, ClusterSettings cluster, long seed) {
         String faults = strikes.stream()
                 .map(strike -> "{when: {acked: 12, delay: " + strike.atMs + "ms}, " + strike.fault + ", for: "
                         + strike.forMs + "ms, optional: true}")
                 .collect(Collectors.joining(", "));
-        return ScenarioFile.parse(
+        Scenario forKafka = ScenarioFile.parse(
                         "episode",
                         SCENARIO.formatted(load.topic, load.workload, load.settings, load.consumer, faults)
                                 .replace("$T", topic),
                         standard -> cluster)
                 .withTarget(target)
                 .withSeed(seed);
+        return new TargetFit(forKafka).adapted(change -> {});
     }
 }

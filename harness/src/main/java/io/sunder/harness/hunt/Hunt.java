@@ -15,6 +15,7 @@ import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
+import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Target;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.workloads.client.Clock;
@@ -52,6 +53,9 @@ public final class Hunt {
     private static final String STATE = "hunt.json";
     private static final int MOST_KEPT_ERRORS = 5;
 
+    /** Two bugs can have one symptom, which only their evidence tells apart. */
+    private static final int MOST_KEPT_OF_A_SYMPTOM = 10;
+
     /**
      * How far all calls have come.
      *
@@ -68,7 +72,7 @@ public final class Hunt {
     private final ResultFile results;
     private final RunFolders folders;
     private final Corpus corpus;
-    private final Coverage coverage;
+    private final Optional<Coverage> coverage;
     private final HuntState before;
     private final Map<String, List<Long>> findings;
     private final long begun = System.nanoTime();
@@ -93,7 +97,9 @@ public final class Hunt {
                     settings.folder() + " has files that no hunt made; name another folder with --folder");
         }
         corpus = new Corpus(Files.createDirectories(settings.corpus()));
-        coverage = new Coverage(Target.parse(settings.target()), settings.corpus());
+        Optional<JvmTarget> measured = Target.parse(settings.target()).jvm().filter(any -> settings.guided());
+        coverage =
+                measured.isPresent() ? Optional.of(new Coverage(measured.get(), settings.corpus())) : Optional.empty();
         before = state.orElse(new HuntState(0, 0, 0, 0, Map.of()));
         findings = new LinkedHashMap<>(before.findings);
         episodes = before.episodes;
@@ -112,7 +118,7 @@ public final class Hunt {
         DirectoryTree.delete(clusters);
         Files.createDirectories(clusters);
         save();
-        List<String> jvmOptions = settings.guided() ? coverage.jvmOptions(clusters) : List.of();
+        List<String> jvmOptions = coverage.isPresent() ? coverage.get().jvmOptions(clusters) : List.of();
         ExecutorService threads = Executors.newFixedThreadPool(settings.jobs());
         List<Future<Void>> jobs = IntStream.range(0, settings.jobs())
                 .mapToObj(job -> threads.<Void>submit(() -> {
@@ -175,14 +181,19 @@ public final class Hunt {
     }
 
     synchronized void learn(EpisodePlan plan, CheckedHistory checked, Path nodes) throws IOException {
-        if (corpus.learn(plan, Situation.reached(checked.history()), coverage.gather(nodes))) {
+        if (corpus.learn(
+                plan,
+                Situation.reached(checked.history()),
+                coverage.isPresent() && coverage.get().gather(nodes))) {
             lastNew = seconds();
             corpus.save();
-            coverage.save();
+            if (coverage.isPresent()) {
+                coverage.get().save();
+            }
         }
     }
 
-    /** Takes an episode's result; returns whether it is the first with its symptom, so that its folder is to be kept. */
+    /** Takes an episode's result; returns whether its folder is to be kept. */
     synchronized boolean ended(CaseResult result, Optional<String> symptom) {
         boolean isNew = symptom.isPresent() && !findings.containsKey(symptom.get());
         symptom.ifPresent(name -> findings.computeIfAbsent(name, none -> new ArrayList<>())
@@ -190,6 +201,8 @@ public final class Hunt {
         if (result.ending() == Ending.INVALID && firstViolation.isEmpty()) {
             firstViolation = Optional.of(elapsed());
         }
+        boolean kept = symptom.filter(name -> findings.get(name).size() <= MOST_KEPT_OF_A_SYMPTOM)
+                .isPresent();
         if (isNew) {
             results.add(result);
             console.say(Colour.RED.of("found      " + symptom.get() + " in episode "
@@ -199,15 +212,16 @@ public final class Hunt {
         } else {
             results.add(told(
                     result,
-                    "",
+                    kept ? result.folder() : "",
                     symptom.map(name -> "the same symptom as episode " + first(result.key())).stream()
                             .toList()));
         }
         save();
-        return isNew;
+        return kept;
     }
 
-    private long first(CaseKey key) {
+    /** The first episode with the symptom of this one. */
+    synchronized long first(CaseKey key) {
         return findings.values().stream()
                 .filter(all -> all.contains(key.seed()))
                 .map(all -> all.get(0))
@@ -272,8 +286,8 @@ public final class Hunt {
             account.add("never reached: "
                     + corpus.neverReached().stream().map(Situation::toString).collect(Collectors.joining(", ")));
         }
-        if (settings.guided()) {
-            account.add(coverage.report(settings.folder().resolve("coverage"), console::working)
+        if (coverage.isPresent()) {
+            account.add(coverage.get().report(settings.folder().resolve("coverage"), console::working)
                     + ": see coverage/index.html");
         }
         Map<Long, String> scenarios = new HashMap<>();

@@ -8,6 +8,7 @@ import io.sunder.harness.campaign.Proportion;
 import io.sunder.harness.campaign.ShrinkFolder;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.link.LinkException;
+import io.sunder.harness.run.FailedStartException;
 import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.OngoingRuns;
@@ -23,6 +24,8 @@ import io.sunder.harness.run.StandingCluster;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.explain.DeltaDebugging;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -45,6 +48,7 @@ final class Hunter implements AutoCloseable {
 
     private static final int TRIES = 4;
     private static final int MOST_ERRORS_IN_A_ROW = 3;
+    private static final int MOST_UNFIT_IN_A_ROW = 50;
 
     /** A symptom that is no anomaly: the cluster is not whole, or can't be read, long after everything was healed. */
     static final String NO_RECOVERY = "no-recovery";
@@ -69,6 +73,7 @@ final class Hunter implements AutoCloseable {
     /** Until the hunt is over. */
     void work() throws InterruptedException, IOException {
         int errors = 0;
+        int unfit = 0;
         while (!hunt.isOver()) {
             if (played >= EPISODES_A_CLUSTER) {
                 close();
@@ -79,6 +84,12 @@ final class Hunter implements AutoCloseable {
             try {
                 episode(number, directory);
                 errors = 0;
+                unfit = 0;
+            } catch (ScenarioException e) { // the target lacks what this plan needs
+                directory.delete();
+                if (++unfit == MOST_UNFIT_IN_A_ROW) {
+                    throw e;
+                }
             } catch (RunException | ClusterException | LinkException | StoppedException e) {
                 if (runs.isStopped()) {
                     return;
@@ -102,7 +113,13 @@ final class Hunter implements AutoCloseable {
     private void episode(int number, RunDirectory directory) throws InterruptedException, IOException {
         long begun = System.nanoTime();
         EpisodePlan plan = hunt.plan(number);
-        CheckedHistory checked = play(plan, number, directory);
+        CheckedHistory checked;
+        try {
+            checked = play(plan, number, directory);
+        } catch (FailedStartException e) {
+            neverReady(number, directory, begun);
+            return;
+        }
         StandingCluster used = Objects.requireNonNull(cluster);
         hunt.learn(plan, checked, used.nodes());
         CaseResult result = CampaignRunner.resultOf(
@@ -115,12 +132,26 @@ final class Hunter implements AutoCloseable {
         if (hunt.ended(result, symptom)) {
             used.endInto(directory, Optional.of(checked));
             close();
-            if (!settings.firstOnly()) {
+            if (!settings.firstOnly() && hunt.first(result.key()) == number) {
                 lookInto(plan, result, directory);
             }
         } else {
             directory.delete();
             replaceIfBroken(checked.verdict());
+        }
+    }
+
+    /** No fault has struck yet, so there is nothing to try again or to shrink. */
+    private void neverReady(int number, RunDirectory directory, long begun) {
+        Verdict verdict = HistoryCheck.examine(directory.history()).verdict();
+        if (!hunt.ended(
+                CampaignRunner.resultOf(
+                        new CaseKey(Hunt.NAME, number),
+                        Ending.VALID,
+                        new ScenarioRun.Result(directory, verdict),
+                        begun),
+                Optional.of("never-ready"))) {
+            directory.delete();
         }
     }
 
@@ -165,7 +196,8 @@ final class Hunter implements AutoCloseable {
                             Duration.ofMinutes(2),
                             new Containers(RuntimeKind.PROCESS, ImageSettings.none()),
                             jvmOptions),
-                    runs);
+                    runs,
+                    directory);
         }
         if (last.isPresent()) {
             cluster.forget(last.get());
@@ -254,7 +286,7 @@ final class Hunter implements AutoCloseable {
                     hits += shows(verdict, found) ? 1 : 0;
                 }
                 replaceIfBroken(verdict);
-            } catch (RunException | ClusterException | LinkException | StoppedException e) {
+            } catch (RunException | ClusterException | LinkException | StoppedException | ScenarioException e) {
                 close();
             } finally {
                 directory.delete();

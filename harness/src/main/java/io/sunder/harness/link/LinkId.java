@@ -28,6 +28,11 @@ public record LinkId(String from, String to) implements Comparable<LinkId> {
                 text.substring(0, arrow).strip(), text.substring(arrow + 1).strip());
     }
 
+    /** A node with several ports for its peers has a proxy for each, such as {@code 2>1.raft}; they are all the link {@code 2>1}. */
+    public LinkId withoutPort() {
+        return new LinkId(from, to.replaceFirst("\\..*", ""));
+    }
+
     private static void requirePart(String part) {
         if (!PART.matcher(part).matches()) {
             throw new IllegalArgumentException(

@@ -1,6 +1,7 @@
 package io.sunder.harness.link;
 
 import eu.rekawek.toxiproxy.Proxy;
+import eu.rekawek.toxiproxy.model.ToxicDirection;
 import io.sunder.harness.toxiproxy.EngineAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Knows every link and changes it through the Toxiproxy HTTP API, whichever engine serves that API. When the
@@ -145,7 +147,37 @@ public final class LinkMesh implements AutoCloseable {
 
     /** The links of this mesh, in order. */
     public Set<LinkId> links() {
-        return new TreeSet<>(links.keySet());
+        return links.keySet().stream().map(LinkId::withoutPort).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The link itself, and those to further ports of the same node. */
+    public List<LinkId> ports(LinkId link) {
+        return links.keySet().stream()
+                .filter(each -> each.withoutPort().equals(link))
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Has every link rewrite the brokers' addresses in answers, so that clients who begin at a link stay on links. Embedded engine only.
+     *
+     * @param advertised by link, the {@code host:port} that the cluster tells for the broker at its end
+     */
+    public void readdress(Map<LinkId, String> advertised) {
+        String pairs = advertised.entrySet().stream()
+                .map(each ->
+                        each.getValue() + "=" + text(endpoint(each.getKey()).listen()))
+                .collect(Collectors.joining(","));
+        try {
+            for (Link link : links.values()) {
+                link.add(
+                        "addresses",
+                        ToxicDirection.DOWNSTREAM,
+                        new LinkEffect.LinkToxic("kafka_addresses", Map.of("addresses", pairs)));
+            }
+        } catch (IOException e) {
+            throw new LinkException("cannot lead clients through links; run it without --toxiproxy", e);
+        }
     }
 
     /** Where the link listens and leads, with the port that was really taken. */

@@ -1,6 +1,7 @@
 package io.sunder.harness.nemesis;
 
 import io.sunder.harness.fault.ClusterNames;
+import io.sunder.harness.fault.CommandFault;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
 import io.sunder.harness.fault.LinkFault;
@@ -67,7 +68,10 @@ public final class ScheduleReader {
         });
         String kind = kind(root, entries, LENGTHS);
         return new FaultSpec(
-                id, Duration.ZERO, lasts(entries, kind, root), FaultKinds.read(kind, entries.get(kind), names));
+                id,
+                Duration.ZERO,
+                lasts(entries, kind, root),
+                FaultKinds.read(kind, isShortCommand(entries) ? root : entries.get(kind), names));
     }
 
     /** Reads the list. */
@@ -124,13 +128,20 @@ public final class ScheduleReader {
                 id,
                 anchor(id, new Entries(item, entries)),
                 lasts(entries, kind, item),
-                FaultKinds.read(kind, entries.get(kind), names),
+                FaultKinds.read(kind, isShortCommand(entries) ? item : entries.get(kind), names),
                 entries.containsKey("optional") && entries.get("optional").truth());
     }
 
+    /** {@code {run: COMMAND, heal: ..., witness: ...}}: the fault's keys stand in the entry itself. */
+    private static boolean isShortCommand(Map<String, YamlValue> entries) {
+        return entries.containsKey("run") && !entries.get("run").isMap();
+    }
+
     private static String kind(YamlValue item, Map<String, YamlValue> entries, Set<String> others) {
-        List<String> kinds =
-                entries.keySet().stream().filter(key -> !others.contains(key)).toList();
+        List<String> kinds = entries.keySet().stream()
+                .filter(key -> !others.contains(key))
+                .filter(key -> !(isShortCommand(entries) && CommandFault.KEYS.contains(key)))
+                .toList();
         Set<String> known = new HashSet<>(others);
         FaultKinds.ALL.forEach(kind -> known.add(kind.word()));
         for (String key : kinds) {

@@ -2,41 +2,32 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.fault.Administrator;
 import io.sunder.harness.fault.KafkaAdministrator;
-import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.yaml.Suggestion;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.TopicExistsException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** What a run asks of the cluster as an administrator, each with a deadline. */
 final class ClusterAdmin implements AutoCloseable {
@@ -46,11 +37,14 @@ final class ClusterAdmin implements AutoCloseable {
     private static final String ELIGIBLE_LEADERS = "eligible.leader.replicas.version";
 
     private final Admin admin;
+    private final Brokers brokers;
+    private final Set<ApiKeys> apis;
 
-    /** An administrator at these addresses, {@code host:port,...}. */
-    ClusterAdmin(String bootstrapServers) {
-        Properties properties = new Properties();
-        properties.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
+    /** @throws RunException if no broker says which requests it takes */
+    ClusterAdmin(Brokers brokers) throws InterruptedException {
+        this.brokers = brokers;
+        this.apis = new RunTopics(brokers).apis();
+        Map<String, Object> properties = brokers.clientProperties();
         properties.put(AdminClientConfig.CLIENT_ID_CONFIG, "sunder-admin");
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, "5000");
         properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, Long.toString(DEADLINE.toMillis()));
@@ -65,33 +59,12 @@ final class ClusterAdmin implements AutoCloseable {
      * @param nanoTime a monotonic clock in nanoseconds
      */
     Administrator administrator(LongSupplier nanoTime) {
-        return new KafkaAdministrator(admin, nanoTime);
+        return new KafkaAdministrator(admin, brokers.ownIds(), nanoTime);
     }
 
-    /**
-     * Makes the topics.
-     *
-     * @throws RunException if the cluster has or refuses one, or does not answer in time
-     */
-    void create(List<TopicSpec> topics) throws InterruptedException {
-        Set<String> there = await("topics can't be listed", admin.listTopics().names(), DEADLINE);
-        List<NewTopic> wanted = new ArrayList<>();
-        for (TopicSpec topic : topics) {
-            if (there.contains(topic.name())) {
-                throw new RunException("topics can't be created: there is a topic " + topic.name() + " already");
-            }
-            wanted.add(newTopic(topic).configs(topic.config()));
-        }
-        for (KafkaFuture<Void> answer : admin.createTopics(wanted).values().values()) {
-            try {
-                await("topics can't be created", answer, DEADLINE);
-            } catch (RunException e) {
-                if (!(e.getCause()
-                        instanceof TopicExistsException)) { // a slow cluster's answer to the client's second try
-                    throw e;
-                }
-            }
-        }
+    /** Whether the cluster says that it takes such requests. */
+    boolean has(ApiKeys api) {
+        return apis.contains(api);
     }
 
     /**
@@ -114,50 +87,6 @@ final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Deletes topics.
-     *
-     * @throws RunException if the cluster refuses it or does not answer in time
-     */
-    void delete(List<TopicSpec> topics) throws InterruptedException {
-        await(
-                "topics can't be deleted",
-                admin.deleteTopics(topics.stream().map(TopicSpec::name).toList())
-                        .all(),
-                DEADLINE);
-    }
-
-    private static NewTopic newTopic(TopicSpec topic) {
-        if (topic.replicas().isEmpty()) {
-            return new NewTopic(topic.name(), topic.partitions(), (short) topic.replicationFactor());
-        }
-        Map<Integer, List<Integer>> placed = new HashMap<>();
-        topic.replicas().forEach(ids -> placed.put(placed.size(), ids));
-        return new NewTopic(topic.name(), placed);
-    }
-
-    /** Each topic's configuration in force, defaults included, by Kafka's names. */
-    Map<String, Map<String, String>> configurations(List<TopicSpec> topics) throws InterruptedException {
-        List<ConfigResource> resources = topics.stream()
-                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic.name()))
-                .toList();
-        Map<String, Map<String, String>> configurations = new HashMap<>();
-        await(
-                        "the topics' configuration can't be read",
-                        admin.describeConfigs(resources).all(),
-                        DEADLINE)
-                .forEach((resource, config) -> {
-                    Map<String, String> entries = new HashMap<>();
-                    for (ConfigEntry entry : config.entries()) {
-                        if (entry.value() != null) {
-                            entries.put(entry.name(), entry.value());
-                        }
-                    }
-                    configurations.put(resource.name(), entries);
-                });
-        return configurations;
-    }
-
-    /**
      * A line for each node property that Kafka has taken without knowing it, as it does with any: then the run tries something else than
      * its scenario says. A plug-in of a user's own build may still read it, so it is told of and not refused.
      *
@@ -165,7 +94,8 @@ final class ClusterAdmin implements AutoCloseable {
      * @param broker asked for all of its settings; if it doesn't tell them within a moment, nothing is known
      */
     List<String> ignored(Collection<String> given, int broker) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
+        ConfigResource resource =
+                new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(brokers.ownId(broker)));
         return soon(admin.describeConfigs(List.of(resource)).all())
                 .map(all -> ignored(given, all.get(resource).entries()))
                 .orElse(List.of());
@@ -187,55 +117,6 @@ final class ClusterAdmin implements AutoCloseable {
                         .map(name -> "Kafka has no setting '" + name + "'; " + Suggestion.of(name, known)
                                 + "nothing reads it, unless a plug-in does")
                         .toList();
-    }
-
-    /** The topics' ids by name. */
-    Map<String, String> topicIds(List<TopicSpec> topics) throws InterruptedException {
-        Map<String, String> ids = new HashMap<>();
-        await(
-                        "the topics can't be described",
-                        admin.describeTopics(
-                                        topics.stream().map(TopicSpec::name).toList())
-                                .allTopicNames(),
-                        DEADLINE)
-                .forEach((name, description) ->
-                        ids.put(name, description.topicId().toString()));
-        return ids;
-    }
-
-    /** Which of these partitions the cluster says it does not have; one that nobody tells of within a moment is none of them. */
-    Set<String> missing(Collection<String> keys) {
-        Set<String> topics = keys.stream().map(ClusterAdmin::topic).collect(Collectors.toSet());
-        Set<String> missing = new HashSet<>();
-        DescribeTopicsOptions soon = new DescribeTopicsOptions().timeoutMs(Math.toIntExact(MOMENT.toMillis()));
-        admin.describeTopics(topics, soon)
-                .topicNameValues()
-                .forEach((topic, answer) -> partitions(answer)
-                        .ifPresent(there -> keys.stream()
-                                .filter(key -> topic(key).equals(topic) && !there.contains(key))
-                                .forEach(missing::add)));
-        return missing;
-    }
-
-    private static String topic(String key) {
-        return key.substring(0, key.lastIndexOf('-'));
-    }
-
-    /** The partitions of a topic: none if it doesn't exist, empty if nobody tells. */
-    private static Optional<Set<String>> partitions(KafkaFuture<TopicDescription> answer) {
-        try {
-            TopicDescription described = answer.get(MOMENT.toMillis(), TimeUnit.MILLISECONDS);
-            return Optional.of(described.partitions().stream()
-                    .map(partition -> described.name() + "-" + partition.partition())
-                    .collect(Collectors.toSet()));
-        } catch (ExecutionException e) {
-            return e.getCause() instanceof UnknownTopicOrPartitionException ? Optional.of(Set.of()) : Optional.empty();
-        } catch (TimeoutException e) {
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
     }
 
     /** The active controller, empty if nobody can tell within a moment. */

@@ -30,6 +30,9 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
      * @throws ClusterException if containers were asked for and can't be had
      */
     static Optional<ContainerPlan> of(RunSettings settings, Console console) {
+        if (settings.cluster().target().running().isPresent()) {
+            return Optional.empty();
+        }
         return switch (settings.containers().runtime()) {
             case PROCESS -> Optional.empty();
             case DOCKER -> Optional.of(required(settings, console));

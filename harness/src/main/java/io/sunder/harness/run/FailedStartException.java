@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A run whose cluster never got ready. No client has worked, but its folder has a history that says so, the nodes' log lines and a schedule. */
-final class FailedStartException extends ClusterException {
+public final class FailedStartException extends ClusterException {
     private static final long serialVersionUID = 1L;
 
     private final String summary;

@@ -1,37 +1,41 @@
 package io.sunder.harness.run;
 
-import io.sunder.harness.fault.Administrator;
+import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector.CoordinatorRole;
 import io.sunder.harness.run.ClusterView.PartitionView;
+import io.sunder.harness.target.Node;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.FindCoordinatorRequest;
 
 /** Roles as the observer sees them. */
 final class ObservedRoles implements Roles {
-    private final List<Integer> brokers;
+    private static final Duration DEADLINE = Duration.ofMillis(500);
+
+    private final Brokers brokers;
     private final Observer observer;
     private final ClusterAdmin admin;
     private final List<String> keys;
-    private final Administrator administrator;
+    private final List<Node> nodes;
 
-    ObservedRoles(
-            List<Integer> brokers,
-            List<String> keys,
-            Observer observer,
-            ClusterAdmin admin,
-            Administrator administrator) {
-        this.brokers = List.copyOf(brokers);
+    ObservedRoles(BrokerCluster cluster, List<String> keys, Observer observer, ClusterAdmin admin) {
+        this.brokers = Brokers.of(cluster);
         this.keys = List.copyOf(keys);
         this.observer = observer;
         this.admin = admin;
-        this.administrator = administrator;
+        this.nodes = cluster.nodes();
     }
 
     @Override
     public List<Integer> brokers() {
-        return brokers;
+        return brokers.numbers();
     }
 
     @Override
@@ -51,7 +55,23 @@ final class ObservedRoles implements Roles {
 
     @Override
     public OptionalInt controller() {
-        return admin.controller();
+        if (nodes.stream().anyMatch(node -> node.role() == Node.Role.CONTROLLER)) {
+            return admin.controller();
+        }
+        if (!admin.has(ApiKeys.DESCRIBE_QUORUM)) {
+            return mostNamed(ObserverConnection::controller);
+        }
+        return admin.controller().stream()
+                .flatMap(id -> brokers.number(id, 1).stream())
+                .findFirst();
+    }
+
+    @Override
+    public OptionalInt service(String name) {
+        return nodes.stream()
+                .filter(node -> node.name().equals(name))
+                .mapToInt(Node::id)
+                .findFirst();
     }
 
     @Override
@@ -66,11 +86,28 @@ final class ObservedRoles implements Roles {
 
     @Override
     public OptionalInt coordinator(CoordinatorRole role, String name) {
-        return administrator.coordinator(
-                switch (role) {
-                    case GROUP -> "__consumer_offsets";
-                    case TRANSACTION -> "__transaction_state";
-                },
-                name);
+        var type = switch (role) {
+            case GROUP -> FindCoordinatorRequest.CoordinatorType.GROUP;
+            case TRANSACTION -> FindCoordinatorRequest.CoordinatorType.TRANSACTION;
+        };
+        return mostNamed(broker -> broker.coordinator(type, name));
+    }
+
+    /** A broker that is cut off goes on naming whom it knew, so they are asked until most agree. */
+    private OptionalInt mostNamed(Function<ObserverConnection, OptionalInt> question) {
+        Map<Integer, Integer> votes = new TreeMap<>();
+        for (int number : brokers.numbers()) {
+            try (ObserverConnection broker = new ObserverConnection(brokers, number, DEADLINE)) {
+                OptionalInt named = question.apply(broker);
+                if (named.isPresent()
+                        && 2 * votes.merge(named.getAsInt(), 1, Integer::sum)
+                                > brokers.numbers().size()) {
+                    return named;
+                }
+            }
+        }
+        return votes.entrySet().stream().max(Map.Entry.comparingByValue()).stream()
+                .mapToInt(Map.Entry::getKey)
+                .findFirst();
     }
 }

@@ -1,7 +1,7 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.run.ClusterView.PartitionView;
-import java.net.InetSocketAddress;
+import io.sunder.harness.target.Target;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -34,36 +35,43 @@ public final class Observer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
 
-    private record Answer(long nanos, Map<String, PartitionView> states) {}
+    private record Answer(long nanos, Map<String, PartitionView> states, Map<String, Long> served) {}
 
     private final List<ObserverConnection> probes = new ArrayList<>();
     private final Map<Integer, Answer> answers = new ConcurrentHashMap<>();
     private final ScheduledExecutorService threads;
     private final LongSupplier nanoTime;
-    private final Map<Integer, InetSocketAddress> brokers;
+    private final Brokers brokers;
+    private final Target.Whole whole;
     private volatile ClusterView view = ClusterView.EMPTY;
 
     /**
-     * @param brokers where each broker itself listens for clients, by id
+     * @param whole when a partition counts as recovered
      * @param topics the topics to watch
      * @param nanoTime a monotonic clock in nanoseconds
      */
-    public Observer(Map<Integer, InetSocketAddress> brokers, List<String> topics, LongSupplier nanoTime) {
+    Observer(Brokers brokers, Target.Whole whole, List<String> topics, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.brokers = Map.copyOf(brokers);
+        this.brokers = brokers;
+        this.whole = whole;
         List<String> watched = List.copyOf(topics);
-        this.threads = Executors.newScheduledThreadPool(2 * brokers.size() + 2, task -> {
+        this.threads = Executors.newScheduledThreadPool(2 * brokers.numbers().size() + 2, task -> {
             Thread thread = new Thread(task, "observer");
             thread.setDaemon(true);
             return thread;
         });
-        brokers.forEach((id, address) -> {
-            ObserverConnection probe = new ObserverConnection(address, DEADLINE);
+        brokers.numbers().forEach(id -> {
+            ObserverConnection probe = new ObserverConnection(brokers, id, DEADLINE);
             probes.add(probe);
             repeat(
                     INTERVAL,
                     () -> probe.describe(watched)
-                            .ifPresent(states -> answers.put(id, new Answer(nanoTime.getAsLong(), states))));
+                            .ifPresent(states -> answers.put(
+                                    id,
+                                    new Answer(
+                                            nanoTime.getAsLong(),
+                                            states,
+                                            whole == Target.Whole.SERVES ? probe.served(states.keySet()) : Map.of()))));
         });
     }
 
@@ -74,8 +82,8 @@ public final class Observer implements AutoCloseable {
 
     /** Starts asking each broker for the log end offsets and high watermarks of its replicas, and hands on what has changed. */
     void watchOffsets(List<String> keys, Consumer<Map<String, ?>> recorder) {
-        brokers.forEach((id, address) -> {
-            ObserverConnection probe = new ObserverConnection(address, DEADLINE);
+        brokers.numbers().forEach(id -> {
+            ObserverConnection probe = new ObserverConnection(brokers, id, DEADLINE);
             probes.add(probe);
             Map<String, Map<String, Number>> last = new HashMap<>();
             repeat(OFFSETS_INTERVAL, () -> {
@@ -108,9 +116,26 @@ public final class Observer implements AutoCloseable {
         return refresh().partition(key);
     }
 
-    /** Whether a partition is known to have a leader and all of its replicas in sync. */
+    /** Whether a partition is known to have recovered, by the target's measure. */
     public boolean isWhole(String key) {
-        return partition(key).map(PartitionView::isWhole).orElse(false);
+        return partition(key)
+                .filter(state -> switch (whole) {
+                    case ISR -> state.isWhole();
+                    case LEADER -> state.leader().isPresent();
+                    case SERVES ->
+                        answers.values().stream()
+                                .anyMatch(answer -> nanoTime.getAsLong() - answer.nanos() <= FRESH_NANOS
+                                        && answer.served().containsKey(key));
+                })
+                .isPresent();
+    }
+
+    /** The end offset that a broker last told a client; only asked for where that is the target's measure. */
+    OptionalLong servedEnd(String key) {
+        return answers.values().stream()
+                .filter(answer -> answer.served().containsKey(key))
+                .mapToLong(answer -> answer.served().get(key))
+                .max();
     }
 
     private ClusterView refresh() {

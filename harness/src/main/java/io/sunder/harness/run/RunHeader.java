@@ -52,6 +52,11 @@ final class RunHeader {
                         OptionalLong.of(scenario.limits().unavailable().toMillis())));
     }
 
+    static boolean isIdempotent(Scenario scenario) {
+        return effective(scenario.withTopics(scenario.topics().subList(0, 1)), Map.of())
+                .idempotence();
+    }
+
     private static Contract effective(Scenario scenario, Map<String, Map<String, String>> topicConfigurations) {
         try {
             List<Contract> byTopic = scenario.topics().stream()

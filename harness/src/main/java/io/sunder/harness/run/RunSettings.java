@@ -95,7 +95,14 @@ public record RunSettings(
     /** The same with the faults that the scenario's random nemesis draws, if it has one. */
     RunSettings drawn(Clock clock) {
         Scenario drawn = scenario.withRandomFaults(clock.chance(scenario.seed(), RANDOM_SCHEDULE));
-        return new RunSettings(drawn, text, store, engine, readyTimeout, containers, jvmOptions);
+        return new RunSettings(
+                new TargetFit(drawn).withoutUnfitDraws(scenario),
+                text,
+                store,
+                engine,
+                readyTimeout,
+                containers,
+                jvmOptions);
     }
 
     /**
@@ -120,6 +127,7 @@ public record RunSettings(
      */
     public void requireRunnable() {
         RunWorkload.requireServed(scenario);
+        new TargetFit(scenario).require();
         for (FaultSpec fault : scenario.faults()) {
             if (fault.atStart() && fault.lasts().compareTo(readyTimeout) >= 0) {
                 throw new ScenarioException(

@@ -2,7 +2,6 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.nemesis.RunProgress;
 import io.sunder.workloads.workload.RunningWorkload;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,15 +18,11 @@ final class RunSignals implements RunProgress, AutoCloseable {
     private final Map<String, Long> lastEnds = new HashMap<>();
     private final Function<String, OptionalInt> leader;
 
-    /**
-     * @param brokers where each broker itself listens for clients, by id
-     * @param leader who leads a partition
-     */
-    RunSignals(
-            RunningWorkload workload, Map<Integer, InetSocketAddress> brokers, Function<String, OptionalInt> leader) {
+    /** @param leader who leads a partition */
+    RunSignals(RunningWorkload workload, Brokers brokers, Function<String, OptionalInt> leader) {
         this.workload = workload;
         this.leader = leader;
-        brokers.forEach((id, address) -> probes.put(id, new ObserverConnection(address, DEADLINE)));
+        brokers.numbers().forEach(id -> probes.put(id, new ObserverConnection(brokers, id, DEADLINE)));
     }
 
     @Override

@@ -7,11 +7,12 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.workload.RunningWorkload.BrokerAddress;
 import io.sunder.workloads.workload.RunningWorkload.ClusterAddresses;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
-import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -64,6 +65,17 @@ final class RunWorkload {
                 : given;
     }
 
+    /** The same for clients that have to log in; what the workload says itself wins. */
+    static WorkloadSettings settings(Scenario scenario, Map<String, String> security) {
+        WorkloadSettings settings = settings(scenario);
+        for (var clients : List.of(Workload.PRODUCER, Workload.CONSUMER)) {
+            Map<String, String> properties = new HashMap<>(security);
+            properties.putAll(settings.get(clients));
+            settings = settings.with(clients, properties);
+        }
+        return settings;
+    }
+
     private static boolean compacts(Scenario scenario) {
         Stream<Map<String, String>> settings = Stream.of(
                         Stream.of(scenario.cluster().properties()),
@@ -86,7 +98,7 @@ final class RunWorkload {
      * @param brokers where each broker listens outside the mesh, for reads of its own log
      */
     static ClusterAddresses addresses(
-            Scenario scenario, String bootstrapServers, Map<Integer, InetSocketAddress> brokers) {
+            Scenario scenario, String bootstrapServers, Map<Integer, BrokerEndpoint> brokers) {
         List<String> racks = Racks.of(scenario);
         return new ClusterAddresses(
                 bootstrapServers,

@@ -15,6 +15,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.target.WholeFile;
+import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.HistoryException;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +53,7 @@ public final class ScenarioRun {
 
     private final RunSettings settings;
     private final Scenario scenario;
+    private final TargetFit fit;
     private final String text;
     private final Console console;
     private final Interruption stop;
@@ -68,6 +71,7 @@ public final class ScenarioRun {
     public ScenarioRun(RunSettings settings, Console console, Interruption stop, Clock clock) {
         this.settings = settings.drawn(clock);
         this.scenario = this.settings.scenario();
+        this.fit = new TargetFit(scenario);
         this.text = settings.scenarioFile();
         this.console = console;
         this.stop = stop;
@@ -155,27 +159,18 @@ public final class ScenarioRun {
                         scenario.topics().stream().map(TopicSpec::name),
                         scenario.workload().kind().coordinatorTopics().stream())
                 .toList();
-        try (ClusterAdmin admin = new ClusterAdmin(bed.directBootstrapServers());
-                Observer observer = new Observer(bed.directAddresses(), watched, clock::nanoTime)) {
-            admin.create(scenario.topics());
-            admin.configureGroup(
-                    ClientDefaults.group(scenario.workload().get(Workload.CONSUMER)),
-                    scenario.workload().kind().groupSettings());
-            awaitTopics(observer, directory);
-            admin.ignored(
-                            scenario.cluster().properties().keySet(),
-                            bed.brokers().get(0))
-                    .forEach(problem -> console.say("note      " + problem));
-            bed.mesh().nameTopics(admin.topicIds(scenario.topics()));
-            HistoryHeader header = RunHeader.of(
-                    scenario, directory, admin.configurations(scenario.topics()), keepsEligibleLeaders(admin));
+        Target target = bed.cluster().target();
+        RunTopics topics = new RunTopics(bed.brokers());
+        try (ClusterAdmin admin = new ClusterAdmin(bed.brokers());
+                Observer observer = new Observer(bed.brokers(), target.whole(), watched, clock::nanoTime)) {
+            HistoryHeader header = prepare(bed, admin, topics, observer, directory);
             try (RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
                 observer.start(journal::observed);
                 observer.watchOffsets(scenario.keys(), journal::replicas);
                 ServerLogs logs = new ServerLogs(
                         directory.path(),
                         bed.logs(),
-                        settings.cluster().target().logPatterns(),
+                        target.logPatterns(),
                         journal.started(),
                         settings.cluster().faultSupport().movableClocks(),
                         (key, row) -> journal.replicas(Map.of(key, row)));
@@ -183,25 +178,71 @@ public final class ScenarioRun {
                 work(bed, admin, observer, journal, directory, script);
                 besides("the nodes' last log lines", () -> logs.look(journal.elapsed()));
             }
+        } finally {
+            if (target.running().isPresent() && !keepData) {
+                deleteOwn(topics);
+            }
         }
     }
 
-    private void awaitTopics(Observer observer, RunDirectory directory) throws InterruptedException {
+    /** Sees to the topics, and finds out what the cluster can do and promises. */
+    private HistoryHeader prepare(
+            TestBed bed, ClusterAdmin admin, RunTopics topics, Observer observer, RunDirectory directory)
+            throws InterruptedException {
+        Target target = bed.cluster().target();
+
+        fit.requireApis(admin::has, RunHeader.isIdempotent(scenario));
+        bed.mesh().nameTopics(topics.provide(scenario.topics()));
+        admin.configureGroup(
+                ClientDefaults.group(scenario.workload().get(Workload.CONSUMER)),
+                scenario.workload().kind().groupSettings());
+        ClusterView whole = awaitTopics(observer, directory);
+        if (target.jvm().isPresent()) {
+            admin.ignored(scenario.cluster().properties().keySet(), 1).forEach(this::note);
+        } else {
+            // Brokers may connect to each other only now that they have something to replicate.
+            bed.cluster().checkMesh();
+        }
+        return RunHeader.of(
+                fit.replicated(
+                        key -> whole.partition(key)
+                                .map(ClusterView.PartitionView::replicas)
+                                .orElse(List.of()),
+                        this::note),
+                directory,
+                topics.configurations(scenario.topics()),
+                target.alwaysKeepsEligibleLeaders()
+                        || (admin.has(ApiKeys.UPDATE_FEATURES) && admin.keepsEligibleLeaders()));
+    }
+
+    private void deleteOwn(RunTopics topics) throws InterruptedException {
+        for (String topic : topics.made()) {
+            try {
+                topics.delete(topic);
+            } catch (RunException e) {
+                note(e.getMessage() + "; the run made it, so delete it by hand");
+            }
+        }
+    }
+
+    private void note(String words) {
+        console.say("note      " + words);
+    }
+
+    private ClusterView awaitTopics(Observer observer, RunDirectory directory) throws InterruptedException {
         long deadline = clock.nanoTime() + TOPIC_LIMIT.toNanos();
         // On a cluster that has served before, the coordinators' topics may still be catching up.
         while (!scenario.keys().stream().allMatch(observer::isWhole)
                 || !observer.view().partitions().keySet().stream().allMatch(observer::isWhole)) {
             if (clock.nanoTime() - deadline >= 0) {
                 throw new RunException("the topics were created, but after " + TOPIC_LIMIT.toSeconds()
-                        + " s not every partition has a leader and all replicas in sync; see " + directory.nodes());
+                        + " s not every partition is whole ("
+                        + YamlValue.word(settings.cluster().target().whole()) + "): "
+                        + observer.view().toEvent() + "; see " + directory.nodes());
             }
             clock.sleep(TICK.toNanos() / 10);
         }
-    }
-
-    /** The target broker always does, and has no features to tell it by. */
-    private boolean keepsEligibleLeaders(ClusterAdmin admin) throws InterruptedException {
-        return Target.parse(scenario.target()).alwaysKeepsEligibleLeaders() || admin.keepsEligibleLeaders();
+        return observer.view();
     }
 
     /** Clients work and faults strike until the script is over; then all is healed, and read to the end. */
@@ -214,17 +255,21 @@ public final class ScenarioRun {
             Script script)
             throws InterruptedException {
         Administrator administrator = admin.administrator(clock::nanoTime);
-        ObservedRoles roles = new ObservedRoles(bed.brokers(), scenario.keys(), observer, admin, administrator);
+        ObservedRoles roles = new ObservedRoles(bed.cluster(), scenario.keys(), observer, admin);
         ScheduleFile schedule = new ScheduleFile(settings, roles::replicas);
         FaultContext faults = new FaultContext(bed.cluster(), bed.mesh(), roles, administrator);
         try (RunningWorkload workload = new RunningWorkload(
-                        RunWorkload.settings(scenario),
-                        RunWorkload.addresses(scenario, bed.cluster().bootstrapServers(), bed.directAddresses()),
+                        RunWorkload.settings(scenario, bed.cluster().security()),
+                        RunWorkload.addresses(
+                                        scenario,
+                                        bed.cluster().bootstrapServers(),
+                                        bed.brokers().endpoints())
+                                .from(fit.firstOffsets(observer::servedEnd)),
                         journal.recorder(),
                         scenario.seed(),
                         KafkaClients.network(),
                         clock);
-                RunSignals signals = new RunSignals(workload, bed.directAddresses(), roles::leader);
+                RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader);
                 FaultScheduler nemesis = new FaultScheduler(
                         scenario.faults(),
                         faults::prepare,
@@ -241,7 +286,8 @@ public final class ScenarioRun {
             nemesis.start();
             script.begun(new LiveRun(
                     scenario, bed.cluster(), bed.mesh().links(), roles, nemesis, signals, journal::elapsed));
-            RunEnd end = new RunEnd(bed, nemesis, workload, observer, admin::missing, console, stop, clock);
+            RunEnd end = new RunEnd(
+                    bed, nemesis, workload, observer, new RunTopics(bed.brokers())::missing, console, stop, clock);
             Duration length = scenario.limits().time();
             boolean cutShort;
             try {
@@ -318,7 +364,7 @@ public final class ScenarioRun {
 
     private void heal(RunEnd end, RunJournal journal) throws InterruptedException {
         List<String> problems = end.heal(scenario.keys(), scenario.limits().recovery());
-        problems.forEach(problem -> console.say("note      " + problem));
+        problems.forEach(this::note);
         if (!problems.isEmpty()) {
             journal.note("recovery", problems);
         }
@@ -334,7 +380,7 @@ public final class ScenarioRun {
                         RunPage.of(checked, directory.history(), Optional.of(directory.path()), directory.path())));
     }
 
-    private void condense(RunDirectory directory, List<Findings> findings) {
+    void condense(RunDirectory directory, List<Findings> findings) {
         besides("the replicas' logs", () -> NodeData.condense(directory.path(), findings, keepData));
     }
 

@@ -1,8 +1,8 @@
 package io.sunder.harness.run;
 
-import io.sunder.harness.evidence.NodeData;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.IoReason;
@@ -27,15 +27,24 @@ public final class StandingCluster implements AutoCloseable {
      * Starts it.
      *
      * @param settings of whose scenario only target and cluster count; its store takes the nodes' files
+     * @param first the folder of its first run
+     * @throws FailedStartException if it never gets ready; {@code first} has its nodes' files, a verdict and a page then
      * @throws RuntimeException as the start of a run does
      */
-    public StandingCluster(RunSettings settings, OngoingRuns runs) {
+    public StandingCluster(RunSettings settings, OngoingRuns runs, RunDirectory first) {
         this.settings = settings;
         this.runs = runs;
         this.home = RunDirectory.create(settings.store(), "cluster", Instant.now());
         this.stop = runs.enter();
         try {
             this.bed = run(settings).setUp(home);
+        } catch (FailedStartException e) {
+            runs.leave(stop);
+            moveNodes(first);
+            RunDirectory.write(first.scenario(), ScenarioWriter.text(settings.scenario()));
+            e.record(settings, first, OngoingRuns.silent(), Clock.system());
+            report(first, HistoryCheck.examine(first.history()));
+            throw e;
         } catch (RuntimeException e) {
             runs.leave(stop);
             throw e;
@@ -72,26 +81,30 @@ public final class StandingCluster implements AutoCloseable {
 
     /** Deletes the topics of a scenario that was played. */
     public void forget(Scenario scenario) throws InterruptedException {
-        try (ClusterAdmin admin = new ClusterAdmin(bed.directBootstrapServers())) {
-            admin.delete(scenario.topics());
+        for (TopicSpec topic : scenario.topics()) {
+            new RunTopics(bed.brokers()).delete(topic.name());
         }
     }
 
     /** Ends the cluster, and gives its nodes' files to the last run, with verdict and page if that came so far. */
     public void endInto(RunDirectory directory, Optional<CheckedHistory> checked) {
         end();
+        moveNodes(directory);
+        checked.ifPresentOrElse(
+                found -> report(directory, found), () -> run(settings).condense(directory, List.of()));
+    }
+
+    private void moveNodes(RunDirectory directory) {
         try {
             Files.move(home.nodes(), directory.nodes());
-            if (checked.isEmpty()) {
-                NodeData.condense(directory.path(), List.of(), false);
-            }
         } catch (IOException e) {
             throw new RunException(directory.nodes() + " can't be written: " + IoReason.of(e), e);
         }
-        checked.ifPresent(found -> {
-            RunDirectory.write(directory.verdict(), found.verdict().toPrettyJson() + "\n");
-            run(settings).report(directory, found);
-        });
+    }
+
+    private void report(RunDirectory directory, CheckedHistory checked) {
+        RunDirectory.write(directory.verdict(), checked.verdict().toPrettyJson() + "\n");
+        run(settings).report(directory, checked);
     }
 
     private void end() {

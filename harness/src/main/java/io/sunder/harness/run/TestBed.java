@@ -1,6 +1,9 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.cluster.Addresses;
+import io.sunder.harness.cluster.AttachedCluster;
 import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.NeverReadyException;
 import io.sunder.harness.cluster.ProcessCluster;
 import io.sunder.harness.docker.DockerCluster;
@@ -18,12 +21,10 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.Node.Role;
 import io.sunder.harness.target.WholeFile;
 import io.sunder.histories.history.IoReason;
 import io.sunder.workloads.client.Clock;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,11 +43,11 @@ final class TestBed implements AutoCloseable {
 
     private StartFaults startFaults = new StartFaults(List.of(), fault -> Optional.empty());
 
-    private TestBed(LinkMesh mesh, BrokerCluster cluster, boolean meshFirst) {
+    private TestBed(LinkMesh mesh, BrokerCluster cluster, boolean meshFirst, RunDirectory directory) {
         this.mesh = mesh;
         this.cluster = cluster;
         this.meshFirst = meshFirst;
-        this.logs = new LogPositions(cluster.nodeDirectory(1).resolve("../..").normalize(), cluster.nodes());
+        this.logs = new LogPositions(directory.path().toAbsolutePath().normalize(), cluster.nodes());
     }
 
     /** Starts it; nothing of it is left if that fails. */
@@ -98,7 +99,7 @@ final class TestBed implements AutoCloseable {
         cluster.leaveExitToOwner();
         stop.asLastResort(cluster::close);
         try {
-            return new TestBed(LinkMesh.connect(cluster.engines(), cluster.engineSockets()), cluster, true);
+            return new TestBed(LinkMesh.connect(cluster.engines(), cluster.engineSockets()), cluster, true, directory);
         } catch (RuntimeException e) {
             cluster.close();
             throw e;
@@ -110,10 +111,14 @@ final class TestBed implements AutoCloseable {
         Scenario scenario = settings.scenario();
         LinkMesh mesh = settings.engine().mesh(scenario.seed());
         try {
-            ProcessCluster cluster = ProcessCluster.create(settings.cluster(), directory.path(), console::working);
+            ClusterSpec spec = settings.cluster();
+            BrokerCluster cluster = spec.target()
+                    .running()
+                    .<BrokerCluster>map(running -> new AttachedCluster(running, spec, mesh))
+                    .orElseGet(() -> ProcessCluster.create(spec, directory.path(), console::working));
             cluster.leaveExitToOwner();
             stop.asLastResort(cluster::close);
-            return new TestBed(mesh, cluster, false);
+            return new TestBed(mesh, cluster, false, directory);
         } catch (RuntimeException e) {
             mesh.close();
             throw e;
@@ -123,7 +128,7 @@ final class TestBed implements AutoCloseable {
     private void start(RunSettings settings, RunDirectory directory, Console console, Interruption stop, Clock clock) {
         mesh.add(cluster.links());
         tellEngines(directory.links());
-        rehearse();
+        mesh.links().stream().findFirst().ifPresent(this::rehearse);
         long began = clock.nanoTime();
         startNodes(settings.scenario().faults(), stop);
         double seconds = (clock.nanoTime() - began) / 1e9;
@@ -132,11 +137,20 @@ final class TestBed implements AutoCloseable {
                 .sum();
         console.say(String.format(
                 Locale.ROOT,
-                "cluster   %s, ready in %.1f s; %d links, all %d connections between nodes proven to go through them",
-                cluster.nodes().stream().map(Node::name).collect(Collectors.joining(" ")),
-                seconds,
+                "cluster   %s, %s; %d links, %s",
+                cluster.nodes().stream().map(this::name).collect(Collectors.joining(" ")),
+                cluster.target().running().isPresent()
+                        ? "running already"
+                        : String.format(Locale.ROOT, "ready in %.1f s", seconds),
                 mesh.links().size(),
-                connections));
+                mesh.links().stream().allMatch(link -> link.from().equals(Addresses.CLIENT))
+                        ? "none between nodes"
+                        : "all " + connections + " connections between nodes proven to go through them"));
+    }
+
+    private String name(Node node) {
+        int own = node.isBroker() ? cluster.ownIds().get(node.id() - 1) : node.id();
+        return own == node.id() ? node.name() : node.name() + " (id " + own + ")";
     }
 
     /** Returns when the nodes serve and the faults of their start are healed. */
@@ -167,7 +181,7 @@ final class TestBed implements AutoCloseable {
         if (levels.isEmpty()) {
             return;
         }
-        try (ClusterAdmin admin = new ClusterAdmin(directBootstrapServers())) {
+        try (ClusterAdmin admin = new ClusterAdmin(brokers())) {
             admin.setFeatures(levels);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -186,8 +200,7 @@ final class TestBed implements AutoCloseable {
     }
 
     /** The first effect of a mesh takes a second to load what it needs; on an unused link that costs no fault its start. */
-    private void rehearse() {
-        LinkId any = mesh.links().iterator().next();
+    private void rehearse(LinkId any) {
         try (AppliedEffect effect = mesh.apply(any, new Delay(Duration.ofMillis(1)), Direction.BOTH)) {
             effect.heal();
         }
@@ -205,23 +218,8 @@ final class TestBed implements AutoCloseable {
         return cluster;
     }
 
-    List<Integer> brokers() {
-        return cluster.nodes().stream()
-                .filter(node -> node.role() == Role.BROKER)
-                .map(Node::id)
-                .toList();
-    }
-
-    /** Where each broker listens outside the mesh, for those who watch. */
-    Map<Integer, InetSocketAddress> directAddresses() {
-        return brokers().stream().collect(Collectors.toMap(id -> id, cluster::directAddress));
-    }
-
-    /** The same for a client that takes a list. */
-    String directBootstrapServers() {
-        return directAddresses().values().stream()
-                .map(address -> address.getHostString() + ":" + address.getPort())
-                .collect(Collectors.joining(","));
+    Brokers brokers() {
+        return Brokers.of(cluster);
     }
 
     @Override

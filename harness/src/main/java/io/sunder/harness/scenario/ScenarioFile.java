@@ -106,8 +106,8 @@ public final class ScenarioFile {
         Entries file = new Entries(root, entries);
         var name = mistakes.read(() -> name(root, entries));
         var about = mistakes.read(() -> file.find("about").map(YamlValue::text).orElse(""));
-        var target =
-                mistakes.read(() -> file.find("target").map(YamlValue::text).orElse("kafka"));
+        var target = mistakes.read(
+                () -> file.find("target").map(ScenarioFile::target).orElse("kafka"));
         var cluster = mistakes.read(() -> changed.apply(cluster(entries)));
         var topics = cluster.flatMap(nodes -> mistakes.read(() -> TopicSpec.parse(root, file.find("topics"), nodes)));
         var limits = mistakes.read(() -> limits(entries));
@@ -167,6 +167,15 @@ public final class ScenarioFile {
         return name.text();
     }
 
+    private static String target(YamlValue value) {
+        return value.isMap()
+                ? "bootstrap:"
+                        + value.entries("bootstrap", "client")
+                                .required("bootstrap")
+                                .text()
+                : value.text();
+    }
+
     private static String expect(Map<String, YamlValue> entries) {
         YamlValue expect = entries.get("expect");
         if (expect == null) {
@@ -180,8 +189,14 @@ public final class ScenarioFile {
 
     private static ClusterSettings cluster(Map<String, YamlValue> entries) {
         int brokers = entries.containsKey("brokers") ? entries.get("brokers").integer(1, 99) : 3;
-        Map<String, String> properties =
-                entries.containsKey("properties") ? entries.get("properties").strings() : Map.of();
+        Map<String, String> properties = new HashMap<>();
+        Optional.ofNullable(entries.get("properties")).map(YamlValue::strings).ifPresent(properties::putAll);
+        // A cluster that runs already takes no node properties; what logs in there stands in their place.
+        Optional.ofNullable(entries.get("target"))
+                .filter(YamlValue::isMap)
+                .map(target -> target.map().get("client"))
+                .map(YamlValue::strings)
+                .ifPresent(properties::putAll);
         return new ClusterSettings(
                 brokers,
                 entries.containsKey("controllers") ? entries.get("controllers").integer(1, 9) : 1,

@@ -16,17 +16,24 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A topic that a run creates.
+ * A topic of a run.
  *
  * @param name its name
  * @param partitions number of partitions
  * @param replicationFactor replicas of each
  * @param replicas which brokers have each partition's replicas, the preferred leader first; empty if the cluster may choose
  * @param config topic configurations by Kafka's names
+ * @param given whether a cluster that runs already has it; else the run creates it
  */
 public record TopicSpec(
-        String name, int partitions, int replicationFactor, List<List<Integer>> replicas, Map<String, String> config) {
-    private static final Set<String> KEYS = Set.of("name", "partitions", "replication-factor", "replicas", "config");
+        String name,
+        int partitions,
+        int replicationFactor,
+        List<List<Integer>> replicas,
+        Map<String, String> config,
+        boolean given) {
+    private static final Set<String> KEYS =
+            Set.of("name", "partitions", "replication-factor", "replicas", "config", "given");
     private static final TopicSpec STANDARD =
             new TopicSpec("orders", 2, 3, List.of(), Map.of("min.insync.replicas", "2"));
 
@@ -37,6 +44,16 @@ public record TopicSpec(
             "log.cleanup.policy", "cleanup.policy",
             "log.retention.ms", "retention.ms",
             "log.retention.bytes", "retention.bytes");
+
+    /** One that the run creates. */
+    public TopicSpec(
+            String name,
+            int partitions,
+            int replicationFactor,
+            List<List<Integer>> replicas,
+            Map<String, String> config) {
+        this(name, partitions, replicationFactor, replicas, config, false);
+    }
 
     public TopicSpec {
         replicas = replicas.stream().map(List::copyOf).toList();
@@ -50,7 +67,16 @@ public record TopicSpec(
 
     /** The same with its replicas placed. */
     public TopicSpec withReplicas(List<List<Integer>> newReplicas) {
-        return new TopicSpec(name, partitions, replicationFactor, newReplicas, config);
+        return new TopicSpec(name, partitions, replicationFactor, newReplicas, config, given);
+    }
+
+    /** The same with another number of replicas, which the cluster places; it asks for no more of them to be in sync than there are. */
+    public TopicSpec withReplicationFactor(int factor) {
+        Map<String, String> fitting = new HashMap<>(config);
+        fitting.computeIfPresent(
+                "min.insync.replicas",
+                (key, least) -> Integer.toString(Math.min(factor, Integer.parseInt(least.strip()))));
+        return new TopicSpec(name, partitions, factor, List.of(), fitting, given);
     }
 
     /**
@@ -90,6 +116,9 @@ public record TopicSpec(
         if (!replicas.isEmpty()) {
             entries.put("replicas", replicas);
         }
+        if (given) {
+            entries.put("given", true);
+        }
         if (!config.isEmpty()) {
             entries.put("config", new TreeMap<>(config));
         }
@@ -112,7 +141,8 @@ public record TopicSpec(
                         ? topic.get("replication-factor").integer(1, 99)
                         : 3,
                 List.of(),
-                topic.containsKey("config") ? KafkaSettings.ofTopic(topic.get("config")) : Map.of());
+                topic.containsKey("config") ? KafkaSettings.ofTopic(topic.get("config")) : Map.of(),
+                topic.containsKey("given") && topic.get("given").truth());
         return topic.containsKey("replicas") ? spec.placed(topic.get("replicas"), cluster) : spec;
     }
 

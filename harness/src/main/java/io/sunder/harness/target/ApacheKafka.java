@@ -2,24 +2,21 @@ package io.sunder.harness.target;
 
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /** Apache Kafka in KRaft mode: a published release, or a build that the user has unpacked. */
-public sealed interface ApacheKafka extends Target {
+public sealed interface ApacheKafka extends JvmTarget {
     /** The release that plain {@code kafka} means. */
     String DEFAULT_VERSION = "4.4.0";
 
@@ -89,11 +86,6 @@ public sealed interface ApacheKafka extends Target {
     @Override
     default List<String> formatArguments(NodePlace place, String cluster) {
         return KafkaConfiguration.formatArguments(place, cluster);
-    }
-
-    @Override
-    default Optional<NotReady> missing(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
-        return BrokerProbe.missing(nodes, listener);
     }
 
     /**

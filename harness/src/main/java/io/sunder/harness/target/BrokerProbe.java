@@ -1,15 +1,16 @@
 package io.sunder.harness.target;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.sunder.workloads.client.BrokerConnection;
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -17,15 +18,12 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import org.apache.kafka.common.requests.DescribeQuorumResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
-import org.apache.kafka.common.requests.RequestHeader;
 
 /**
  * Asks one broker, and only that one, what it knows. An ordinary client goes over to other brokers as soon as it has
@@ -33,12 +31,10 @@ import org.apache.kafka.common.requests.RequestHeader;
  */
 public final class BrokerProbe {
     private static final String CLIENT_ID = "sunder-probe";
-    private static final short METADATA_VERSION = 12;
-    private static final short QUORUM_VERSION = 1;
-    private static final int MOST_BYTES = 1 << 20;
+
     private static final int ANSWER_WITHIN_MS = 1000;
 
-    private final InetSocketAddress address;
+    private final BrokerEndpoint endpoint;
     private final int timeoutMs;
 
     /**
@@ -47,7 +43,11 @@ public final class BrokerProbe {
      * @param timeoutMs for connecting, and for each read
      */
     public BrokerProbe(InetSocketAddress address, int timeoutMs) {
-        this.address = address;
+        this(BrokerEndpoint.plain(address), timeoutMs);
+    }
+
+    BrokerProbe(BrokerEndpoint endpoint, int timeoutMs) {
+        this.endpoint = endpoint;
         this.timeoutMs = timeoutMs;
     }
 
@@ -105,12 +105,8 @@ public final class BrokerProbe {
 
     /** The ids of the unfenced brokers that this one knows; empty if it doesn't answer in time. */
     public Optional<Set<Integer>> knownBrokers() {
-        MetadataRequestData data = new MetadataRequestData().setTopics(List.of());
         try {
-            AbstractResponse response = ask(ApiKeys.METADATA, new MetadataRequest(data, METADATA_VERSION));
-            Set<Integer> ids = new TreeSet<>();
-            ((MetadataResponse) response).brokers().forEach(node -> ids.add(node.id()));
-            return Optional.of(ids);
+            return Optional.of(advertised().keySet());
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -118,11 +114,10 @@ public final class BrokerProbe {
 
     /** The ids of the controllers that lead or have fetched from the leader; empty without an answer in time. */
     public Optional<Set<Integer>> liveVoters() {
-        DescribeQuorumRequest request = new DescribeQuorumRequest.Builder(
-                        DescribeQuorumRequest.singletonRequest(new TopicPartition("__cluster_metadata", 0)))
-                .build(QUORUM_VERSION);
+        var request = new DescribeQuorumRequest.Builder(
+                DescribeQuorumRequest.singletonRequest(new TopicPartition("__cluster_metadata", 0)));
         try {
-            DescribeQuorumResponse response = (DescribeQuorumResponse) ask(ApiKeys.DESCRIBE_QUORUM, request);
+            DescribeQuorumResponse response = ask(request, DescribeQuorumResponse.class);
             return Optional.of(liveVoters(response.data()));
         } catch (IOException e) {
             return Optional.empty();
@@ -143,28 +138,20 @@ public final class BrokerProbe {
         return ids;
     }
 
-    private AbstractResponse ask(ApiKeys api, AbstractRequest request) throws IOException {
-        try (Socket socket = new Socket()) {
-            socket.connect(address, timeoutMs);
-            socket.setSoTimeout(timeoutMs);
-            RequestHeader header = new RequestHeader(api, request.version(), CLIENT_ID, 1);
-            ByteBuffer frame = request.serializeWithHeader(header);
-            byte[] bytes = new byte[frame.remaining()];
-            frame.get(bytes);
-            DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-            out.writeInt(bytes.length);
-            out.write(bytes);
-            out.flush();
-            return AbstractResponse.parseResponse(readFrame(socket), header);
-        }
+    /** Where it sends clients: the address of each broker that it knows, unresolved, by the cluster's own ids. */
+    SortedMap<Integer, InetSocketAddress> advertised() throws IOException {
+        SortedMap<Integer, InetSocketAddress> brokers = new TreeMap<>();
+        ask(new MetadataRequest.Builder(List.of(), true), MetadataResponse.class)
+                .data()
+                .brokers()
+                .forEach(broker ->
+                        brokers.put(broker.nodeId(), InetSocketAddress.createUnresolved(broker.host(), broker.port())));
+        return brokers;
     }
 
-    private ByteBuffer readFrame(Socket socket) throws IOException {
-        DataInputStream in = new DataInputStream(socket.getInputStream());
-        int size = in.readInt();
-        if (size < 0 || size > MOST_BYTES) {
-            throw new IOException(address + " answered with a frame of " + size + " bytes");
+    private <T extends AbstractResponse> T ask(AbstractRequest.Builder<?> request, Class<T> answer) throws IOException {
+        try (BrokerConnection connection = new BrokerConnection(endpoint, CLIENT_ID, Duration.ofMillis(timeoutMs))) {
+            return connection.ask(request, answer);
         }
-        return ByteBuffer.wrap(in.readNBytes(size));
     }
 }

@@ -44,4 +44,12 @@ public record LogPatterns(Pattern stamp, Pattern role, Pattern truncation, Patte
                     "[Pp]artition[= ](?<key>[\\w.-]+)[, ].*\\] Truncating to offset (?<to>\\d{1,18})(?: from log end offset (?<from>\\d{1,18}))?"),
             Pattern.compile(String.join("|", DECISIVE_IN_KAFKA)),
             Pattern.compile("\\] (?:WARN|ERROR) "));
+
+    /** For a program of which nothing is known: its warnings, if their lines have a time in UTC. */
+    static final LogPatterns ANY = new LogPatterns(
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{1,9})?Z)\\]?\\s*"),
+            Pattern.compile("(?!)"),
+            Pattern.compile("(?!)"),
+            Pattern.compile("\\bFATAL\\b"),
+            Pattern.compile("\\b(?:WARN|WARNING|ERROR)\\b"));
 }

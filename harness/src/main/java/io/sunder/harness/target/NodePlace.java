@@ -24,14 +24,27 @@ public record NodePlace(
 
     /** Whom a listener is for. */
     public enum Purpose {
-        /** Other brokers, through the mesh. */
-        INTERNAL,
+        /** Other brokers, through the mesh; a service has such ports, too. */
+        INTERNAL(0),
         /** Brokers and other controllers, through the mesh. */
-        CONTROLLER,
+        CONTROLLER(1),
         /** Clients, through the mesh. */
-        CLIENT,
+        CLIENT(2),
         /** Observers, past the mesh. */
-        DIRECT
+        DIRECT(3),
+        /** Nobody whom faults concern, as with a port for metrics. */
+        OWN(4);
+
+        private final int slot;
+
+        Purpose(int slot) {
+            this.slot = slot;
+        }
+
+        /** That of a node's first port for it. */
+        public int slot() {
+            return slot;
+        }
     }
 
     /**

@@ -1,19 +1,16 @@
 package io.sunder.harness.target;
 
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Our own broker, which can be made to have real bugs. It takes the settings of Kafka's, and is started from its build. */
-public record OwnBroker() implements Target {
+public record OwnBroker() implements JvmTarget {
     /** How it is named in scenarios, on the command line and among images. */
     public static final String NAME = "target-broker";
 
@@ -96,11 +93,6 @@ public record OwnBroker() implements Target {
     @Override
     public Map<String, String> files(NodePlace place, Map<String, String> overrides) {
         return KafkaConfiguration.files(place, overrides);
-    }
-
-    @Override
-    public Optional<NotReady> missing(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
-        return BrokerProbe.missing(nodes, listener);
     }
 
     @Override

@@ -1,15 +1,13 @@
 package io.sunder.harness.target;
 
+import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.Suggestion;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The broker under test: what a node runs, how it is configured, when it serves, and what it can't do. Each kind of broker
@@ -18,70 +16,85 @@ import java.util.function.Function;
  * <p>Targets are values: equal ones are the same program. {@code toString} gives what {@link #parse} reads.
  */
 public interface Target {
-    /**
-     * The program in a node's JVM.
-     *
-     * @param mainClass takes the path of {@code server.properties} as its argument
-     * @param options JVM options that it needs
-     * @param brokerHeapMb the heap of a broker, in MB
-     * @param controllerHeapMb the heap of a controller, in MB
-     */
-    record Server(String mainClass, List<String> options, int brokerHeapMb, int controllerHeapMb) {
-        private static final int INITIAL_HEAP_MB = 48;
 
-        public int heapMb(Node node) {
-            return node.isBroker() ? brokerHeapMb : controllerHeapMb;
-        }
-
-        /** What makes a small, quickly started JVM, and what the server needs. */
-        public List<String> jvmOptions(int heapMb) {
-            List<String> all = new ArrayList<>(List.of(
-                    // Else it begins with a part of the machine's memory and touches all of it before the first
-                    // collection.
-                    "-Xms" + Math.min(heapMb, INITIAL_HEAP_MB) + "m",
-                    "-Xmx" + heapMb + "m",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:+ExitOnOutOfMemoryError",
-                    "-XX:-UsePerfData",
-                    "-Xshare:auto",
-                    "-Djava.awt.headless=true",
-                    "-Djava.net.preferIPv4Stack=true"));
-            all.addAll(options);
-            return all;
-        }
+    /** When a partition counts as recovered. */
+    enum Whole {
+        /** It has a leader, and every replica is in sync. */
+        ISR,
+        /** It has a leader. */
+        LEADER,
+        /** A broker tells a client its end offset. */
+        SERVES
     }
-
-    /**
-     * The images that nodes in containers are made of.
-     *
-     * @param published the makers' own; empty if there is none
-     * @param local the one that {@code sunder images build} makes
-     * @param jars the folder in either that holds the {@link #jars}
-     */
-    record Image(Optional<String> published, String local, String jars) {}
 
     /** What a cluster still lacks before it serves, and the node to blame. */
     record NotReady(Node node, String what) {}
 
     /**
-     * Reads {@code target-broker}, {@code kafka}, {@code kafka:VERSION} or {@code kafka-home:DIRECTORY}.
+     * Reads {@code target-broker}, {@code kafka}, {@code kafka:VERSION}, {@code kafka-home:DIRECTORY}, {@code bootstrap:HOST:PORT}, the path
+     * of a target file or the name of a shipped one.
      *
      * @throws IllegalArgumentException with a message for a person if the text is none of these
+     * @throws ScenarioException if a target file has a mistake
      */
     static Target parse(String text) {
         return ApacheKafka.parse(text)
                 .or(() -> OwnBroker.parse(text))
+                .or(() -> BootstrapTarget.parse(text))
+                .or(() -> TargetFile.parse(text))
                 .orElseThrow(() -> new IllegalArgumentException("unknown target '" + text + "'; "
-                        + Suggestion.of(text.split(":", 2)[0], List.of("kafka", "kafka-home", OwnBroker.NAME))
-                        + "expected kafka, kafka:VERSION, kafka-home:DIRECTORY or target-broker"));
+                        + Suggestion.of(
+                                text.split(":", 2)[0],
+                                Stream.concat(
+                                                Stream.of("kafka", "kafka-home", OwnBroker.NAME, "bootstrap"),
+                                                TargetFile.SHIPPED.stream())
+                                        .toList())
+                        + "expected kafka, kafka:VERSION, kafka-home:DIRECTORY, target-broker, bootstrap:HOST:PORT, FILE.yaml, "
+                        + String.join(", ", TargetFile.SHIPPED)));
     }
 
     /**
-     * {@code kafka} or {@code target-broker}. Targets of one family share their data and their controllers, so that a node
+     * Such as {@code kafka} or {@code target-broker}. Targets of one family share their data and their controllers, so that a node
      * can go from one to the other; by this word a user names the image of their nodes.
      */
     String family();
+
+    /** Itself, if Sunder starts its nodes from jars. */
+    default Optional<JvmTarget> jvm() {
+        return Optional.empty();
+    }
+
+    /** Itself, if a file says how its nodes are started. */
+    default Optional<TargetFile> file() {
+        return Optional.empty();
+    }
+
+    /** Itself, if somebody else has started it. */
+    default Optional<BootstrapTarget> running() {
+        return Optional.empty();
+    }
+
+    /** Its nodes when a scenario asks for so many; controllers only if it has such nodes. */
+    Topology topology(int brokers, int controllers);
+
+    default Whole whole() {
+        return Whole.ISR;
+    }
+
+    /** Whether its records are kept elsewhere, so that the loss of a broker's disk excuses nothing. */
+    default boolean isDiskless() {
+        return false;
+    }
+
+    /** Whether it can be struck by a kind of fault; {@code links} stands for all on links. */
+    default boolean takesFault(String kind) {
+        return true;
+    }
+
+    /** Whether a scenario's property, without {@code @ID}, reaches anybody. */
+    default boolean takesProperty(String name) {
+        return true;
+    }
 
     /** The version that its nodes tell at their start; empty if it can't be known before. */
     default Optional<String> expectedVersion() {
@@ -93,50 +106,8 @@ public interface Target {
         return Optional.empty();
     }
 
-    /**
-     * The program's files, all of them existing, in class path order.
-     *
-     * @param cacheDirectory see {@link CacheDirectory}
-     * @param progress hears what takes long
-     * @throws ClusterException if they can't be had; says why
-     */
-    List<Path> jars(Path cacheDirectory, ClusterProgress progress);
-
-    Server server();
-
-    Image image();
-
     /** Which lines of its nodes' logs are evidence. */
     LogPatterns logPatterns();
-
-    /** The classes that replicate and coordinate, by name with {@code *} for anything; a hunt measures their coverage. */
-    List<String> replicationClasses();
-
-    /** Folders and jars with the sources of those classes, as far as they can be had. */
-    default List<Path> sources(ClusterProgress progress) {
-        return List.of();
-    }
-
-    /** The arguments with which its server is a cluster by itself on port 9092 of a container; empty if it needs more for that. */
-    default List<String> aloneInContainer() {
-        return List.of();
-    }
-
-    /**
-     * The files that configure a node, by name; {@code server.properties} is among them.
-     *
-     * @param overrides settings of the user's, which win
-     */
-    Map<String, String> files(NodePlace place, Map<String, String> overrides);
-
-    /**
-     * What {@code kafka-storage format} is told about a node; empty if the server formats its data directory itself.
-     *
-     * @param cluster tells this cluster's ids apart from any other's
-     */
-    default List<String> formatArguments(NodePlace place, String cluster) {
-        return List.of();
-    }
 
     /**
      * Whether a cluster serves.

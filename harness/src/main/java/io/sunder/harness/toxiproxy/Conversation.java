@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -51,6 +52,7 @@ final class Conversation {
 
     private final ArrayDeque<RequestHead> inFlight = new ArrayDeque<>();
     private final Map<Integer, ByteBuffer> answers = new HashMap<>();
+    private Consumer<RequestHead> onAnswer = request -> {};
     private Protocol protocol = Protocol.UNKNOWN;
 
     Protocol protocol() {
@@ -81,6 +83,11 @@ final class Conversation {
         answers.put(correlationId, frame);
     }
 
+    /** Names who hears of each request whose response begins to pass. */
+    void onAnswer(Consumer<RequestHead> listener) {
+        onAnswer = listener;
+    }
+
     boolean hasAnswers() {
         return !answers.isEmpty();
     }
@@ -103,6 +110,7 @@ final class Conversation {
                 for (int i = 0; i <= before; i++) {
                     inFlight.remove();
                 }
+                onAnswer.accept(request);
                 return Optional.of(request);
             }
         }

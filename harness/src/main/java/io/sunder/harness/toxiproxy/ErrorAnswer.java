@@ -82,7 +82,7 @@ public record ErrorAnswer(Errors error) {
                         new RequestHeader(ApiKeys.API_VERSIONS, version, request.clientId(), request.correlationId())));
     }
 
-    private static ByteBuffer framed(ByteBuffer content) {
+    static ByteBuffer framed(ByteBuffer content) {
         return ByteBuffer.allocate(Integer.BYTES + content.remaining())
                 .putInt(content.remaining())
                 .put(content)

@@ -23,6 +23,7 @@ final class Flow {
     private final Sink sink;
     private final FrameQueue frameQueue;
     private final FrameStage frames;
+    private final Conversation conversation;
     private final List<Placed> placed = new ArrayList<>();
     private final FlowStage head;
     private boolean ended;
@@ -53,6 +54,7 @@ final class Flow {
         this.source = source;
         this.counters = counters;
         this.random = random;
+        this.conversation = conversation;
         this.sink = new Sink(target);
         this.frameQueue = new FrameQueue(this);
         this.frames = new FrameStage(this, conversation, requests, frameQueue);
@@ -62,6 +64,10 @@ final class Flow {
 
     ProxiedConnection connection() {
         return connection;
+    }
+
+    Conversation conversation() {
+        return conversation;
     }
 
     EventLoop loop() {

@@ -48,6 +48,7 @@ record Toxic(
             Map.entry("slicer", new SlicerToxic(0, 0, 0)),
             Map.entry("limit_data", new LimitDataToxic(0)),
             Map.entry("noop", new Noop()),
+            Map.entry("kafka_addresses", new AddressToxic("")),
             Map.entry("kafka_hold", FrameRule.Attributes.of(FrameRule.Action.HOLD)),
             Map.entry("kafka_drop", FrameRule.Attributes.of(FrameRule.Action.DROP)),
             Map.entry("kafka_delay", FrameRule.Attributes.of(FrameRule.Action.DELAY)),

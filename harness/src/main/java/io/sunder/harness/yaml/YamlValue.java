@@ -36,7 +36,12 @@ public final class YamlValue {
 
     /** The one document in the text. */
     public static YamlValue parse(String source, String text) {
-        return parse(source, "scenario", text, true);
+        return parse(source, "scenario", text);
+    }
+
+    /** The same of another kind than a scenario, such as {@code target}. */
+    public static YamlValue parse(String source, String kind, String text) {
+        return parse(source, kind, text, true);
     }
 
     /** A short text that stands in no file: errors show it whole, not a place in it. */
@@ -55,11 +60,11 @@ public final class YamlValue {
         try {
             Node root = new Compose(settings)
                     .composeString(text)
-                    .orElseThrow(
-                            () -> new ScenarioException(source, 1, 1, "the file is empty; a scenario was expected"));
+                    .orElseThrow(() ->
+                            new ScenarioException(source, 1, 1, "the file is empty; a " + path + " was expected"));
             return new YamlValue(source, path, root);
         } catch (StackOverflowError e) { // the parser recurs for each level
-            throw new ScenarioException(source, 0, 0, "is nested too deep for a scenario");
+            throw new ScenarioException(source, 0, 0, "is nested too deep for a " + path);
         } catch (MarkedYamlEngineException e) {
             int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
             int column = e.getProblemMark().map(mark -> mark.getColumn() + 1).orElse(0);

@@ -9,6 +9,7 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.Topology;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ class AddressClaimTest {
         try (ServerSocket wildcard = new ServerSocket()) {
             wildcard.bind(new InetSocketAddress(base + 1));
             List<String> told = new ArrayList<>();
-            try (AddressClaim claim = AddressClaim.take(directory, NODES, told::add, base)) {
+            try (AddressClaim claim = AddressClaim.take(directory, Topology.ofKafka(NODES), told::add, base)) {
                 assertEquals(base + 100, claim.addresses().firstPort());
                 assertTrue(told.get(0).contains(base + "-" + (base + 3)), told.toString());
                 assertTrue(told.get(0).contains(":" + (base + 1)), told.toString());
@@ -97,6 +98,6 @@ class AddressClaimTest {
     }
 
     private static AddressClaim take(Path directory) {
-        return AddressClaim.take(directory, NODES, ClusterProgress.silent(), BASE);
+        return AddressClaim.take(directory, Topology.ofKafka(NODES), ClusterProgress.silent(), BASE);
     }
 }

@@ -69,7 +69,7 @@ class ClusterShapesIT {
     @Test
     void aBuildOfTheUsersRunsFromItsDirectory() throws Exception {
         Path libs = Files.createDirectories(directory.resolve("home/libs"));
-        List<Path> jars = SMALL.target().jars(CacheDirectory.find(), ClusterProgress.silent());
+        List<Path> jars = SMALL.target().jvm().orElseThrow().jars(CacheDirectory.find(), ClusterProgress.silent());
         for (Path jar : jars) {
             Files.createLink(libs.resolve(jar.getFileName()), jar);
         }

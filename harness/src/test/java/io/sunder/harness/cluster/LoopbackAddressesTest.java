@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.Topology;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class LoopbackAddressesTest {
     private static final Node CONTROLLER = Node.controller(101);
     private final LoopbackAddresses addresses =
-            new LoopbackAddresses(7, 9092, List.of(Node.broker(1), Node.broker(2), CONTROLLER));
+            new LoopbackAddresses(7, 9092, Topology.ofKafka(List.of(Node.broker(1), Node.broker(2), CONTROLLER)));
 
     @Test
     void everyDirectedPairHasALinkExceptControllerToBroker() {
@@ -26,7 +27,7 @@ class LoopbackAddressesTest {
 
     @Test
     void controllersHaveLinksToEachOther() {
-        var three = new LoopbackAddresses(7, 9092, List.of(CONTROLLER, Node.controller(102)));
+        var three = new LoopbackAddresses(7, 9092, Topology.ofKafka(List.of(CONTROLLER, Node.controller(102))));
         assertEquals(
                 List.of("101>102", "102>101"),
                 three.links().stream().map(link -> link.id().toString()).toList());
@@ -58,7 +59,7 @@ class LoopbackAddressesTest {
 
     @Test
     void noAddressOfOneClusterIsAnAddressOfAnother() {
-        var other = new LoopbackAddresses(8, 9092, addresses.nodes());
+        var other = new LoopbackAddresses(8, 9092, Topology.ofKafka(addresses.nodes()));
         var own = addresses.links().stream().map(LinkEndpoint::listen).collect(Collectors.toSet());
         assertTrue(other.all().stream().noneMatch(own::contains));
     }

@@ -8,6 +8,7 @@ import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.Topology;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** BrokerCluster 2 with brokers 1 and 2 (pids 11 and 12) and controller 101 (pid 19). */
 class MeshCheckTest {
-    private static final LoopbackAddresses ADDRESSES =
-            new LoopbackAddresses(2, 9092, List.of(Node.broker(1), Node.broker(2), Node.controller(101)));
+    private static final LoopbackAddresses ADDRESSES = new LoopbackAddresses(
+            2, 9092, Topology.ofKafka(List.of(Node.broker(1), Node.broker(2), Node.controller(101))));
     private static final Map<Integer, Node> NODES =
             Map.of(11, Node.broker(1), 12, Node.broker(2), 19, Node.controller(101));
 

@@ -13,6 +13,7 @@ import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.Target;
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.ReplicaConnection;
 import java.io.IOException;
 import java.net.Socket;
@@ -378,7 +379,8 @@ class ReplicationClaimsIT {
     }
 
     private ReplicaConnection.LogPart read(int broker, long offset) throws IOException {
-        try (var connection = new ReplicaConnection(cluster.directAddress(broker), "", Duration.ofSeconds(5))) {
+        try (var connection =
+                new ReplicaConnection(BrokerEndpoint.plain(cluster.directAddress(broker)), "", Duration.ofSeconds(5))) {
             return connection.fetch(partition, offset);
         }
     }

@@ -13,6 +13,7 @@ import io.sunder.harness.link.LinkId;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.Target;
+import io.sunder.harness.target.Topology;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ class ContainerAddressesTest {
     private static final List<Node> NODES =
             ClusterSpec.of(Target.parse("kafka")).nodes();
     private final ContainerAddresses addresses =
-            new ContainerAddresses(Subnet.parse("172.20.0.0/16"), NODES, InetSocketAddress::new);
+            new ContainerAddresses(Subnet.parse("172.20.0.0/16"), Topology.ofKafka(NODES), InetSocketAddress::new);
 
     @Test
     void theNameOfATargetLeadsEachNodeToItsOwnLink() {
@@ -64,7 +65,8 @@ class ContainerAddressesTest {
     void aNetworkThatIsTooSmallIsRefusedAtOnce() {
         assertThrows(
                 ClusterException.class,
-                () -> new ContainerAddresses(Subnet.parse("10.0.0.0/29"), NODES, InetSocketAddress::new));
+                () -> new ContainerAddresses(
+                        Subnet.parse("10.0.0.0/29"), Topology.ofKafka(NODES), InetSocketAddress::new));
     }
 
     @Test

@@ -3,16 +3,16 @@ package io.sunder.harness.docker;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodePlace;
-import io.sunder.harness.target.Target;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ContainerSetupTest {
     private static String script(String target, String userOption, boolean clocked) {
         NodePlace place = new NodePlace(Node.broker(1), "/data", "10.0.0.2", List.of(), List.of(), 1);
-        return ContainerSetup.script(Target.parse(target), place, "abc", List.of(userOption), clocked);
+        return ContainerSetup.script(JvmTarget.parse(target), place, "abc", List.of(userOption), clocked);
     }
 
     @Test

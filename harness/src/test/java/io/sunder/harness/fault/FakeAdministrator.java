@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** One partition and settings, in memory. What a test puts into {@code trouble} is what every order fails with, once taken. */
 public class FakeAdministrator implements Administrator {
@@ -67,11 +66,6 @@ public class FakeAdministrator implements Administrator {
     @Override
     public ReplicaSizes sizes(String key, List<Integer> brokers) {
         return sizes;
-    }
-
-    @Override
-    public OptionalInt coordinator(String topic, String name) {
-        return OptionalInt.empty();
     }
 
     @Override

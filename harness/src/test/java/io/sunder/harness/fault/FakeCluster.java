@@ -10,6 +10,7 @@ import io.sunder.harness.cluster.MeshCheck;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.Target;
+import io.sunder.harness.target.Topology;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -23,7 +24,10 @@ import java.util.OptionalInt;
 /** A cluster of states alone. */
 public final class FakeCluster extends BrokerCluster {
     public FakeCluster() {
-        super(ClusterSpec.of(Target.parse("kafka:4.3.1")), new LoopbackAddresses(2, 9092, List.of()), List.of());
+        super(
+                ClusterSpec.of(Target.parse("kafka:4.3.1")),
+                new LoopbackAddresses(2, 9092, Topology.ofKafka(List.of())),
+                List.of());
     }
 
     final Map<Integer, NodeState> states = new HashMap<>(

@@ -51,6 +51,8 @@ class FaultEffectsTest {
             stop: leader(orders-0)                                    | {"shuts-down":[1]}
             rolling-restart: [3, 2]                                   | {"shuts-down":[3,2]}
             upgrade: {to: kafka:4.4.0, nodes: [1]}                    | {"shuts-down":[1]}
+            run: {command: a, heal: b, witness: c}                    | {"shuts-down":[1,2,3],"deafens":[1,2,3]}
+            run: {command: a, heal: b, witness: c, node: 2, does: [takes]} | {"takes":[2]}
             pause: 2                                                  | {"stills":[2]}
             wipe: 2                                                   | {"ends":[2],"takes":[2]}
             lose-unflushed: [1, 2]                                    | {"ends":[1,2],"takes":[1,2]}

@@ -197,7 +197,7 @@ abstract class KafkaNodeFaults {
         return running.prepare(
                 FaultFixture.read(fault, 1),
                 new AskedRoles(admin, "orders"),
-                new KafkaAdministrator(admin, System::nanoTime));
+                new KafkaAdministrator(admin, List.of(1, 2, 3), System::nanoTime));
     }
 
     private short metadataVersion() throws Exception {

@@ -38,8 +38,8 @@ class EpisodePlanTest {
 
     @Test
     void everyPlanIsAScenarioAndEveryKindOfFaultIsDrawn() {
-        // These need a cluster that was made for them.
-        Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew"));
+        // These need a cluster that was made for them, or a user's commands.
+        Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run"));
         EpisodePlan plan = EpisodePlan.draw(random);
         for (int i = 0; i < 1_500; i++) {
             plan = EpisodePlan.draw(random).mutated(plan, random);

@@ -12,6 +12,7 @@ import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.Assignment;
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.EffectiveContract.TopicPromise;
 import io.sunder.workloads.workload.RunningWorkload.BrokerAddress;
 import io.sunder.workloads.workload.RunningWorkload.ClusterAddresses;
@@ -24,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RunWorkloadTest {
-    private static final InetSocketAddress ONE = InetSocketAddress.createUnresolved("broker", 1);
-    private static final InetSocketAddress TWO = InetSocketAddress.createUnresolved("broker", 2);
+    private static final BrokerEndpoint ONE = BrokerEndpoint.plain(InetSocketAddress.createUnresolved("broker", 1));
+    private static final BrokerEndpoint TWO = BrokerEndpoint.plain(InetSocketAddress.createUnresolved("broker", 2));
 
     @Test
     void shareGroupsNeedABrokerThatHasThem() {

@@ -40,7 +40,8 @@ class ScenarioLibraryTest {
                     Pattern.compile("```yaml\n([a-z].*?)```", Pattern.DOTALL)
                             .matcher(Files.readString(file))
                             .results()
-                            .forEach(example -> examples.add(example.group(1)));
+                            .filter(example -> !example.group(1).contains("\nports:")) // a target file
+.forEach(example -> examples.add(example.group(1)));
                 }
             }
         }

@@ -44,7 +44,7 @@ class TargetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "kafka:", "kafka:../4", "redpanda", "Kafka"})
+    @ValueSource(strings = {"", "kafka:", "kafka:../4", "pulsar", "Kafka", "bootstrap:", "bootstrap:host", "bootstrap:host:99999"})
     void anythingElseIsRefused(String text) {
         assertThrows(IllegalArgumentException.class, () -> Target.parse(text));
     }
@@ -106,7 +106,7 @@ class TargetTest {
     }
 
     private List<Path> jars(Target target) {
-        return target.jars(directory, ClusterProgress.silent());
+        return target.jvm().orElseThrow().jars(directory, ClusterProgress.silent());
     }
 
     private String refusal(Target target) {

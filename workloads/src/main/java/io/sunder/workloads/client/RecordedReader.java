@@ -85,15 +85,29 @@ public abstract class RecordedReader {
 
     /** Polls once as a part of something else that is recorded. The next poll fills the same instance anew. */
     final PolledRecords take(Duration timeout) {
-        ConsumerRecords<byte[], byte[]> received = receive(timeout);
+        ConsumerRecords<byte[], byte[]> received = understood(timeout);
         polled.clear();
         for (TopicPartition partition : received.partitions()) {
             String key = records.name(partition);
+            long first = records.firstOffset(partition);
             for (ConsumerRecord<byte[], byte[]> message : received.records(partition)) {
-                polled.add(key, message.offset(), records.decode(message.value()));
+                if (message.offset() >= first) {
+                    polled.add(key, message.offset(), records.decode(message.value()));
+                }
             }
         }
         return polled;
+    }
+
+    /** kafka-clients throws a bare {@link RuntimeException} at a malformed answer, which is the broker's doing and not ours. */
+    private ConsumerRecords<byte[], byte[]> understood(Duration timeout) {
+        try {
+            return receive(timeout);
+        } catch (RuntimeException e) {
+            throw e.getClass() == RuntimeException.class
+                    ? new KafkaException("an answer that can't be understood: " + e.getMessage(), e)
+                    : e;
+        }
     }
 
     /** The process ends here, for a reason that its history should show. */

@@ -1,11 +1,8 @@
 package io.sunder.workloads.client;
 
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.io.Closeable;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,15 +12,11 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
-import org.apache.kafka.common.requests.RequestHeader;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches from one broker as a consumer that names a rack does, so that a follower serves, too (KIP-392). The rack is the
@@ -36,14 +29,10 @@ public class ReplicaConnection implements Closeable {
     /** The last version that names topics instead of their ids. */
     private static final short VERSION = 12;
 
-    private static final int MAX_ANSWER_BYTES = 64 * 1024 * 1024;
     private static final int PARTITION_BYTES = 1024 * 1024;
 
-    private final InetSocketAddress broker;
+    private final BrokerConnection connection;
     private final String rack;
-    private final int deadlineMs;
-    private int correlation;
-    private volatile @Nullable Socket connection;
 
     /**
      * What a broker answered to one fetch of a partition.
@@ -92,10 +81,9 @@ public class ReplicaConnection implements Closeable {
      * @param rack the broker's rack; empty for none
      * @param deadline longest wait for a connection, and then for each answer
      */
-    public ReplicaConnection(InetSocketAddress broker, String rack, Duration deadline) {
-        this.broker = broker;
+    public ReplicaConnection(BrokerEndpoint broker, String rack, Duration deadline) {
+        this.connection = new BrokerConnection(broker, "sunder-replica-reader", deadline);
         this.rack = rack;
-        this.deadlineMs = Math.toIntExact(deadline.toMillis());
     }
 
     /**
@@ -106,33 +94,15 @@ public class ReplicaConnection implements Closeable {
      */
     public LogPart fetch(TopicPartition partition, long offset) throws IOException {
         try {
-            return part(exchange(connection(), partition, offset), partition, offset);
-        } catch (IOException e) {
-            close();
-            throw e;
-        } catch (RuntimeException e) {
-            // Whatever a broker under test answers is no failure of ours; what is left on the connection can't be
-            // trusted.
-            close();
+            return part(connection.ask(request(partition, offset), FetchResponse.class), partition, offset);
+        } catch (RuntimeException e) { // damaged records are no failure of ours
+
             throw new IOException("an answer that can't be understood: " + e, e);
         }
     }
 
-    private Socket connection() throws IOException {
-        Socket open = connection;
-        if (open != null) {
-            return open;
-        }
-        Socket fresh = new Socket();
-        connection = fresh;
-        fresh.setTcpNoDelay(true);
-        fresh.setSoTimeout(deadlineMs);
-        fresh.connect(broker, deadlineMs);
-        return fresh;
-    }
-
-    private FetchResponse exchange(Socket socket, TopicPartition partition, long offset) throws IOException {
-        FetchRequest request = FetchRequest.Builder.forConsumer(
+    private FetchRequest.Builder request(TopicPartition partition, long offset) {
+        return FetchRequest.Builder.forConsumer(
                         VERSION,
                         0,
                         0,
@@ -141,25 +111,7 @@ public class ReplicaConnection implements Closeable {
                                 new FetchRequest.PartitionData(
                                         Uuid.ZERO_UUID, offset, -1, PARTITION_BYTES, Optional.empty())))
                 .setMaxBytes(PARTITION_BYTES)
-                .rackId(rack)
-                .build(VERSION);
-        RequestHeader header = new RequestHeader(ApiKeys.FETCH, VERSION, "sunder-replica-reader", ++correlation);
-        ByteBuffer frame = request.serializeWithHeader(header);
-        ByteBuffer sized = ByteBuffer.allocate(Integer.BYTES + frame.remaining());
-        sized.putInt(frame.remaining()).put(frame);
-        DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-        out.write(sized.array());
-        out.flush();
-        DataInputStream in = new DataInputStream(socket.getInputStream());
-        int length = in.readInt();
-        if (length < 0 || length > MAX_ANSWER_BYTES) {
-            throw new IOException("an answer of " + length + " bytes");
-        }
-        byte[] answer = in.readNBytes(length);
-        if (answer.length < length) {
-            throw new IOException("the connection ended within an answer");
-        }
-        return (FetchResponse) AbstractResponse.parseResponse(ByteBuffer.wrap(answer), header);
+                .rackId(rack);
     }
 
     private static LogPart part(FetchResponse response, TopicPartition partition, long asked) throws IOException {
@@ -195,15 +147,6 @@ public class ReplicaConnection implements Closeable {
 
     @Override
     public void close() {
-        Socket open = connection;
-        connection = null;
-        if (open != null) {
-            try {
-                open.close();
-            } catch (IOException e) {
-                // Nothing is left to be said on this connection, whether or not it closed cleanly.
-                return;
-            }
-        }
+        connection.close();
     }
 }

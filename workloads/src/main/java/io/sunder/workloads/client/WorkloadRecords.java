@@ -28,6 +28,7 @@ public final class WorkloadRecords {
     private final List<Key> keys;
     private final Map<TopicPartition, String> names = new HashMap<>();
     private final int recordSize;
+    private final Map<String, Long> firstOffsets;
 
     /**
      * Records of some partitions.
@@ -42,10 +43,12 @@ public final class WorkloadRecords {
                         .map(partition ->
                                 new Key(partition, partition.toString(), recordKeys(partition, partitions, recordKeys)))
                         .toList(),
-                recordSize);
+                recordSize,
+                Map.of());
     }
 
-    private WorkloadRecords(List<Key> keys, int recordSize) {
+    private WorkloadRecords(List<Key> keys, int recordSize, Map<String, Long> firstOffsets) {
+        this.firstOffsets = firstOffsets;
         this.keys = keys;
         this.recordSize = recordSize;
         keys.forEach(key -> names.put(key.partition(), key.name()));
@@ -74,7 +77,17 @@ public final class WorkloadRecords {
     }
 
     private WorkloadRecords only(Predicate<Key> kept) {
-        return new WorkloadRecords(keys.stream().filter(kept).toList(), recordSize);
+        return new WorkloadRecords(keys.stream().filter(kept).toList(), recordSize, firstOffsets);
+    }
+
+    /** The same in partitions that had records before the run, up to these offsets by key. Those are kept out of the history. */
+    public WorkloadRecords from(Map<String, Long> offsets) {
+        return new WorkloadRecords(keys, recordSize, offsets);
+    }
+
+    /** Where the run's own records begin. */
+    public long firstOffset(TopicPartition partition) {
+        return firstOffsets.getOrDefault(name(partition), 0L);
     }
 
     /** Number of keys. */

@@ -144,12 +144,13 @@ final class ReplicaReader implements Runnable {
     private Optional<String> log(int key, boolean whole, ReplicaLogRead read) throws IOException {
         TopicPartition partition = records.partition(key);
         long most = whole ? MOST_AT_END : MOST_BETWEEN;
-        long start = whole ? starts[key] : Math.max(starts[key], shown[key] - OVERLAP);
+        long first = records.firstOffset(partition);
+        long start = Math.max(first, whole ? starts[key] : Math.max(starts[key], shown[key] - OVERLAP));
         LogPart part = connection.fetch(partition, start);
         if (part.outOfRange()) {
             // Deleted up to beyond the start, or cut off before it: where the log was read to last may tell which.
             LogPart last = connection.fetch(partition, shown[key]);
-            start = last.outOfRange() ? 0 : last.start();
+            start = Math.max(first, last.outOfRange() ? 0 : last.start());
             part = connection.fetch(partition, start);
         }
         if (part.refusal().isPresent()) {
@@ -164,6 +165,9 @@ final class ReplicaReader implements Runnable {
                 return part.refusal().map(why -> records.name(key) + " " + why);
             }
             highWatermark = part.highWatermark();
+        }
+        if (start < first) {
+            return Optional.of(records.name(key) + " has not come to the run's records");
         }
         read.log(records.name(key), start, highWatermark, highWatermark);
         records(key, part, start, highWatermark, read);

@@ -1,6 +1,7 @@
 package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.HistoryRecorder;
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.ClientErrors;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.RecordedClients;
@@ -10,10 +11,10 @@ import io.sunder.workloads.client.Recording.WorkloadStats;
 import io.sunder.workloads.client.ReplicaConnection;
 import io.sunder.workloads.client.WorkloadRecords;
 import io.sunder.workloads.workload.SendingWorker.Pacer;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -58,9 +59,22 @@ public final class RunningWorkload implements AutoCloseable {
      * @param bootstrapServers {@code host:port,...} as clients take it
      * @param partitions all partitions of the topics that are written and read, which exist; topic by topic
      * @param brokers whose own logs are read while clients work, and whole at the end
+     * @param firstOffsets by key, the end of what a partition had before the run
      */
     public record ClusterAddresses(
-            String bootstrapServers, List<TopicPartition> partitions, List<BrokerAddress> brokers) {
+            String bootstrapServers,
+            List<TopicPartition> partitions,
+            List<BrokerAddress> brokers,
+            Map<String, Long> firstOffsets) {
+        /** With partitions that are new. */
+        public ClusterAddresses(String bootstrapServers, List<TopicPartition> partitions, List<BrokerAddress> brokers) {
+            this(bootstrapServers, partitions, brokers, Map.of());
+        }
+
+        public ClusterAddresses from(Map<String, Long> offsets) {
+            return new ClusterAddresses(bootstrapServers, partitions, brokers, offsets);
+        }
+
         public ClusterAddresses {
             partitions = List.copyOf(partitions);
             brokers = List.copyOf(brokers);
@@ -72,7 +86,7 @@ public final class RunningWorkload implements AutoCloseable {
      *
      * @param rack its rack; empty for none
      */
-    public record BrokerAddress(int id, InetSocketAddress address, String rack) {}
+    public record BrokerAddress(int id, BrokerEndpoint address, String rack) {}
 
     /** Opens no client before {@link #start()}. */
     public RunningWorkload(
@@ -84,7 +98,8 @@ public final class RunningWorkload implements AutoCloseable {
             Clock clock) {
         this.clock = clock;
         WorkloadRecords records = new WorkloadRecords(
-                cluster.partitions(), settings.get(Workload.RECORD_KEYS), settings.get(Workload.RECORD_SIZE));
+                        cluster.partitions(), settings.get(Workload.RECORD_KEYS), settings.get(Workload.RECORD_SIZE))
+                .from(cluster.firstOffsets());
         this.recording = new Recording(history, records);
         this.clients = new RecordedClients(
                 kafka,

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.ReplicaConnection.BatchEpoch;
 import io.sunder.workloads.client.ReplicaConnection.LogPart;
 import io.sunder.workloads.client.ReplicaConnection.Message;
@@ -25,11 +26,15 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ApiVersionsResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
@@ -82,6 +87,7 @@ class ReplicaConnectionTest {
             assertEquals(6, part.next());
         }
         FetchRequest request = asked.remove();
+        assertEquals(11, request.version(), "the newest that the broker knows");
         assertEquals(-1, request.replicaId());
         assertEquals("rack-b", request.rackId());
         assertEquals(0, request.maxWait());
@@ -111,7 +117,9 @@ class ReplicaConnectionTest {
 
     private ReplicaConnection connection() {
         return new ReplicaConnection(
-                new InetSocketAddress(server.getInetAddress(), server.getLocalPort()), "rack-b", Duration.ofSeconds(5));
+                BrokerEndpoint.plain(new InetSocketAddress(server.getInetAddress(), server.getLocalPort())),
+                "rack-b",
+                Duration.ofSeconds(5));
     }
 
     private static FetchResponseData.PartitionData data(Errors error) {
@@ -140,13 +148,22 @@ class ReplicaConnectionTest {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         ByteBuffer frame = ByteBuffer.wrap(in.readNBytes(in.readInt()));
         RequestHeader header = RequestHeader.parse(frame);
+        if (header.apiKey() == ApiKeys.API_VERSIONS) {
+            var versions = new ApiVersionsResponseData();
+            versions.apiKeys()
+                    .add(ApiVersionsResponse.toApiVersion(ApiKeys.FETCH).setMaxVersion((short) 11));
+            return send(socket, header, new ApiVersionsResponse(versions));
+        }
         asked.add(FetchRequest.parse(new ByteBufferAccessor(frame), header.apiVersion()));
         if (answer.isEmpty()) {
             return false;
         }
         LinkedHashMap<TopicIdPartition, FetchResponseData.PartitionData> partitions = new LinkedHashMap<>();
         partitions.put(new TopicIdPartition(Uuid.ZERO_UUID, ORDERS), answer.get());
-        FetchResponse response = FetchResponse.of(Errors.NONE, 0, 0, partitions, List.of());
+        return send(socket, header, FetchResponse.of(Errors.NONE, 0, 0, partitions, List.of()));
+    }
+
+    private static boolean send(Socket socket, RequestHeader header, AbstractResponse response) throws IOException {
         ByteBuffer bytes = RequestUtils.serialize(
                 header.toResponseHeader().data(),
                 header.toResponseHeader().headerVersion(),

@@ -3,6 +3,7 @@ package io.sunder.workloads.workload;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.FakeClock;
 import io.sunder.workloads.client.RecordedRun;
 import io.sunder.workloads.client.Recording;
@@ -45,7 +46,7 @@ class ReplicaReaderTest {
         private boolean serving = true;
 
         Log() {
-            super(InetSocketAddress.createUnresolved("nobody", 1), "", Duration.ZERO);
+            super(BrokerEndpoint.plain(InetSocketAddress.createUnresolved("nobody", 1)), "", Duration.ZERO);
         }
 
         @Override

@@ -1,0 +1,29 @@
+# NOT YET RUN: written from Redpanda's documentation. See docs/targets/redpanda.md.
+name: redpanda
+ids: {from: 0}
+ports: {kafka: client, direct: direct, rpc: peer, admin: own}
+files:
+  redpanda.yaml: |
+    redpanda:
+      node_id: ${id}
+      data_directory: ${data}
+      developer_mode: true
+      empty_seed_starts_cluster: false
+      seed_servers: [${peers: {host: {address: $host, port: $rpc}}}]
+      rpc_server: {address: ${address}, port: ${rpc}}
+      advertised_rpc_api: {address: ${host}, port: ${rpc}}
+      kafka_api:
+        - {name: client, address: ${address}, port: ${kafka}}
+        - {name: direct, address: ${address}, port: ${direct}}
+      advertised_kafka_api:
+        - {name: client, address: ${client.host}, port: ${client.port}}
+        - {name: direct, address: ${direct.host}, port: ${direct.port}}
+      admin: [{address: ${address}, port: ${admin}}]
+  .bootstrap.yaml: |
+    enable_metrics_reporter: false
+    write_caching_default: "${property.write_caching_default:-false}"
+command: [redpanda, --redpanda-cfg, "${dir}/redpanda.yaml", --smp=1, --memory=1G, --reserve-memory=0M, --overprovisioned]
+image: {name: "${env.REDPANDA_IMAGE:-redpandadata/redpanda:v25.1.1}", program: /opt/redpanda/bin/redpanda}
+whole: serves
+# No wipe: a node must not come back empty under its old id.
+faults: [links, kill, stop, pause, disk-full, rolling-restart, reassign, config]

@@ -1,0 +1,130 @@
+package io.sunder.harness.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.target.ClusterProgress;
+import io.sunder.harness.target.Node;
+import io.sunder.harness.target.Target;
+import io.sunder.harness.target.TargetFile;
+import io.sunder.harness.yaml.ScenarioException;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** From a target file to its nodes, with shell commands for programs. */
+class TargetFileClusterTest {
+    @TempDir
+    private Path folder;
+
+    private ClusterSpec spec(String yaml) throws IOException {
+        return ClusterSpec.of(Target.parse(Files.writeString(folder.resolve("my.yaml"), "name: mine\n" + yaml)
+                        .toString()))
+                .withBrokers(2)
+                .withReadyTimeout(Duration.ofSeconds(1));
+    }
+
+    private void start(ClusterSpec spec) {
+        try (LinkMesh mesh = LinkMesh.embedded();
+                ProcessCluster cluster = ProcessCluster.create(spec, folder, ClusterProgress.silent())) {
+            mesh.add(cluster.links());
+            cluster.start();
+        }
+    }
+
+    @Test
+    void everyShippedFileCanBeRead() {
+        TargetFile.SHIPPED.forEach(name -> assertThat(Target.parse(name).file()).isPresent());
+    }
+
+    @Test
+    void fillsInEachNodesOwnValuesAndLinksEveryPortOfPeersAndServices() throws IOException {
+        ClusterSpec spec = spec("""
+                ids: {from: 0}
+                ports: {kafka: client, rpc: peer, raft: peer, admin: own}
+                services: {s3: {command: [s3], port: 9000}}
+                command: ["${id} ${address}:${kafka} ${client.host}", "[${peers: {to: $host:$rpc}}]", "${s3.host}:${s3.port}",
+                  "${property.a:-x}${property.b:-${number}} $${HOME} $1"]
+                """).withProperties(Map.of("a@2", "mine"));
+        Addresses addresses = new LoopbackAddresses(7, 9092, spec.topology());
+
+        assertThat(addresses
+                        .recipe(Node.broker(2), spec, "/n/data", "")
+                        .orElseThrow()
+                        .command())
+                .containsExactly(
+                        "1 127.7.2.2:9094 127.7.200.2",
+                        "[{to: broker-1:9092},{to: broker-2:9092}]",
+                        "s3:9000",
+                        "mine2 ${HOME} $1");
+        assertThat(addresses.links())
+                .map(link -> link.id().toString())
+                .containsExactly("1>2", "1>2.raft", "1>151", "2>1", "2>1.raft", "2>151", "client>1", "client>2");
+        assertThat(addresses.hosts(Node.broker(2))).containsEntry("s3", "127.7.2.151");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {k: client}            | ["${adress}"]     | my.yaml:3:11: target.command[0]: unknown placeholder 'adress'; did you mean 'address'?
+            {k: client}            | ["${peers: $rpc}"] | unknown placeholder 'rpc'
+            {k: client}            | ["${id"]          | has no closing
+            {k: client}            | []                | a program was expected
+            {k: peer}              | [x]               | a port for clients was expected
+            {k: clients}           | [x]               | did you mean 'client'?
+            {k: client, l: client} | [x]               | a broker has one such port
+            {data: client}         | [x]               | that no placeholder has
+            """)
+    void aMistakeIsToldAtItsPlace(String ports, String command, String message) {
+        assertThatThrownBy(() -> spec("ports: " + ports + "\ncommand: " + command))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aProgramThatEndsAtOnceIsShownWithItsLastWords() {
+        assertThatThrownBy(() -> start(spec("ports: {k: client}\ncommand: [sh, -c, 'echo no licence; exit 3']")
+                        .withReadyTimeout(Duration.ofMinutes(1))))
+                .hasMessageContainingAll("ended by itself with code 3", "no licence", "my.yaml right?");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aProgramThatNeverGetsReadyIsEndedWithAllThatItHasStarted() throws IOException {
+        assertThatThrownBy(() -> start(
+                        spec("ports: {k: client}\nready: {log: serving}\ncommand: [sh, -c, '(sleep 99 & echo $! >orphan); echo thinking; sleep 99']")
+                                .withReadyTimeout(Duration.ofSeconds(3))))
+                .isInstanceOf(NeverReadyException.class)
+                .hasMessageContainingAll("broker-1 has not printed 'serving'", "thinking");
+        long orphan = Long.parseLong(
+                Files.readString(folder.resolve("nodes/broker-1/orphan")).strip());
+        await().until(() -> ProcessIdentity.of(orphan).isEmpty());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFixedPortThatIsInUseIsNamed() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0)) {
+            assertThatThrownBy(() -> start(spec("ports: {k: client}\ncommand: [x]\nservices: {s3: {command: [y], port: "
+                            + taken.getLocalPort() + "}}")))
+                    .hasMessageContaining("s3 is to listen on port " + taken.getLocalPort() + ", which is in use");
+        }
+    }
+
+    @Test
+    void aKernelWithoutNamespacesGetsContainersOffered() throws IOException {
+        Path hosts = Files.createFile(folder.resolve("hosts"));
+        assertThatThrownBy(() -> ProgramLaunch.ownHosts("false", hosts)).hasMessageContaining("--runtime docker");
+    }
+}

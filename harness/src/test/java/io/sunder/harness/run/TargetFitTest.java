@@ -1,0 +1,77 @@
+package io.sunder.harness.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TargetFitTest {
+    private static Scenario scenario(String target, String rest) {
+        return ScenarioFile.parse("s", "{name: s, target: " + target + ", " + rest + "}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            kfake         | faults: [{at: 1s, cut: 2>1}]           | 'f1' (cut) needs links between brokers
+            kfake         | faults: [{at: 1s, lose-unflushed: 1}]  | needs 'lose-unflushed' among the target's faults
+            redpanda      | faults: [{at: 1s, kill: 101}]          | needs the node 101
+            kafka         | faults: [{at: 1s, cut: 1>s3}]          | needs the node service(s3)
+            kfake         | properties: {num.io.threads: 1}        | nothing would read the property num.io.threads
+            tansu         | brokers: 3                             | the target at most 1
+            kafka         | topics: [{name: t, given: true}]       | only a cluster that runs already
+            bootstrap:b:1 | faults: [{at: 1s, kill: 1}]            | needs a cluster that Sunder has started
+            bootstrap:b:1 | features: {transaction.version: 1}     | would change a cluster that is not the run's
+            {bootstrap: "b:1", client: {security.protocol: SSL}} | faults: [{at: 1s, cut: client>1}] | neither TLS nor Kerberos
+            """)
+    void whatATargetLacksIsRefusedByName(String target, String rest, String message) {
+        assertThatThrownBy(new TargetFit(scenario(target, rest))::require).hasMessageContaining(message);
+    }
+
+    @Test
+    void adaptingMovesFaultsToClientsLinksOrLeavesThemOutAndSaysSo() {
+        List<String> told = new ArrayList<>();
+        Scenario adapted = new TargetFit(
+                        scenario("tansu", "faults: [{at: 1s, cut: 2>1}, {at: 1s, kill: 3}, {after: f2, pause: 1}]"))
+                .adapted(told::add);
+
+        new TargetFit(adapted).require();
+        assertEquals(scenario("tansu", "faults: [{at: 1s, cut: client>1}]").faults(), adapted.faults());
+        assertEquals(Map.of("min.insync.replicas", "1"), adapted.topics().get(0).config());
+        assertThat(told)
+                .containsExactly(
+                        "brokers: 1, not 3",
+                        "f1 strikes clients' links: it needs links between brokers",
+                        "f2 is left out: it needs the node 3",
+                        "f3 is left out: it waits for f2");
+    }
+
+    @Test
+    void aScenarioIsNeverAdaptedIntoOneWithoutFaults() {
+        assertThatThrownBy(
+                        () -> new TargetFit(scenario("kfake", "faults: [{at: 1s, kill: 101}]")).adapted(change -> {}))
+                .hasMessageContaining("none of its faults");
+    }
+
+    @Test
+    void whatOnlyTheClusterKnowsIsRefusedWhenItHasBeenAsked() {
+        TargetFit fit = new TargetFit(
+                scenario(
+                        "automq",
+                        "workload: {name: txn}, faults: [{at: 1s, kill: follower(orders-0)}, {at: 1s, elect: {partition: orders-0, leader: 1}}]"));
+
+        fit.requireApis(api -> true, true);
+        assertThatThrownBy(() -> fit.requireApis(api -> false, true))
+                .hasMessageContainingAll(
+                        "needs transactions", "needs groups", "needs idempotent producers", "needs ElectLeaders");
+        assertThatThrownBy(() -> fit.replicated(key -> List.of(1), note -> {}))
+                .hasMessageContaining("'f1' (kill) needs replication");
+    }
+}

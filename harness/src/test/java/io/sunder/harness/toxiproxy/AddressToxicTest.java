@@ -1,0 +1,76 @@
+package io.sunder.harness.toxiproxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class AddressToxicTest {
+    static List<ApiMessage> answers() {
+        var metadata = new MetadataResponseData();
+        metadata.brokers()
+                .add(new MetadataResponseData.MetadataResponseBroker()
+                        .setHost("far")
+                        .setPort(1));
+        var cluster = new DescribeClusterResponseData();
+        cluster.brokers()
+                .add(new DescribeClusterResponseData.DescribeClusterBroker()
+                        .setHost("far")
+                        .setPort(1));
+        var produce = new ProduceResponseData();
+        produce.nodeEndpoints()
+                .add(new ProduceResponseData.NodeEndpoint().setHost("far").setPort(1));
+        var fetch = new FetchResponseData();
+        fetch.nodeEndpoints()
+                .add(new FetchResponseData.NodeEndpoint().setHost("far").setPort(1));
+        return List.of(
+                metadata,
+                cluster,
+                produce,
+                fetch,
+                new FindCoordinatorResponseData()
+                        .setCoordinators(List.of(new FindCoordinatorResponseData.Coordinator()
+                                .setHost("far")
+                                .setPort(1))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("answers")
+    void changesTheAddressAndNothingElse(ApiMessage answer) {
+        assertRewritten(answer, answer.highestSupportedVersion());
+    }
+
+    @Test
+    void findsTheCoordinatorOfOldVersionsToo() {
+        assertRewritten(new FindCoordinatorResponseData().setHost("far").setPort(1), (short) 2);
+    }
+
+    private static void assertRewritten(ApiMessage answer, short version) {
+        RequestHeader header = new RequestHeader(ApiKeys.forId(answer.apiKey()), version, "", 7);
+        var request = new Conversation.RequestHead(answer.apiKey(), version, 7, "");
+        ByteBuffer frame = ErrorAnswer.framed(RequestUtils.serialize(
+                header.toResponseHeader().data(), header.toResponseHeader().headerVersion(), answer, version));
+
+        assertSame(frame, new AddressToxic("far:11=nearer:2").rewritten(request, frame));
+        ByteBuffer rewritten = new AddressToxic("far:11=other:3,far:1=nearer:2").rewritten(request, frame);
+        assertEquals(rewritten.getInt(), rewritten.remaining());
+        assertThat(AbstractResponse.parseResponse(rewritten, header).data().toString())
+                .contains("nearer")
+                .isEqualTo(answer.toString().replace("'far', port=1", "'nearer', port=2"));
+    }
+}
