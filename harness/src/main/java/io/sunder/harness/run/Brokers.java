@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.target.NodePlace.Purpose;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.target.Node;
 import io.sunder.workloads.client.BrokerConnection;
@@ -19,15 +20,17 @@ import java.util.stream.Collectors;
  *
  * @param endpoints by number
  * @param ownIds from broker 1 on
+ * @param servers where an ordinary client begins; on the links if the brokers would send it there anyway
  */
-record Brokers(SortedMap<Integer, BrokerEndpoint> endpoints, List<Integer> ownIds) {
+record Brokers(SortedMap<Integer, BrokerEndpoint> endpoints, List<Integer> ownIds, String servers) {
     static Brokers of(BrokerCluster cluster) {
         SortedMap<Integer, BrokerEndpoint> endpoints = new TreeMap<>();
         cluster.nodes().stream()
                 .filter(Node::isBroker)
                 .forEach(broker -> endpoints.put(
                         broker.id(), new BrokerEndpoint(cluster.directAddress(broker.id()), cluster.security())));
-        return new Brokers(endpoints, cluster.ownIds());
+        boolean onLinks = cluster.target().file().filter(file -> !file.topology(1, 1).listens(Node.broker(1), Purpose.DIRECT)).isPresent();
+return new Brokers(endpoints, cluster.ownIds(), onLinks ? cluster.bootstrapServers() : endpoints.values().stream().map(Object::toString).collect(Collectors.joining(",")));
     }
 
     List<Integer> numbers() {
@@ -38,18 +41,16 @@ record Brokers(SortedMap<Integer, BrokerEndpoint> endpoints, List<Integer> ownId
         return ownIds.get(number - 1);
     }
 
-    /** Whom a broker means by an id; empty for nobody known. Stateless brokers may all have one id, and then each means itself. */
-    OptionalInt number(int ownId, int speaker) {
-        int number = ownId(speaker) == ownId ? speaker : ownIds.indexOf(ownId) + 1;
+    /** Empty for nobody known. Stateless brokers may all have one id; it means the first, or their answers would look like elections. */
+OptionalInt number(int ownId) { int number = ownIds.indexOf(ownId) + 1;
         return number == 0 ? OptionalInt.empty() : OptionalInt.of(number);
     }
 
-    /** For a client that goes past the links. */
+    /** For an admin client. */
     Map<String, Object> clientProperties() {
         Map<String, Object> properties = new HashMap<>(endpoints.get(1).security());
         properties.put(
-                "bootstrap.servers",
-                endpoints.values().stream().map(Object::toString).collect(Collectors.joining(",")));
+                "bootstrap.servers", servers);
         return properties;
     }
 

@@ -62,7 +62,7 @@ final class ObservedRoles implements Roles {
             return mostNamed(ObserverConnection::controller);
         }
         return admin.controller().stream()
-                .flatMap(id -> brokers.number(id, 1).stream())
+                .flatMap(id -> brokers.number(id).stream())
                 .findFirst();
     }
 

@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import java.util.Set;
 import io.sunder.harness.run.ClusterView.PartitionView;
 import io.sunder.workloads.client.BrokerConnection;
 import java.io.Closeable;
@@ -36,15 +37,15 @@ import org.apache.kafka.common.requests.MetadataResponse;
 final class ObserverConnection implements Closeable {
 
     private static final short LIST_OFFSETS_VERSION = 5;
-    private static final short FETCH_VERSION = 12;
+    private static final short FETCH_VERSION = 11;
 
     private final Brokers brokers;
-    private final int broker;
+    
     private final BrokerConnection connection;
 
     ObserverConnection(Brokers brokers, int broker, Duration deadline) {
         this.brokers = brokers;
-        this.broker = broker;
+        
         this.connection = brokers.connect(broker, deadline);
     }
 
@@ -70,12 +71,12 @@ final class ObserverConnection implements Closeable {
     }
 
     private OptionalInt number(Optional<Integer> ownId) {
-        return ownId.map(id -> brokers.number(id, broker)).orElseGet(OptionalInt::empty);
+        return ownId.map(brokers::number).orElseGet(OptionalInt::empty);
     }
 
     private List<Integer> numbers(List<Integer> ownIds) {
         return ownIds.stream()
-                .flatMapToInt(id -> brokers.number(id, broker).stream())
+                .flatMapToInt(id -> brokers.number(id).stream())
                 .distinct()
                 .boxed()
                 .toList();

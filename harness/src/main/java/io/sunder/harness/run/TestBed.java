@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.workloads.client.BrokerConnection;
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.AttachedCluster;
 import io.sunder.harness.cluster.BrokerCluster;
@@ -63,7 +64,7 @@ final class TestBed implements AutoCloseable {
                 throw new Interruption.StoppedException();
             }
             bed.start(settings, directory, console, stop, clock);
-            bed.setFeatures(settings.scenario().cluster().features());
+            bed.admitNewClients(console);bed.setFeatures(settings.scenario().cluster().features());
             return bed;
         } catch (RuntimeException e) {
             try {
@@ -177,7 +178,16 @@ final class TestBed implements AutoCloseable {
         return startFaults;
     }
 
-    private void setFeatures(Map<String, Integer> levels) {
+    private void admitNewClients(Console console) {
+ try (BrokerConnection broker = brokers().connect(1, Duration.ofSeconds(10))) {
+  if (cluster.target().jvm().isEmpty() && broker.hangsUpOnNewClients()) {
+   console.say("note      the target hangs up on the newest ApiVersions request, against KIP-511" + (mesh.links().isEmpty() ? "" : "; the links pass it on in an older version"));
+   mesh.greetInAnOldVersion();
+  }
+ }
+}
+
+private void setFeatures(Map<String, Integer> levels) {
         if (levels.isEmpty()) {
             return;
         }

@@ -31,7 +31,9 @@ import org.apache.kafka.common.utils.Utils;
 record AddressToxic(String addresses) implements Toxic.Attributes {
     @Override
     public FlowStage stage(Flow flow, ToxicMeter meter) {
-        return new Rewriting(flow.conversation());
+        Map<Integer, RequestHead> answered = new HashMap<>();
+flow.conversation().onAnswer(request -> answered.put(request.correlationId(), request));
+return new RewritingStage(flow.conversation(), frame -> { RequestHead request = answered.remove(frame.getInt(Integer.BYTES)); return request == null ? frame : rewritten(request, frame); });
     }
 
     /** A response with its length; the same one if it has no address to rewrite, or kafka-clients can't read it. */
@@ -109,61 +111,4 @@ record AddressToxic(String addresses) implements Toxic.Attributes {
         return false;
     }
 
-    private final class Rewriting extends FlowStage {
-        private final Conversation conversation;
-        private final Map<Integer, RequestHead> answered = new HashMap<>();
-        private final ByteBuf begun = Unpooled.buffer();
-
-        Rewriting(Conversation conversation) {
-            this.conversation = conversation;
-            conversation.onAnswer(request -> answered.put(request.correlationId(), request));
-        }
-
-        @Override
-        void data(ByteBuf chunk) {
-            begun.writeBytes(chunk);
-            chunk.release();
-            while (!conversation.isOpaque() && begun.readableBytes() >= 2 * Integer.BYTES) {
-                int length = begun.getInt(begun.readerIndex());
-                if (length < Integer.BYTES) {
-                    conversation.giveUp(Conversation.Protocol.OTHER);
-                    break;
-                }
-                if (length > begun.readableBytes() - Integer.BYTES) {
-                    break;
-                }
-                ByteBuffer frame = take(Integer.BYTES + length);
-                RequestHead request = answered.remove(frame.getInt(Integer.BYTES));
-                next().data(Unpooled.wrappedBuffer(request == null ? frame : rewritten(request, frame)));
-            }
-            if (conversation.isOpaque()) {
-                handOnTheRest();
-            }
-            begun.discardReadBytes();
-        }
-
-        private ByteBuffer take(int count) {
-            byte[] bytes = new byte[count];
-            begun.readBytes(bytes);
-            return ByteBuffer.wrap(bytes);
-        }
-
-        private void handOnTheRest() {
-            if (begun.isReadable()) {
-                next().data(Unpooled.wrappedBuffer(take(begun.readableBytes())));
-            }
-        }
-
-        @Override
-        void end() {
-            handOnTheRest();
-            next().end();
-        }
-
-        @Override
-        void removed() {
-            conversation.onAnswer(request -> {});
-            handOnTheRest();
-        }
-    }
 }

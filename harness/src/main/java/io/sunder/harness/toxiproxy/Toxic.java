@@ -47,7 +47,7 @@ record Toxic(
             Map.entry("reset_peer", new ResetPeerToxic(0)),
             Map.entry("slicer", new SlicerToxic(0, 0, 0)),
             Map.entry("limit_data", new LimitDataToxic(0)),
-            Map.entry("noop", new Noop()),
+            Map.entry("noop", new Noop()), Map.entry("kafka_old_greeting", new OldGreetingToxic()),
             Map.entry("kafka_addresses", new AddressToxic("")),
             Map.entry("kafka_hold", FrameRule.Attributes.of(FrameRule.Action.HOLD)),
             Map.entry("kafka_drop", FrameRule.Attributes.of(FrameRule.Action.DROP)),

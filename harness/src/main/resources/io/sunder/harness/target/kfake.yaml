@@ -10,4 +10,4 @@ command:
   - -data=${data}
   - -as=${property.as:-}
   - -lose=${property.lose:-false}
-faults: [links, kill, stop, pause, wipe, disk-full]
+faults: [links, kill, stop, pause, wipe, disk-full, rolling-restart]

@@ -1,5 +1,6 @@
 package io.sunder.workloads.client;
 
+import java.net.SocketException;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -105,7 +106,16 @@ public final class BrokerConnection implements Closeable {
                         request.apiKey(), request.oldestAllowedVersion(), request.latestAllowedVersion())))));
     }
 
-    private interface Talk<T> {
+    /** Whether it hangs up on the first request of this kafka-clients, although it answers an older one. */
+public boolean hangsUpOnNewClients() {
+// As on a client's second connection, when it knows whom it expects.
+var greeting = new ApiVersionsRequest.Builder(); greeting.setClusterId("any-cluster"); greeting.setNodeId(1);
+ try { return connected(open -> {
+   try { exchange(open, greeting.build()); return false; } catch (EOFException | SocketException e) { return true; } });
+ } catch (IOException e) { return false; } finally { close(); }
+}
+
+private interface Talk<T> {
         T on(KafkaChannel open) throws IOException;
     }
 

@@ -26,8 +26,8 @@ import org.apache.kafka.common.requests.FetchResponse;
  * <p>Tests answer in a broker's place by overriding {@link #fetch}.
  */
 public class ReplicaConnection implements Closeable {
-    /** The last version that names topics instead of their ids. */
-    private static final short VERSION = 12;
+    /** Names topics, has a rack, and no tagged fields: several brokers write those of later versions into version 12. */
+    private static final short VERSION = 11;
 
     private static final int PARTITION_BYTES = 1024 * 1024;
 
@@ -131,7 +131,8 @@ public class ReplicaConnection implements Closeable {
         List<BatchEpoch> epochs = new ArrayList<>();
         long next = asked;
         for (RecordBatch batch : FetchResponse.recordsOrFail(answer).batches()) {
-            epochs.add(new BatchEpoch(batch.partitionLeaderEpoch(), batch.baseOffset()));
+            if (!epochs.isEmpty() && batch.baseOffset() < next) { throw new IOException("an answer whose batches go back from offset " + next + " to " + batch.baseOffset()); }
+epochs.add(new BatchEpoch(batch.partitionLeaderEpoch(), batch.baseOffset()));
             next = batch.nextOffset();
             if (!batch.isControlBatch()) {
                 for (Record message : batch) {

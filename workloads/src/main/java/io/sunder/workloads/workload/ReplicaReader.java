@@ -203,7 +203,8 @@ final class ReplicaReader implements Runnable {
     private OptionalInt add(LogPart part, long below, OptionalInt epochBefore, ReplicaLogRead read) {
         OptionalInt epoch = epochBefore;
         for (BatchEpoch batch : part.epochs()) {
-            if (batch.start() < below && !epoch.equals(OptionalInt.of(batch.epoch()))) {
+            // A broker without leader epochs leaves the producer's -1 in its batches.
+if (batch.epoch() >= 0 && batch.start() < below && !epoch.equals(OptionalInt.of(batch.epoch()))) {
                 read.epoch(batch.epoch(), batch.start());
                 epoch = OptionalInt.of(batch.epoch());
             }

@@ -51,7 +51,8 @@ class ReplicaConnectionTest {
 
     private final BlockingQueue<FetchRequest> asked = new LinkedBlockingQueue<>();
     private volatile Optional<FetchResponseData.PartitionData> answer = Optional.empty();
-    private ServerSocket server;
+    private volatile short newestFetch = 17;
+private ServerSocket server;
 
     @BeforeEach
     void open() throws IOException {
@@ -87,14 +88,23 @@ class ReplicaConnectionTest {
             assertEquals(6, part.next());
         }
         FetchRequest request = asked.remove();
-        assertEquals(11, request.version(), "the newest that the broker knows");
+        
         assertEquals(-1, request.replicaId());
         assertEquals("rack-b", request.rackId());
         assertEquals(0, request.maxWait());
         assertEquals(5, request.data().topics().get(0).partitions().get(0).fetchOffset());
     }
 
-    @Test
+    @Test void speaksAVersionThatTheBrokerKnows() throws IOException { newestFetch = 6; answer = Optional.of(data(Errors.NONE));
+try (ReplicaConnection connection = connection()) { connection.fetch(ORDERS, 0); }
+assertEquals(6, asked.remove().version()); }
+
+@Test void batchesThatGoBackFailTheReadAndNotTheRun() {
+ByteBuffer batch = MemoryRecords.withRecords(4L, Compression.NONE, new SimpleRecord(new byte[] {1})).buffer();
+answer = Optional.of(data(Errors.NONE).setRecords(MemoryRecords.readableRecords(ByteBuffer.allocate(1000).put(batch.duplicate()).put(batch).flip())));
+try (ReplicaConnection connection = connection()) { assertThrows(IOException.class, () -> connection.fetch(ORDERS, 0)); } }
+
+@Test
     void aRefusalSaysWhetherTheOffsetIsOutOfRange() throws IOException {
         try (ReplicaConnection connection = connection()) {
             answer = Optional.of(data(Errors.OFFSET_OUT_OF_RANGE));
@@ -151,7 +161,7 @@ class ReplicaConnectionTest {
         if (header.apiKey() == ApiKeys.API_VERSIONS) {
             var versions = new ApiVersionsResponseData();
             versions.apiKeys()
-                    .add(ApiVersionsResponse.toApiVersion(ApiKeys.FETCH).setMaxVersion((short) 11));
+                    .add(ApiVersionsResponse.toApiVersion(ApiKeys.FETCH).setMaxVersion(newestFetch));
             return send(socket, header, new ApiVersionsResponse(versions));
         }
         asked.add(FetchRequest.parse(new ByteBufferAccessor(frame), header.apiVersion()));
