@@ -103,10 +103,18 @@ public final class CacheDirectory {
         return Files.createTempDirectory(temporary, NAME + "-cache-", MADE_PRIVATE);
     }
 
+    /** Java 17 takes a user without a name, as containers have them, for root. */
+    private static long userId() throws IOException {
+        UnixSystem system = new UnixSystem();
+        return system.getUsername() == null
+                ? ((Number) Files.getAttribute(Path.of("/proc/self"), "unix:uid")).longValue()
+                : system.getUid();
+    }
+
     /** What speaks against a folder; empty if nothing does. */
     private static String objection(Path folder) throws IOException {
         Map<String, Object> unix = Files.readAttributes(folder, "unix:uid,mode", LinkOption.NOFOLLOW_LINKS);
-        if (((Number) unix.get("uid")).longValue() != new UnixSystem().getUid()) {
+        if (((Number) unix.get("uid")).longValue() != userId()) {
             return "belongs to another user";
         }
         if ((((Number) unix.get("mode")).intValue() & WRITABLE_BY_OTHERS) != 0) {
