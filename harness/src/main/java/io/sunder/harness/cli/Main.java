@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import java.util.Objects;
 import io.sunder.harness.link.LinkException;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.target.CacheDirectory;
@@ -18,7 +19,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "sunder",
         mixinStandardHelpOptions = true,
-        version = "sunder 0.1.0",
+        versionProvider = Main.JarVersion.class,
         description = {"Tests whether Apache Kafka keeps its guarantees when networks, nodes and disks fail.", ""},
         subcommands = {
             RunCommand.class,
@@ -41,6 +42,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             BenchCommand.class,
             SelfTestCommand.class,
             ImagesCommand.class,
+            FetchCommand.class,
             CompletionCommand.class,
             CommandLine.HelpCommand.class
         },
@@ -61,6 +63,15 @@ public final class Main implements Runnable {
     private boolean debug;
 
     private Main() {}
+
+    /** The version that the build wrote into the jar. */
+    static final class JarVersion implements CommandLine.IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            String version = Main.class.getPackage().getImplementationVersion();
+            return new String[] {"sunder " + Objects.requireNonNullElse(version, "(not packaged)")};
+        }
+    }
 
     /** Runs the command line and exits with its code. */
     public static void main(String[] arguments) {

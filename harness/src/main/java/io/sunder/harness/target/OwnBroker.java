@@ -17,6 +17,9 @@ public record OwnBroker() implements JvmTarget {
     /** Where the build puts it with all that it needs. */
     private static final String LIBRARY = "target-broker/target/broker/lib";
 
+    /** The same in an unpacked release. */
+    private static final String RELEASED_LIBRARY = "broker/lib";
+
     static Optional<Target> parse(String text) {
         return text.equals(NAME) ? Optional.of(new OwnBroker()) : Optional.empty();
     }
@@ -35,15 +38,17 @@ public record OwnBroker() implements JvmTarget {
         String home = System.getProperty("sunder.home", "");
         List<Path> places = home.isEmpty() ? List.of(Path.of(""), Path.of("..")) : List.of(Path.of(home));
         for (Path place : places) {
-            Path library = place.resolve(LIBRARY).toAbsolutePath().normalize();
-            if (Files.isDirectory(library)) {
-                return ApacheKafka.jarsIn(library);
+            for (String folder : List.of(LIBRARY, RELEASED_LIBRARY)) {
+                Path library = place.resolve(folder).toAbsolutePath().normalize();
+                if (Files.isDirectory(library)) {
+                    return ApacheKafka.jarsIn(library);
+                }
             }
         }
         throw new ClusterException("the target broker is not built: there is no directory " + LIBRARY + " below "
                 + places.get(0).toAbsolutePath()
                 + "; start Sunder by its script, which builds it, or build it in a checkout (mvn package -DskipTests)"
-                + " and name that by -Dsunder.home=DIR");
+                + " and name that, or an unpacked release, by -Dsunder.home=DIR");
     }
 
     @Override

@@ -1,0 +1,50 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.target.ApacheKafka;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import io.sunder.harness.target.FetchedKafka;
+import java.util.List;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import io.sunder.harness.target.Target;
+/** {@code sunder fetch}: Kafka for images, and for machines without a network. */
+@Command(
+        name = "fetch",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Downloads releases of Kafka into Sunder's own folder, so that runs need no network.",
+            "Use it before you build an image, or copy that folder to another machine.",
+            ""
+        })
+final class FetchCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec command = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "TARGET",
+            defaultValue = "kafka",
+            description = "kafka or kafka:VERSION (default: ${DEFAULT-VALUE}).")
+    private List<String> targets = List.of();
+
+    @Override
+    public Integer call() {
+        for (ApacheKafka.Release release : targets.stream().map(this::release).toList()) {
+            System.out.println(release + " is in " + FetchedKafka.fetch(release, System.out::println));
+        }
+        return ExitCode.VALID;
+    }
+
+    private ApacheKafka.Release release(String target) {
+        try {
+            if (Target.parse(target) instanceof ApacheKafka.Release release) {
+                return release;
+            }
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(command.commandLine(), e.getMessage(), e);
+        }
+        throw new ParameterException(command.commandLine(), target + " is no release; write kafka or kafka:VERSION");
+    }
+}
