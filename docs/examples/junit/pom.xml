@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Copy this folder to start a project of your own. Sunder itself has to be in your local repository first:
-     run "mvn install -DskipTests" once in a checkout of Sunder. -->
+<!-- Copy this folder to start a project of your own. Run "mvn install -DskipTests" once in a checkout of Sunder, or name a
+     release: mvn test -Dsunder.version=VERSION -Dsunder.repository=/path/to/its/maven -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -13,11 +13,38 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <sunder.version>0.1.0-SNAPSHOT</sunder.version>
   </properties>
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>bom</artifactId>
+        <version>${sunder.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
   <dependencies>
+    <!-- Your own libraries, in any version. Sunder needs none of them. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>3.9.1</version>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
+      <version>4.1.128.Final</version>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <version>1.7.36</version>
+    </dependency>
+
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>harness</artifactId>
-      <version>${sunder.version}</version>
+      <artifactId>junit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -26,13 +53,23 @@
       <version>6.1.3</version>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <version>3.27.7</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <id>release-folder</id>
+      <activation>
+        <property>
+          <name>sunder.repository</name>
+        </property>
+      </activation>
+      <repositories>
+        <repository>
+          <id>sunder</id>
+          <url>file://${sunder.repository}</url>
+        </repository>
+      </repositories>
+    </profile>
+  </profiles>
   <build>
     <plugins>
       <plugin>

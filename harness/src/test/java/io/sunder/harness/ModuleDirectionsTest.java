@@ -1,6 +1,5 @@
 package io.sunder.harness;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -63,8 +62,6 @@ class ModuleDirectionsTest {
                 .definedBy("io.sunder.harness.campaign")
                 .layer("hunt")
                 .definedBy("io.sunder.harness.hunt")
-                .layer("junit")
-                .definedBy("io.sunder.harness.junit")
                 .layer("cli")
                 .definedBy("io.sunder.harness.cli")
                 .whereLayer("node")
@@ -118,9 +115,6 @@ class ModuleDirectionsTest {
                         "report",
                         "run",
                         "campaign")
-                .whereLayer("junit")
-                .mayOnlyAccessLayers(
-                        "yaml", "link", "target", "cluster", "docker", "fault", "nemesis", "scenario", "report", "run")
                 .whereLayer("cli")
                 .mayOnlyAccessLayers(
                         "yaml",
@@ -157,23 +151,11 @@ class ModuleDirectionsTest {
                 .check(OURS);
     }
 
-    /** The command line works without JUnit, which only those have who write tests. */
-    @Test
-    void nothingKnowsTheJunitExtension() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage("io.sunder.harness.junit..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("io.sunder.harness.junit..", "org.junit..", "org.assertj..")
-                .check(OURS);
-    }
-
     /** Whoever reads a name has to look for it in one place. */
     @Test
     void aSimpleNameIsOneTypeInAllModules() throws IOException {
         Map<String, List<Path>> types = new TreeMap<>();
-        for (String module : List.of("histories", "workloads", "target-broker", "harness")) {
+        for (String module : List.of("histories", "workloads", "target-broker", "harness", "harness/junit")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 files.filter(file -> file.toString().endsWith(".java"))
                         .filter(file -> !file.endsWith("package-info.java"))

@@ -1,15 +1,16 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.target.ApacheKafka;
+import io.sunder.harness.target.FetchedKafka;
+import io.sunder.harness.target.Target;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import io.sunder.harness.target.FetchedKafka;
-import java.util.List;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import io.sunder.harness.target.Target;
+
 /** {@code sunder fetch}: Kafka for images, and for machines without a network. */
 @Command(
         name = "fetch",

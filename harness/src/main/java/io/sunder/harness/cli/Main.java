@@ -1,6 +1,5 @@
 package io.sunder.harness.cli;
 
-import java.util.Objects;
 import io.sunder.harness.link.LinkException;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.target.CacheDirectory;
@@ -8,6 +7,7 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryRecorder.HistoryWriteException;
+import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -112,8 +112,9 @@ public sealed interface ApacheKafka extends JvmTarget {
 
         @Override
         public List<Path> jars(Path cacheDirectory, ClusterProgress progress) {
-            return FetchedKafka.jars(version).orElseGet(() -> new ClassPathCache(cacheDirectory)
-                    .get(version, () -> new MavenClassPath(version, progress).resolve()));
+            return FetchedKafka.jars(version)
+                    .orElseGet(() -> new ClassPathCache(cacheDirectory)
+                            .get(version, () -> new MavenClassPath(version, progress).resolve()));
         }
 
         @Override

@@ -1,11 +1,12 @@
 package io.sunder.harness.target;
 
-import java.nio.file.Files;
-import java.io.IOException;
 import io.sunder.histories.history.IoReason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
+
 /** Releases of Kafka in Sunder's own folder, {@code kafka/VERSION}: every user has them, without a network or a Maven repository. */
 public final class FetchedKafka {
     private FetchedKafka() {}
@@ -40,7 +41,8 @@ public final class FetchedKafka {
             return Files.move(draft, folder);
         } catch (IOException e) {
             throw new ClusterException(
-                    folder + " can't be written: " + IoReason.of(e) + "; fetch as the user who owns Sunder's folder", e);
+                    folder + " can't be written: " + IoReason.of(e) + "; fetch as the user who owns Sunder's folder",
+                    e);
         }
     }
 }

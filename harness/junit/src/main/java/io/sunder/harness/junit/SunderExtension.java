@@ -35,10 +35,18 @@ final class SunderExtension
                 .orElseThrow(() -> new ExtensionConfigurationException("@SunderTest is missing"));
         String test = TestSettings.name(
                 context.getRequiredTestClass(), context.getRequiredTestMethod().getName());
-        TestRun run = TestRun.begin(
-                TestSettings.of(wanted, test, context.getUniqueId(), context::getConfigurationParameter),
-                !wanted.scenario().isEmpty());
-        context.getStore(OURS).put(TestRun.class, run);
+        Thread thread = Thread.currentThread();
+        ClassLoader users = thread.getContextClassLoader();
+        // The threads of the run inherit it.
+        thread.setContextClassLoader(new KafkaNames());
+        try {
+            TestRun run = TestRun.begin(
+                    TestSettings.of(wanted, test, context.getUniqueId(), context::getConfigurationParameter),
+                    !wanted.scenario().isEmpty());
+            context.getStore(OURS).put(TestRun.class, run);
+        } finally {
+            thread.setContextClassLoader(users);
+        }
     }
 
     /** At the test's class, or at one that it is nested in. */

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class HistoryAssertTest {
-    private static final Path EXAMPLES = Path.of("../histories/examples").toAbsolutePath();
+    private static final Path EXAMPLES = Path.of("../../histories/examples").toAbsolutePath();
 
     @Test
     void aHealedPartitionIsValidAndLostNothing() {
