@@ -1,30 +1,29 @@
-# A nightly campaign. Copy to .github/workflows/sunder.yml of a repository that has Sunder checked out at its root.
+# A campaign and a hunt every night. Copy to .github/workflows/sunder.yml. The inputs are in action.yml.
 name: sunder
 on:
   schedule:
     - cron: "0 2 * * *"
   workflow_dispatch:
+permissions:
+  contents: read
 jobs:
-  campaign:
+  night:
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [campaign, hunt]
     runs-on: ubuntu-latest
+    # The budget of two hours, and time to build, to end the last run, and to shrink what a hunt found.
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
-          cache: maven
-      # The first seed is made of the date: every night tries new ones, and a night can be repeated.
-      - run: ./sunder campaign $SCENARIOS --seeds "$(date +%Y%m%d)01..$(date +%Y%m%d)15" --target "$TARGET" --budget 2h --folder campaign
-        env:
-          # A release, such as kafka:4.3.1. For your own build, unpack it before this step and write kafka-home:DIR.
-          TARGET: kafka
-          SCENARIOS: >-
-            quickstart follower-restart leader-restart network-partition isr-flapping
-            transactions-coordinator-killed groups-under-rebalance
-      - uses: actions/upload-artifact@v4
-        if: always()
+      # For Sunder at the root of this repository. Else ./FOLDER/docs/ci, or OWNER/REPOSITORY/docs/ci@TAG.
+      - uses: ./docs/ci
         with:
-          name: campaign
-          path: campaign
+          command: ${{ matrix.command }}
+          # A release, such as kafka:4.3.1. For your own build, unpack it before this step and write kafka-home:DIR.
+          target: kafka

@@ -1,20 +1,44 @@
-# A nightly campaign: include it from .gitlab-ci.yml of a repository that has Sunder at its root, and add a schedule.
-sunder:
-  image: maven:3-eclipse-temurin-17
+# A campaign and a hunt every night. Include this from .gitlab-ci.yml, and add a schedule.
+variables:
+  # For Sunder at the root of this repository. With Sunder's own image, the folder is /opt/sunder and nothing is built.
+  SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-17
+  SUNDER_FOLDER: .
+  # A release, such as kafka:4.3.1. For your own build, unpack it in before_script and write kafka-home:DIR.
+  # There are also SUNDER_SCENARIOS, SUNDER_SEEDS, SUNDER_BUDGET and SUNDER_ARGUMENTS.
+  SUNDER_TARGET: kafka
+
+.sunder:
+  image:
+    name: $SUNDER_JOB_IMAGE
+    entrypoint: [""]
   rules:
-    - if: $CI_PIPELINE_SOURCE == "schedule"
+    - if: $CI_PIPELINE_SOURCE == "schedule" || $CI_PIPELINE_SOURCE == "web"
+  # The budget of two hours, and time to build, to end the last run, and to shrink what a hunt found.
   timeout: 3h
-  variables:
-    # A release, such as kafka:4.3.1. For your own build, unpack it before this step and write kafka-home:DIR.
-    TARGET: kafka
-    SCENARIOS: >-
-      quickstart follower-restart leader-restart network-partition isr-flapping
-      transactions-coordinator-killed groups-under-rebalance
-  # The first seed is made of the date: every night tries new ones, and a night can be repeated.
   script:
-    - ./sunder campaign $SCENARIOS --seeds "$(date +%Y%m%d)01..$(date +%Y%m%d)15" --target "$TARGET" --budget 2h --folder campaign
+    # GitLab caches only what is in the project's folder.
+    - export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
+    - export SUNDER_JAVA_OPTIONS="${SUNDER_JAVA_OPTIONS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
+    - '"$SUNDER_FOLDER/docs/ci/nightly" "$SUNDER_COMMAND" ${SUNDER_ARGUMENTS:-} || exit $?'
+  # Unknown is orange. An unexpected verdict and an error are red.
+  allow_failure:
+    exit_codes: [2]
+  cache:
+    key: $CI_JOB_NAME_SLUG
+    paths: [.sunder]
+    when: always
   artifacts:
     when: always
-    paths: [campaign]
+    paths: [sunder-results]
     reports:
-      junit: campaign/junit.xml
+      junit: sunder-results/*/junit.xml
+
+sunder-campaign:
+  extends: .sunder
+  variables:
+    SUNDER_COMMAND: campaign
+
+sunder-hunt:
+  extends: .sunder
+  variables:
+    SUNDER_COMMAND: hunt

@@ -1,5 +1,9 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.scenario.ScenarioFile;
+import java.time.Duration;
+import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,8 +25,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class CampaignCommandTest {
@@ -58,18 +60,21 @@ class CampaignCommandTest {
     }
 
     /** Whoever copies the files finds out at night what is wrong with them. */
-    @ParameterizedTest
-    @ValueSource(strings = {"github-actions.yml", "gitlab-ci.yml"})
-    void theReadyWorkflowsNameScenariosOfTheLibrary(String file) throws Exception {
-        String text = Files.readString(Path.of("../docs/ci", file));
-        Matcher names = Pattern.compile("SCENARIOS: >-\\n((?: +[a-z -]+\\n)+)").matcher(text);
-        assertTrue(names.find(), text);
-        List<String> sources = List.of(names.group(1).strip().split("\\s+"));
-        assertTrue(sources.size() >= 5, text);
-        assertEquals(sources.size(), CampaignSources.cases(sources, List.of(1L)).size());
-        assertTrue(
-                text.contains("./sunder campaign $SCENARIOS --seeds \"$(date +%Y%m%d)01..$(date +%Y%m%d)15\""), text);
-        assertEquals(15, Seeds.parse("2026120401..2026120415").values().size());
+    @Test
+    void theNightlyCampaignFitsItsBudgetWithAMinuteToSpareForEachRun() throws Exception {
+        List<String> sources = List.of(nightly("SCENARIOS").split("\\s+"));
+        Duration oneSeed = CampaignSources.cases(sources, List.of(1L)).stream()
+                .map(one -> ScenarioFile.parse(one.source(), one.text()).limits().time().plusMinutes(1))
+                .reduce(Duration.ZERO, Duration::plus);
+        Duration budget = Duration.parse("PT" + nightly("BUDGET"));
+        assertThat(oneSeed.multipliedBy(Long.parseLong(nightly("SEEDS")))).isBetween(budget.dividedBy(2), budget);
+    }
+
+    private static String nightly(String setting) throws IOException {
+        Matcher value = Pattern.compile("SUNDER_" + setting + ":=([^}]+)")
+                .matcher(Files.readString(Path.of("../docs/ci/nightly")));
+        assertTrue(value.find(), setting);
+        return value.group(1);
     }
 
     @Test

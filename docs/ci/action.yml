@@ -1,0 +1,81 @@
+name: Sunder
+description: Runs a campaign or a hunt, builds on the last one, and uploads the results. Needs Linux and Java 17 or later.
+inputs:
+  command:
+    description: campaign or hunt
+    default: campaign
+  name:
+    description: Names cache and artifact, so each job needs its own. The default is the command.
+  target:
+    description: kafka (the default), kafka:VERSION, kafka-home:DIR, or any other target
+  scenarios:
+    description: Of a campaign; files, folders or names from the library. The default is seven of the library.
+  seeds:
+    description: Of a campaign; how many for each scenario. The default is 10.
+  budget:
+    description: Nothing begins after this time. The default is 2h.
+  arguments:
+    description: Further arguments of the command, separated by spaces
+  unknown:
+    description: What exit code 2 does to the job; fail or warn
+    default: fail
+outputs:
+  exit-code:
+    description: 0 as expected, 1 an unexpected verdict, 2 unknown, 254 wrong input, 255 Sunder failed
+    value: ${{ steps.sunder.outputs.code }}
+runs:
+  using: composite
+  steps:
+    # Restored and saved in steps of their own, because actions/cache saves nothing in a job that fails.
+    - id: downloads
+      uses: actions/cache/restore@v5
+      with:
+        path: ~/.m2/repository
+        key: sunder-maven/${{ inputs.target }}/${{ hashFiles('**/pom.xml') }}
+    - uses: actions/cache/restore@v5
+      with:
+        path: .sunder/${{ inputs.name || inputs.command }}
+        key: sunder/${{ inputs.name || inputs.command }}/${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: sunder/${{ inputs.name || inputs.command }}/
+    - id: sunder
+      shell: bash
+      env:
+        COMMAND: ${{ inputs.command }}
+        ARGUMENTS: ${{ inputs.arguments }}
+        SUNDER_NAME: ${{ inputs.name }}
+        SUNDER_TARGET: ${{ inputs.target }}
+        SUNDER_SCENARIOS: ${{ inputs.scenarios }}
+        SUNDER_SEEDS: ${{ inputs.seeds }}
+        SUNDER_BUDGET: ${{ inputs.budget }}
+      run: |
+        code=0
+        "$GITHUB_ACTION_PATH/nightly" "$COMMAND" $ARGUMENTS || code=$?
+        echo "code=$code" >>"$GITHUB_OUTPUT"
+    - if: always()
+      uses: actions/cache/save@v5
+      with:
+        path: .sunder/${{ inputs.name || inputs.command }}
+        key: sunder/${{ inputs.name || inputs.command }}/${{ github.run_id }}-${{ github.run_attempt }}
+    - if: steps.downloads.outputs.cache-hit != 'true' && fromJSON(steps.sunder.outputs.code || '255') <= 2
+      uses: actions/cache/save@v5
+      with:
+        path: ~/.m2/repository
+        key: ${{ steps.downloads.outputs.cache-primary-key }}
+    - if: always()
+      uses: actions/upload-artifact@v6
+      with:
+        name: sunder-${{ inputs.name || inputs.command }}
+        path: sunder-results/${{ inputs.name || inputs.command }}
+    - shell: bash
+      env:
+        CODE: ${{ steps.sunder.outputs.code }}
+        UNKNOWN: ${{ inputs.unknown }}
+      run: |
+        case $CODE in
+          0) ;;
+          1) echo "::error title=Sunder found something::A verdict was not the expected one. See summary.html in the artifact." ;;
+          2) echo "::warning title=Sunder is not sure::No run failed, but a verdict is unknown or the budget was too short."
+             [ "$UNKNOWN" != warn ] || CODE=0 ;;
+          *) echo "::error title=Sunder could not test::Exit code $CODE is no verdict. See the log." ;;
+        esac
+        exit "$CODE"
