@@ -1,0 +1,42 @@
+package example;
+
+import static io.sunder.harness.junit.SunderAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.util.Version;
+import io.sunder.harness.junit.Nemesis;
+import io.sunder.harness.junit.Run;
+import io.sunder.harness.junit.SunderTest;
+import java.time.Duration;
+import org.apache.kafka.common.utils.AppInfoParser;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** What .ci/release-test adds to the example project. */
+class NewUserTest {
+    @Test
+    void keepsItsOwnLibrariesAndLogging() {
+        assertEquals("3.9.1", AppInfoParser.getVersion());
+        assertTrue(Version.identify().get("netty-common").artifactVersion().startsWith("4.1."));
+        assertEquals("NOPLoggerFactory", LoggerFactory.getILoggerFactory().getClass().getSimpleName());
+        assertNull(getClass().getResource("/ch/qos/logback/classic/Logger.class"));
+        assertNull(getClass().getResource("/logback.xml"));
+    }
+
+    /** Has to fail, for its message: the only replica is wiped. Its settings need classes that Sunder has renamed. */
+    @Test
+    @SunderTest(target = "target-broker", brokers = 1, settings = """
+            workload:
+              name: log
+              rate: 100
+              producer: {compression.type: lz4, partitioner.class: org.apache.kafka.clients.producer.RoundRobinPartitioner}
+            """)
+    void losesRecords(Nemesis nemesis, Run run) throws InterruptedException {
+        run.awaitAcknowledged(100, Duration.ofSeconds(60));
+        nemesis.strike("{wipe: 1}").heal();
+
+        assertThat(run.history()).hasNoLostWrites();
+    }
+}

@@ -1,0 +1,9 @@
+# What .ci/release-test runs: as little as shows that nodes, links, clients and a fault work.
+name: short
+brokers: 2
+topics: [{name: orders, partitions: 1, replication-factor: 2}]
+workload: {name: log, producers: 1, consumers: 1, rate: 50}
+time-limit: 8s
+min-acknowledged: 1
+faults:
+  - {at: 1s, pause: 2, for: 500ms}
