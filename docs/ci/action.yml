@@ -38,6 +38,7 @@ runs:
         key: sunder/${{ inputs.name || inputs.command }}/${{ github.run_id }}-${{ github.run_attempt }}
         restore-keys: sunder/${{ inputs.name || inputs.command }}/
     - id: sunder
+      name: Run Sunder
       shell: bash
       env:
         COMMAND: ${{ inputs.command }}
@@ -66,7 +67,8 @@ runs:
       with:
         name: sunder-${{ inputs.name || inputs.command }}
         path: sunder-results/${{ inputs.name || inputs.command }}
-    - shell: bash
+    - name: Tell the result
+      shell: bash
       env:
         CODE: ${{ steps.sunder.outputs.code }}
         UNKNOWN: ${{ inputs.unknown }}
