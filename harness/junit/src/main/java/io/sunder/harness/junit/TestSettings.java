@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 final class TestSettings {
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
     private static final Pattern INVOCATION = Pattern.compile("\\[test-template-invocation:#(\\d+)]$");
+    private static final Pattern OTHER_JAVA_CLIENT = Pattern.compile("(?m)^[^#\\n]*\\bclient\\W+java:");
     private static final int LONGEST_NAME = 100;
 
     private TestSettings() {}
@@ -39,6 +40,11 @@ final class TestSettings {
     static RunSettings of(
             SunderTest wanted, String test, String uniqueId, Function<String, Optional<String>> parameter) {
         String text = text(wanted, test);
+        // Its process would get this jar, and test the renamed kafka-clients in it under another version's name.
+        if (OTHER_JAVA_CLIENT.matcher(text).find()) {
+            throw new ExtensionConfigurationException("@SunderTest of " + test
+                    + " can't have 'client: java:VERSION'; run such a scenario with 'sunder run'");
+        }
         String source = wanted.scenario().isEmpty() ? "settings of " + test : wanted.scenario();
         Scenario read = ScenarioFile.parse(source, text, cluster -> over(cluster, wanted.brokers()));
         String target =

@@ -44,6 +44,14 @@ class TestSettingsTest {
             """)
     private static final class WrongInLineTwo {}
 
+    @SunderTest(settings = "workload: {client: 'java:4.1.1'}")
+    private static final class OtherClient {}
+
+    @Test
+    void anotherReleaseOfTheJavaClientIsRefused() {
+        assertThrows(ExtensionConfigurationException.class, () -> of(OtherClient.class, PLAIN, Map.of()));
+    }
+
     @Test
     void withoutAnythingItIsThreeBrokersOfKafkaAndNoFaults() {
         RunSettings settings = of(Plain.class, PLAIN, Map.of());
