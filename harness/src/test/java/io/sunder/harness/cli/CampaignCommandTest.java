@@ -1,8 +1,5 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.scenario.ScenarioFile;
-import java.time.Duration;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,10 +12,13 @@ import io.sunder.harness.campaign.CaseResult.Ending;
 import io.sunder.harness.campaign.RunFolders.FolderLock;
 import io.sunder.harness.cli.CampaignSources.Seeds;
 import io.sunder.harness.run.RunException;
+import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.yaml.ScenarioException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -64,7 +64,10 @@ class CampaignCommandTest {
     void theNightlyCampaignFitsItsBudgetWithAMinuteToSpareForEachRun() throws Exception {
         List<String> sources = List.of(nightly("SCENARIOS").split("\\s+"));
         Duration oneSeed = CampaignSources.cases(sources, List.of(1L)).stream()
-                .map(one -> ScenarioFile.parse(one.source(), one.text()).limits().time().plusMinutes(1))
+                .map(one -> ScenarioFile.parse(one.source(), one.text())
+                        .limits()
+                        .time()
+                        .plusMinutes(1))
                 .reduce(Duration.ZERO, Duration::plus);
         Duration budget = Duration.parse("PT" + nightly("BUDGET"));
         assertThat(oneSeed.multipliedBy(Long.parseLong(nightly("SEEDS")))).isBetween(budget.dividedBy(2), budget);
