@@ -28,10 +28,16 @@ if (-not $image) {
     }
 }
 
+# With -File, PowerShell cuts --target=kafka:4.3.1 in two; the command line still has it whole.
+$given = $args
+$line = [Environment]::GetCommandLineArgs()
+$at = [Array]::IndexOf($line, '-File')
+if ($at -ge 0 -and $line[$at + 1] -match '(^|[\\/])sunder\.ps1$') { $given = @($line | Select-Object -Skip ($at + 2)) }
+
 $here = (Get-Location).ProviderPath
 $folders = @($here)
 $arguments = @()
-foreach ($each in $args) {
+foreach ($each in $given) {
     # PowerShell makes a list of a,b.
     $word = $each -join ','
     $null = $word -match '(?s)^((?:--[a-z-]+=)?(?:kafka-home:)?)(.*)'
@@ -50,7 +56,7 @@ foreach ($each in $args) {
 $options = @('--rm', '--init', '-i', '-w', (Inside $here), '-v', 'sunder-maven:/home/sunder/.m2',
     '-e', 'SUNDER_INVALID=101', '-e', 'SUNDER_JAVA_OPTIONS', '-e', 'NO_COLOR')
 foreach ($folder in $folders | Sort-Object -Unique) { $options += '-v', "${folder}:$(Inside $folder)" }
-$options += -split $env:SUNDER_DOCKER_OPTIONS
+if ($env:SUNDER_DOCKER_OPTIONS) { $options += -split $env:SUNDER_DOCKER_OPTIONS }
 
 if ($arguments[0] -eq 'open') {
     docker run @options -e BROWSER=true $image @arguments | ForEach-Object {
