@@ -60,6 +60,8 @@ class ModuleDirectionsTest {
                 .definedBy("io.sunder.harness.run")
                 .layer("campaign")
                 .definedBy("io.sunder.harness.campaign")
+                .layer("up")
+                .definedBy("io.sunder.harness.up")
                 .layer("hunt")
                 .definedBy("io.sunder.harness.hunt")
                 .layer("cli")
@@ -103,6 +105,8 @@ class ModuleDirectionsTest {
                         "yaml")
                 .whereLayer("campaign")
                 .mayOnlyAccessLayers("yaml", "link", "target", "cluster", "nemesis", "scenario", "report", "run")
+                .whereLayer("up")
+                .mayOnlyAccessLayers("yaml", "target", "cluster", "fault", "nemesis", "scenario", "report", "run")
                 .whereLayer("hunt")
                 .mayOnlyAccessLayers(
                         "yaml",
@@ -129,6 +133,7 @@ class ModuleDirectionsTest {
                         "evidence",
                         "run",
                         "campaign",
+                        "up",
                         "hunt")
                 .check(HARNESS);
     }

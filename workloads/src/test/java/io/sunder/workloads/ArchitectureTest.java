@@ -40,6 +40,7 @@ class ArchitectureTest {
                         "org.apache.kafka.clients..",
                         "org.apache.kafka.common..",
                         "org.slf4j..",
+                        "tools.jackson..",
                         "org.jspecify.annotations..",
                         "java.."))
                 .check(CLASSES);

@@ -73,6 +73,12 @@ final class ScenarioOverrides {
             description = "How long clients and faults run, such as 45s; faults that begin later are left out.")
     private Optional<Duration> timeLimit = Optional.empty();
 
+    @Option(
+            names = "--client",
+            paramLabel = "CLIENT",
+            description = "The client under test: java, java:VERSION, or the command of a client program.")
+    private Optional<String> client = Optional.empty();
+
     @Option(names = "--rate", paramLabel = "N", description = "Sends per second in total; 0 means no limit.")
     private Optional<Integer> rate = Optional.empty();
 
@@ -213,7 +219,8 @@ final class ScenarioOverrides {
     }
 
     private WorkloadSettings workload(WorkloadSettings given) {
-        return given.with(Workload.RATE, atLeast(0, "--rate", rate).orElse(given.get(Workload.RATE)))
+        return given.with(Workload.CLIENT, client.orElse(given.get(Workload.CLIENT)))
+                .with(Workload.RATE, atLeast(0, "--rate", rate).orElse(given.get(Workload.RATE)))
                 .with(Workload.PRODUCERS, atLeast(1, "--producers", producers).orElse(given.get(Workload.PRODUCERS)));
     }
 

@@ -52,7 +52,7 @@ public final class Interruption {
      * @param waiting ids of faults that had not begun, though the run can't do without them
      */
     static String during(Duration elapsed, Duration limit, List<String> waiting) {
-        return "stopped at " + seconds(elapsed) + " of " + seconds(limit)
+        return "stopped at " + seconds(elapsed) + (elapsed.compareTo(limit) < 0 ? " of " + seconds(limit) : "")
                 + (waiting.isEmpty() ? "" : ", before these faults had begun: " + String.join(", ", waiting));
     }
 

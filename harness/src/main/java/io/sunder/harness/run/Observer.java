@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -39,6 +40,7 @@ public final class Observer implements AutoCloseable {
 
     private final List<ObserverConnection> probes = new ArrayList<>();
     private final Map<Integer, Answer> answers = new ConcurrentHashMap<>();
+    private final Set<String> watched = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService threads;
     private final LongSupplier nanoTime;
     private final Brokers brokers;
@@ -54,7 +56,7 @@ public final class Observer implements AutoCloseable {
         this.nanoTime = nanoTime;
         this.brokers = brokers;
         this.whole = whole;
-        List<String> watched = List.copyOf(topics);
+        watched.addAll(topics);
         this.threads = Executors.newScheduledThreadPool(2 * brokers.numbers().size() + 2, task -> {
             Thread thread = new Thread(task, "observer");
             thread.setDaemon(true);
@@ -65,7 +67,7 @@ public final class Observer implements AutoCloseable {
             probes.add(probe);
             repeat(
                     INTERVAL,
-                    () -> probe.describe(watched)
+                    () -> probe.describe(List.copyOf(watched))
                             .ifPresent(states -> answers.put(
                                     id,
                                     new Answer(
@@ -104,6 +106,11 @@ public final class Observer implements AutoCloseable {
                 }
             });
         });
+    }
+
+    /** Watches one more topic, which need not exist yet. */
+    public void watch(String topic) {
+        watched.add(topic);
     }
 
     /** The newest view. */

@@ -301,6 +301,11 @@ public final class RunDirectory {
         return path.resolve("links.url");
     }
 
+    /** The logs of client programs. */
+    public Path clients() {
+        return path.resolve("clients");
+    }
+
     /** The node's folders. */
     public Path nodes() {
         return path.resolve("nodes");

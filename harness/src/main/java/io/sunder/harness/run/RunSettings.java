@@ -128,6 +128,7 @@ public record RunSettings(
     public void requireRunnable() {
         RunWorkload.requireServed(scenario);
         new TargetFit(scenario).require();
+        RunClients.requireServed(scenario);
         for (FaultSpec fault : scenario.faults()) {
             if (fault.atStart() && fault.lasts().compareTo(readyTimeout) >= 0) {
                 throw new ScenarioException(

@@ -25,7 +25,7 @@ import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.Clock;
-import io.sunder.workloads.client.RecordedClients.KafkaClients;
+import io.sunder.workloads.client.ProgramException;
 import io.sunder.workloads.client.Recording.Totals;
 import io.sunder.workloads.workload.RunningWorkload;
 import io.sunder.workloads.workload.Workload;
@@ -113,7 +113,9 @@ public final class ScenarioRun {
         RunLog log = new RunLog(directory.log());
         directory.showLive(List.of("starting the cluster"));
         try {
+            RunClients.greet(scenario, directory, console, clock);
             try (TestBed bed = setUp(directory)) {
+                console.say("bootstrap " + bed.cluster().bootstrapServers());
                 experiment(bed, directory, script);
             } catch (FailedStartException e) {
                 e.record(settings, directory, console, clock);
@@ -164,7 +166,8 @@ public final class ScenarioRun {
         try (ClusterAdmin admin = new ClusterAdmin(bed.brokers());
                 Observer observer = new Observer(bed.brokers(), target.whole(), watched, clock::nanoTime)) {
             HistoryHeader header = prepare(bed, admin, topics, observer, directory);
-            try (RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
+            try (RunClients clients = new RunClients(scenario, directory, console, clock);
+                    RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
                 observer.start(journal::observed);
                 observer.watchOffsets(scenario.keys(), journal::replicas);
                 ServerLogs logs = new ServerLogs(
@@ -175,7 +178,7 @@ public final class ScenarioRun {
                         settings.cluster().faultSupport().movableClocks(),
                         (key, row) -> journal.replicas(Map.of(key, row)));
                 observer.repeat(TICK, () -> logs.look(journal.elapsed()));
-                work(bed, admin, observer, journal, directory, script);
+                work(bed, admin, observer, clients, journal, directory, script);
                 besides("the nodes' last log lines", () -> logs.look(journal.elapsed()));
             }
         } finally {
@@ -250,6 +253,7 @@ public final class ScenarioRun {
             TestBed bed,
             ClusterAdmin admin,
             Observer observer,
+            RunClients prepared,
             RunJournal journal,
             RunDirectory directory,
             Script script)
@@ -258,16 +262,17 @@ public final class ScenarioRun {
         ObservedRoles roles = new ObservedRoles(bed.cluster(), scenario.keys(), observer, admin);
         ScheduleFile schedule = new ScheduleFile(settings, roles::replicas);
         FaultContext faults = new FaultContext(bed.cluster(), bed.mesh(), roles, administrator);
-        try (RunningWorkload workload = new RunningWorkload(
+        try (RunClients clients = prepared.notingIn(journal);
+                RunningWorkload workload = new RunningWorkload(
                         RunWorkload.settings(scenario, bed.cluster().security()),
                         RunWorkload.addresses(
-                                        scenario,
+                                        script.ofWorkload(scenario),
                                         bed.cluster().bootstrapServers(),
                                         bed.brokers().endpoints())
                                 .from(fit.firstOffsets(observer::servedEnd)),
                         journal.recorder(),
                         scenario.seed(),
-                        KafkaClients.network(),
+                        clients.kafka(),
                         clock);
                 RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader);
                 FaultScheduler nemesis = new FaultScheduler(
@@ -285,7 +290,15 @@ public final class ScenarioRun {
             workload.start();
             nemesis.start();
             script.begun(new LiveRun(
-                    scenario, bed.cluster(), bed.mesh().links(), roles, nemesis, signals, journal::elapsed));
+                    scenario,
+                    bed.cluster(),
+                    bed.mesh().links(),
+                    roles,
+                    nemesis,
+                    signals,
+                    journal::elapsed,
+                    observer,
+                    journal.recorder()));
             RunEnd end = new RunEnd(
                     bed, nemesis, workload, observer, new RunTopics(bed.brokers())::missing, console, stop, clock);
             Duration length = scenario.limits().time();
@@ -293,10 +306,11 @@ public final class ScenarioRun {
             try {
                 watch(workload, nemesis, observer, journal, directory, script);
                 directory.showLive(List.of("healing, reading everything, checking"));
+                script.ending(journal.elapsed());
                 length = script.length(length, journal.elapsed());
                 cutShort = stop.isAsked();
                 if (cutShort) {
-                    callOff(nemesis, journal);
+                    callOff(nemesis, journal, length);
                 }
                 if (!script.sendsWhileRecovering()) {
                     workload.sendNoMore(scenario.limits().recovery());
@@ -307,6 +321,7 @@ public final class ScenarioRun {
                 RunDirectory.write(directory.schedule(), schedule.text(struck.toList(), length));
             }
             end.readAll(scenario.limits().recovery());
+            script.conclude().forEach(problem -> journal.note("client", List.of(problem)));
             if (stop.isAsked() && !cutShort) {
                 journal.note("stopped", List.of(Interruption.inTheEnd(journal.elapsed())));
             }
@@ -321,10 +336,16 @@ public final class ScenarioRun {
             RunDirectory directory,
             Script script)
             throws InterruptedException {
+        Console screen = script.showsProgress() ? console : OngoingRuns.silent();
         while (!script.isOver(journal.elapsed()) && !stop.await(TICK)) {
             journal.requireWritable();
             workload.failure().ifPresent(problem -> {
-                throw new RunException("the workload broke down: " + problem, problem);
+                throw new RunException(
+                        "the workload broke down: "
+                                + (problem.getCause() instanceof ProgramException refusal
+                                        ? refusal.getMessage()
+                                        : problem),
+                        problem);
             });
             List<LiveStatus.FaultNow> active = nemesis.struck().stream()
                     .filter(fault -> fault.ended().isEmpty())
@@ -335,7 +356,7 @@ public final class ScenarioRun {
                             fault.began(),
                             fault.witness().isPresent()))
                     .toList();
-            directory.showLive(console.live(new LiveStatus(
+            directory.showLive(screen.live(new LiveStatus(
                     journal.elapsed(),
                     scenario.limits().time(),
                     tally(workload.stats().send()),
@@ -353,13 +374,11 @@ public final class ScenarioRun {
      * A run that is cut short has shown less than it would have, also where all of its faults had struck: its history
      * says so.
      */
-    private void callOff(FaultScheduler nemesis, RunJournal journal) {
+    private void callOff(FaultScheduler nemesis, RunJournal journal, Duration length) {
         Duration elapsed = journal.elapsed();
         console.say("stopping  healing, reading what there is, checking");
         List<String> waiting = nemesis.callOff();
-        journal.note(
-                "stopped",
-                List.of(Interruption.during(elapsed, scenario.limits().time(), waiting)));
+        journal.note("stopped", List.of(Interruption.during(elapsed, length, waiting)));
     }
 
     private void heal(RunEnd end, RunJournal journal) throws InterruptedException {

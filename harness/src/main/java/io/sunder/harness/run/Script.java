@@ -6,7 +6,9 @@ import io.sunder.harness.link.LinkId;
 import io.sunder.harness.nemesis.FaultScheduler;
 import io.sunder.harness.nemesis.RunProgress;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.history.HistoryRecorder;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -40,6 +42,24 @@ public interface Script {
         return true;
     }
 
+    /** The part of the scenario whose topics the workload writes and reads; the others are only made and watched. */
+    default Scenario ofWorkload(Scenario whole) {
+        return whole;
+    }
+
+    /** Whether the console shows rates and leaders all the time; not where somebody else prints or types. */
+    default boolean showsProgress() {
+        return true;
+    }
+
+    /** The run is over or was asked to stop; healing comes next. */
+    default void ending(Duration elapsed) {}
+
+    /** All is healed and read, and the history is still open. Returns why it proves less than it seems to. */
+    default List<String> conclude() throws InterruptedException {
+        return List.of();
+    }
+
     /** Lets the schedule do everything until a time limit. */
     static Script until(Duration limit) {
         return elapsed -> elapsed.compareTo(limit) >= 0;
@@ -54,6 +74,8 @@ public interface Script {
      * @param roles who plays which role now
      * @param nemesis strikes and heals
      * @param progress how far the workload is
+     * @param observer sees leaders and ISRs
+     * @param history takes operations besides the workload's
      * @param elapsed time since the workload's start
      */
     public record LiveRun(
@@ -63,7 +85,9 @@ public interface Script {
             Roles roles,
             FaultScheduler nemesis,
             RunProgress progress,
-            Supplier<Duration> elapsed) {
+            Supplier<Duration> elapsed,
+            Observer observer,
+            HistoryRecorder history) {
         public LiveRun {
             links = Set.copyOf(links);
         }

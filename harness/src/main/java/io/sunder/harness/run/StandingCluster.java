@@ -55,6 +55,11 @@ public final class StandingCluster implements AutoCloseable {
         return new ScenarioRun(of, OngoingRuns.silent(), stop, Clock.system());
     }
 
+    /** Where clients begin. */
+    public String bootstrapServers() {
+        return bed.cluster().bootstrapServers();
+    }
+
     /** The folder of its nodes. */
     public Path nodes() {
         return home.nodes();

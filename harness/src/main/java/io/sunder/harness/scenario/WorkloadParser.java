@@ -71,6 +71,14 @@ final class WorkloadParser {
         }
 
         @Override
+        public String text() {
+            if (value.text().isBlank()) {
+                throw value.error("must not be empty");
+            }
+            return value.text();
+        }
+
+        @Override
         public Duration duration() {
             return value.duration();
         }

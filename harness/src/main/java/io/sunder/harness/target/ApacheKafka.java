@@ -47,6 +47,16 @@ public sealed interface ApacheKafka extends JvmTarget {
                 .get("tools-" + DEFAULT_VERSION, () -> new MavenClassPath(DEFAULT_VERSION, progress).resolveTools());
     }
 
+    /**
+     * The jars of a release of kafka-clients.
+     *
+     * @throws ClusterException if they can't be fetched
+     */
+    static List<Path> clients(String version, Path cacheDirectory, ClusterProgress progress) {
+        return new ClassPathCache(cacheDirectory)
+                .get("clients-" + version, () -> new MavenClassPath(version, progress).resolveClients());
+    }
+
     @Override
     default String family() {
         return "kafka";

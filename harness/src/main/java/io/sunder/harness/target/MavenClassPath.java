@@ -6,6 +6,7 @@ import eu.maveniverse.maven.mima.context.Runtimes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.eclipse.aether.artifact.Artifact;
 import org.eclipse.aether.artifact.DefaultArtifact;
@@ -82,6 +83,28 @@ final class MavenClassPath {
         progress.step("resolving the tools of kafka:" + version);
         try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
             return fetch(maven, collect(maven, List.of(TOOLS + version)));
+        }
+    }
+
+    /**
+     * The jars of kafka-clients, with a logger that writes to standard error.
+     *
+     * @throws ClusterException if something can't be fetched
+     */
+    List<Path> resolveClients() {
+        progress.step("resolving kafka-clients " + version);
+        try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
+            return fetch(
+                    maven,
+                    collect(
+                            maven,
+                            List.of("org.slf4j:slf4j-simple:1.7.36", "org.apache.kafka:kafka-clients:" + version)));
+        } catch (ClusterException e) {
+            throw new ClusterException(
+                    "kafka-clients " + version
+                            + " can't be fetched; check the version, the network and Maven's settings.xml ("
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage() + ")",
+                    e);
         }
     }
 

@@ -39,6 +39,11 @@ class WorkloadParserTest {
     private static <T> WorkloadSettings withAnother(WorkloadSettings settings, Setting<T> setting) {
         return settings.with(setting, setting.read(new Setting.Source() {
             @Override
+            public String text() {
+                return "python3 'my adapter.py'";
+            }
+
+            @Override
             public int number(int least, int most) {
                 return most;
             }

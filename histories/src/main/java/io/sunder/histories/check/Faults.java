@@ -97,6 +97,7 @@ public final class Faults {
     private static final String RECOVERY = "recovery";
 
     private static final String STOPPED = "stopped";
+    private static final String CLIENT = "client";
 
     private static final String NEVER_READY = "never-ready";
     /** Kind of the row that tells that the harness itself stood still. */
@@ -110,6 +111,7 @@ public final class Faults {
     private final Map<String, Integer> unpaired = new LinkedHashMap<>();
     private final List<String> recoveryProblems = new ArrayList<>();
     private final List<String> stopped = new ArrayList<>();
+    private final List<String> clientProblems = new ArrayList<>();
     private final List<String> neverReady = new ArrayList<>();
     private final List<Standstill> standstills = new ArrayList<>();
 
@@ -131,6 +133,10 @@ public final class Faults {
             words(value.path("problems")).stream()
                     .filter(problem -> !problem.isBlank())
                     .forEach((event.f().equals(STOPPED) ? stopped : recoveryProblems)::add);
+            return false;
+        }
+        if (event.f().equals(CLIENT) && value.has("problems")) {
+            clientProblems.addAll(words(value.path("problems")));
             return false;
         }
         if (event.f().equals(NEVER_READY)) {
@@ -268,6 +274,11 @@ public final class Faults {
     /** What was still wrong with the cluster before the final read. */
     public List<String> recoveryProblems() {
         return List.copyOf(recoveryProblems);
+    }
+
+    /** What went wrong with the user's programs: rows {@code client}, in the form of {@code recovery}. */
+    List<String> clientProblems() {
+        return List.copyOf(clientProblems);
     }
 
     /** What was missing of a cluster that never got ready. */

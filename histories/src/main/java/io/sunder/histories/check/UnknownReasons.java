@@ -42,6 +42,7 @@ final class UnknownReasons {
         }
         UnknownReasons unknown = new UnknownReasons(history);
         history.summary().cutOff().ifPresent(reason -> unknown.reasons.add("the history is cut off: " + reason));
+        unknown.reasons.addAll(history.faults().clientProblems());
         unknown.traffic();
         unknown.faults();
         if (history.header().map(header -> header.expectations().finalRead()).orElse(false)) {

@@ -46,6 +46,7 @@ public final class ClientErrors {
     }
 
     private static final List<Class<? extends Throwable>> ALWAYS = List.of(
+            ProgramException.Refused.class,
             AuthorizationException.class,
             InvalidTopicException.class,
             InvalidReplicationFactorException.class,
@@ -63,6 +64,7 @@ public final class ClientErrors {
             List.of(TimeoutException.class, AuthenticationException.class, SerializationException.class);
 
     private static final List<Class<? extends Throwable>> FATAL_FOR_PRODUCERS = List.of(
+            ProgramException.Fatal.class,
             ProducerFencedException.class,
             InvalidProducerEpochException.class,
             InvalidPidMappingException.class,
@@ -133,7 +135,9 @@ public final class ClientErrors {
     /** The words for an error in a history. They are for people: nothing decides by them. */
     public static String text(Throwable error) {
         String message = error.getMessage();
-        String text = error.getClass().getSimpleName() + (message == null ? "" : ": " + message);
+        String text = error instanceof ProgramException
+                ? String.valueOf(message)
+                : error.getClass().getSimpleName() + (message == null ? "" : ": " + message);
         return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT) + "...";
     }
 

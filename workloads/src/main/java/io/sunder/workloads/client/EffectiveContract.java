@@ -142,6 +142,18 @@ public final class EffectiveContract {
                 true);
     }
 
+    /** Producer properties that spell out what the contract rests on, for clients whose defaults differ from Kafka's. */
+    static Map<String, Object> spelledOut(Map<String, Object> producer) {
+        ProducerConfig sending = new ProducerConfig(complete(producer, PRODUCER_SERIALIZERS));
+        return complete(
+                producer,
+                Map.of(
+                        ProducerConfig.ACKS_CONFIG,
+                        sending.getString(ProducerConfig.ACKS_CONFIG),
+                        ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
+                        sending.getBoolean(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG)));
+    }
+
     private static Map<String, Object> complete(Map<String, Object> properties, Map<String, Object> added) {
         Map<String, Object> complete = new HashMap<>(properties);
         complete.putAll(added);

@@ -9,14 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.TimeoutException;
 
 /**
  * What a consumer has of its group: the partitions that it was given, and how far each was handed out and committed. Every
@@ -37,7 +34,7 @@ final class GroupMembership implements ConsumerRebalanceListener {
 
     private static final int COMMITS_PER_MISTAKE = 2;
 
-    private final Consumer<byte[], byte[]> consumer;
+    private final ConsumerClient consumer;
     private final int process;
     private final HistoryRecorder history;
     private final WorkloadRecords records;
@@ -56,7 +53,7 @@ final class GroupMembership implements ConsumerRebalanceListener {
      */
     record Delivered(long from, long next) {}
 
-    GroupMembership(Consumer<byte[], byte[]> consumer, int process, HistoryRecorder history, WorkloadRecords records) {
+    GroupMembership(ConsumerClient consumer, int process, HistoryRecorder history, WorkloadRecords records) {
         this.consumer = consumer;
         this.process = process;
         this.history = history;
@@ -68,9 +65,9 @@ final class GroupMembership implements ConsumerRebalanceListener {
         return group;
     }
 
-    /** What a producer has to say when it commits for the member. */
-    ConsumerGroupMetadata metadata() {
-        return consumer.groupMetadata();
+    /** The member itself, for a producer that commits for it. */
+    ConsumerClient client() {
+        return consumer;
     }
 
     /**
@@ -80,7 +77,7 @@ final class GroupMembership implements ConsumerRebalanceListener {
      */
     void subscribe(List<String> topics, Optional<Mistake> onPurpose) {
         mistake = onPurpose;
-        group = consumer.groupMetadata().groupId();
+        group = consumer.group();
         consumer.subscribe(topics, this);
     }
 
@@ -172,11 +169,10 @@ final class GroupMembership implements ConsumerRebalanceListener {
         Duration limit = POSITION_LIMIT;
         for (TopicPartition partition : partitions) {
             delivered.remove(partition);
-            long start = HistoryRecorder.UNKNOWN_OFFSET;
-            try {
-                start = consumer.position(partition, limit);
+            long start = consumer.position(partition, limit).orElse(HistoryRecorder.UNKNOWN_OFFSET);
+            if (start != HistoryRecorder.UNKNOWN_OFFSET) {
                 delivered.put(partition, new Delivered(start, start));
-            } catch (TimeoutException e) {
+            } else {
                 // No coordinator or leader tells now; the first record shows it. The others get no time on top.
                 limit = Duration.ZERO;
             }

@@ -18,7 +18,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Callback;
-import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
@@ -39,7 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class ProducerSession {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerSession.class);
 
-    private final Producer<byte[], byte[]> producer;
+    private final ProducerClient producer;
     private final Recording recording;
     private final WorkloadRecords records;
     private final Attempts attemptsOnceQueued;
@@ -59,7 +58,7 @@ public final class ProducerSession {
      * @param acks what the producer waits for, where that has to be told of each send
      */
     ProducerSession(
-            Producer<byte[], byte[]> producer,
+            ProducerClient producer,
             Recording recording,
             WorkloadRecords records,
             int processes,

@@ -6,12 +6,10 @@ import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -29,14 +27,14 @@ public final class RecordedClients {
          *
          * @throws org.apache.kafka.common.KafkaException where the properties are invalid
          */
-        Producer<byte[], byte[]> producer(Map<String, Object> properties);
+        ProducerClient producer(Map<String, Object> properties);
 
         /**
          * Opens a consumer; it need not have connected when this returns.
          *
          * @throws org.apache.kafka.common.KafkaException where the properties are invalid
          */
-        Consumer<byte[], byte[]> consumer(Map<String, Object> properties);
+        ConsumerClient consumer(Map<String, Object> properties);
 
         /**
          * Opens a member of a share group; it need not have connected when this returns.
@@ -45,17 +43,29 @@ public final class RecordedClients {
          */
         ShareConsumer<byte[], byte[]> shareConsumer(Map<String, Object> properties);
 
+        /** Opens a transactional producer, and the member of a group whose offsets it commits. */
+        default ClientPair transactor(Map<String, Object> producer, Map<String, Object> consumer) {
+            return new ClientPair(producer(producer), consumer(consumer));
+        }
+
+        /** Opens the consumer of the final read. */
+        default ConsumerClient finalReader(Map<String, Object> properties) {
+            return consumer(properties);
+        }
+
         /** Real clients, over the network. */
         static KafkaClients network() {
             return new KafkaClients() {
                 @Override
-                public Producer<byte[], byte[]> producer(Map<String, Object> properties) {
-                    return new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
+                public ProducerClient producer(Map<String, Object> properties) {
+                    return ProducerClient.of(
+                            new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer()));
                 }
 
                 @Override
-                public Consumer<byte[], byte[]> consumer(Map<String, Object> properties) {
-                    return new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+                public ConsumerClient consumer(Map<String, Object> properties) {
+                    return ConsumerClient.of(
+                            new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
                 }
 
                 @Override
@@ -66,6 +76,9 @@ public final class RecordedClients {
             };
         }
     }
+
+    /** The two clients of a transactor. */
+    public record ClientPair(ProducerClient producer, ConsumerClient consumer) {}
 
     private final KafkaClients kafka;
     private final String bootstrapServers;
@@ -117,12 +130,19 @@ public final class RecordedClients {
      * @param mistake one that it makes on purpose
      */
     public TransactionSession transactor(int n, WorkloadRecords consumed, Optional<Mistake> mistake) {
+        ClientPair pair = kafka.transactor(
+                ClientDefaults.transactional(
+                        bootstrapServers, id("transactor"), "sunder-transactor-" + n, producerProperties),
+                ClientDefaults.member(bootstrapServers, id("transactor"), consumerProperties));
         return new TransactionSession(
-                kafka.producer(ClientDefaults.transactional(
-                        bootstrapServers, id("transactor"), "sunder-transactor-" + n, producerProperties)),
-                member("transactor", consumed),
-                mistake,
-                recording);
+                pair.producer(), new RecordedConsumer(pair.consumer(), recording, consumed), mistake, recording);
+    }
+
+    /** The consumer of the final read. */
+    public RecordedConsumer finalReader(WorkloadRecords read) {
+        Map<String, Object> properties =
+                ClientDefaults.consumer(bootstrapServers, id("final"), consumerProperties, Optional.empty());
+        return new RecordedConsumer(kafka.finalReader(properties), recording, read);
     }
 
     /**

@@ -6,15 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CommitFailedException;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 
 /** A consumer that assigns itself all keys, asks for their ends, or is a member of a group. */
@@ -22,7 +19,7 @@ public final class RecordedConsumer extends RecordedReader {
 
     private static final Duration COMMIT_LIMIT = Duration.ofSeconds(4);
 
-    private final Consumer<byte[], byte[]> consumer;
+    private final ConsumerClient consumer;
     private final GroupMembership membership;
 
     /**
@@ -63,7 +60,7 @@ public final class RecordedConsumer extends RecordedReader {
      * @param consumer a fresh consumer, owned from here on
      * @param records of the keys that it reads
      */
-    public RecordedConsumer(Consumer<byte[], byte[]> consumer, Recording recording, WorkloadRecords records) {
+    public RecordedConsumer(ConsumerClient consumer, Recording recording, WorkloadRecords records) {
         super(recording, records);
         this.consumer = consumer;
         this.membership = new GroupMembership(consumer, process, history, records);
@@ -71,10 +68,9 @@ public final class RecordedConsumer extends RecordedReader {
 
     /** Assigns all keys, from their beginning. */
     public void assignFromBeginning() {
-        recorded((type, error) -> history.assign(type, process, records.names(), true, error), () -> {
-            consumer.assign(records.partitions());
-            consumer.seekToBeginning(records.partitions());
-        });
+        recorded(
+                (type, error) -> history.assign(type, process, records.names(), true, error),
+                () -> consumer.assignFromBeginning(records.partitions()));
     }
 
     /**
@@ -83,7 +79,7 @@ public final class RecordedConsumer extends RecordedReader {
      * @param mistake what the member does wrong on purpose from now on
      */
     public void subscribe(Optional<Mistake> mistake) {
-        subscribe(membership.metadata().groupId(), () -> membership.subscribe(records.topics(), mistake));
+        subscribe(consumer.group(), () -> membership.subscribe(records.topics(), mistake));
     }
 
     /** What it has of its group. */
@@ -106,7 +102,7 @@ public final class RecordedConsumer extends RecordedReader {
         history.commit(EventType.INVOKE, process, group, offsets, null);
         try {
             consumer.commitSync(GroupMembership.offsets(uncommitted), COMMIT_LIMIT);
-        } catch (CommitFailedException | RebalanceInProgressException e) {
+        } catch (CommitFailedException | RebalanceInProgressException | ProgramException.Refused e) {
             history.commit(EventType.FAIL, process, group, offsets, ClientErrors.text(e));
             return;
         } catch (RuntimeException e) {
@@ -149,11 +145,7 @@ public final class RecordedConsumer extends RecordedReader {
 
     /** The offset of a key that the next poll starts at, or 0 while the client can't learn where the beginning is. */
     public long position(int key, Duration timeout) {
-        try {
-            return consumer.position(records.partition(key), timeout);
-        } catch (TimeoutException e) {
-            return 0;
-        }
+        return consumer.position(records.partition(key), timeout).orElse(0);
     }
 
     @Override
@@ -169,6 +161,6 @@ public final class RecordedConsumer extends RecordedReader {
 
     @Override
     void close(Duration limit) {
-        consumer.close(CloseOptions.timeout(limit));
+        consumer.close(limit);
     }
 }

@@ -13,7 +13,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -27,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * One transactional producer with the consumer whose offsets it commits, and the process for which both act.
  *
  * <p>A transaction is recorded as committed when commit returned, as aborted when commit was never called (whether or not
- * the abort was acknowledged: nobody else could commit it), and else as of unknown outcome. After a session has answered
+ * the abort was acknowledged: nobody else could commit it) or a client program is sure that it refused to commit,
+ * and else as of unknown outcome. After a session has answered
  * false it must be closed; what it left open is ended by the next one of the same transactional id.
  */
 public final class TransactionSession {
@@ -37,7 +37,7 @@ public final class TransactionSession {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(1);
 
-    private final Producer<byte[], byte[]> producer;
+    private final ProducerClient producer;
     private final RecordedConsumer consumer;
     private final Optional<Mistake> mistake;
     private final Recording recording;
@@ -64,10 +64,7 @@ public final class TransactionSession {
      * @param mistake one that the transactor makes on purpose
      */
     TransactionSession(
-            Producer<byte[], byte[]> producer,
-            RecordedConsumer consumer,
-            Optional<Mistake> mistake,
-            Recording recording) {
+            ProducerClient producer, RecordedConsumer consumer, Optional<Mistake> mistake, Recording recording) {
         this.producer = producer;
         this.consumer = consumer;
         this.mistake = mistake;
@@ -86,8 +83,13 @@ public final class TransactionSession {
             LOG.info("A transactional producer could not be initialised", e);
             return false;
         }
-        consumer.subscribe(mistake);
-        return true;
+        try {
+            consumer.subscribe(mistake);
+            return true;
+        } catch (ProgramException e) {
+            consumer.crashed(e);
+            return false;
+        }
     }
 
     /** One transaction on its way. Offsets come on the producer's own thread. */
@@ -142,7 +144,7 @@ public final class TransactionSession {
         }
         Map<TopicPartition, GroupMembership.Delivered> progress = membership.uncommitted();
         if (!progress.isEmpty()) {
-            producer.sendOffsetsToTransaction(GroupMembership.offsets(progress), membership.metadata());
+            producer.sendOffsetsToTransaction(GroupMembership.offsets(progress), membership.client());
             progress.forEach((partition, part) ->
                     attempt.recorded().consumed(membership.group(), records.name(partition), part.from(), part.next()));
         }
@@ -163,6 +165,8 @@ public final class TransactionSession {
                 complete(EventType.OK, attempt, "");
                 membership.committed();
                 return true;
+            } catch (ProgramException.Refused e) {
+                return abort(attempt, e);
             } catch (TimeoutException e) {
                 if (!timeLeft.getAsBoolean()) {
                     complete(EventType.INFO, attempt, ClientErrors.text(e));

@@ -223,7 +223,7 @@ public final class RunningWorkload implements AutoCloseable {
      */
     public FinalReader.Extent finalRead(Duration limit, Set<String> gone) {
         FinalReader reader = new FinalReader(
-                left -> clients.consumer("final", Optional.empty(), left),
+                clients::finalReader,
                 recording.records().without(gone),
                 () -> stats().lastAcknowledged(),
                 clock,

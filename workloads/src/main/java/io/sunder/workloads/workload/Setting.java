@@ -25,6 +25,9 @@ public final class Setting<T> {
         /** A whole number from {@code least} to {@code most}. */
         int number(int least, int most);
 
+        /** Any text that is not empty. */
+        String text();
+
         /** A time such as {@code 5s}. */
         Duration duration();
 
@@ -62,6 +65,16 @@ public final class Setting<T> {
                 about,
                 source -> source.number(0, most),
                 number -> number == 0 ? Optional.empty() : Optional.of(number));
+    }
+
+    /** A text that few scenarios have: the default is not written. */
+    static Setting<String> text(String key, String standard, String about) {
+        return new Setting<>(
+                key,
+                standard,
+                about,
+                Source::text,
+                text -> text.equals(standard) ? Optional.empty() : Optional.of(text));
     }
 
     static Setting<Duration> duration(String key, Duration standard, String about) {

@@ -23,6 +23,11 @@ final class ShareWorkload extends Workload {
     }
 
     @Override
+    public boolean needsBuiltInClient() {
+        return true;
+    }
+
+    @Override
     public Optional<String> feature() {
         return Optional.of("share groups");
     }

@@ -58,7 +58,13 @@ public abstract class Workload {
             1_000_000,
             "how many different keys records have; without it none, or 50 where a topic is compacted");
 
+    public static final Setting<String> CLIENT = Setting.text(
+            "client",
+            "java",
+            "`java` (built in; the default), `java:VERSION` of kafka-clients, or the command of a [client program](client-protocol.md)");
+
     private static final List<Setting<?>> COMMON = List.of(
+            CLIENT,
             PRODUCERS,
             IN_FLIGHT,
             CONSUMERS,
@@ -134,6 +140,11 @@ public abstract class Workload {
     /** What it needs brokers to have besides logs and groups, such as {@code transactions}, if anything. */
     public Optional<String> feature() {
         return Optional.empty();
+    }
+
+    /** Whether it asks for more than the protocol of client programs has. */
+    public boolean needsBuiltInClient() {
+        return false;
     }
 
     /** Topics of the coordinators that it has to do with; they come into being when it first asks for one. */

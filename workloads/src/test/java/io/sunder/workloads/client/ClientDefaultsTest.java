@@ -1,16 +1,15 @@
 package io.sunder.workloads.client;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ShareConsumer;
-import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.junit.jupiter.api.Test;
 
@@ -57,12 +56,9 @@ class ClientDefaultsTest {
     @Test
     void realClientsAcceptTheDefaultsWithoutACluster() {
         KafkaClients clients = KafkaClients.network();
-        try (Producer<byte[], byte[]> producer =
-                        clients.producer(ClientDefaults.producer(NOBODY, "p", Map.of(), Optional.empty()));
-                Consumer<byte[], byte[]> consumer =
-                        clients.consumer(ClientDefaults.consumer(NOBODY, "c", Map.of(), Optional.empty()))) {
-            assertFalse(producer.metrics().isEmpty());
-            assertTrue(consumer.assignment().isEmpty());
-        }
+        assertDoesNotThrow(() -> clients.producer(ClientDefaults.producer(NOBODY, "p", Map.of(), Optional.empty()))
+                .close(Duration.ZERO));
+        assertDoesNotThrow(() -> clients.consumer(ClientDefaults.consumer(NOBODY, "c", Map.of(), Optional.empty()))
+                .close(Duration.ZERO));
     }
 }

@@ -86,7 +86,12 @@ class ProducerSessionTest {
     void aRecordMayHaveAKeyOfItsOwn() throws InterruptedException {
         WorkloadRecords keyed = new WorkloadRecords(records.partitions(), 4, 16);
         ProducerSession session = new ProducerSession(
-                producer, new Recording(run.recorder(), keyed), keyed, 1, Attempts.SEVERAL, Optional.empty());
+                ProducerClient.of(producer),
+                new Recording(run.recorder(), keyed),
+                keyed,
+                1,
+                Attempts.SEVERAL,
+                Optional.empty());
         send(session, 1, 5);
         assertEquals("[\"user-4\"]", run.events().get(0).get("record-keys").toString());
         assertEquals("user-4", new String(producer.history().get(0).key(), StandardCharsets.UTF_8));
@@ -313,13 +318,14 @@ class ProducerSessionTest {
     }
 
     private ProducerSession session(int processes, Attempts attempts) {
-        return new ProducerSession(producer, recording, records, processes, attempts, Optional.empty());
+        return new ProducerSession(
+                ProducerClient.of(producer), recording, records, processes, attempts, Optional.empty());
     }
 
     @Test
     void whereProducersDifferEachSendTellsItsAcks() throws InterruptedException {
-        ProducerSession session =
-                new ProducerSession(producer, recording, records, 1, Attempts.SEVERAL, Optional.of(Acks.LEADER));
+        ProducerSession session = new ProducerSession(
+                ProducerClient.of(producer), recording, records, 1, Attempts.SEVERAL, Optional.of(Acks.LEADER));
         send(session, 0, 5);
         assertEquals("1", run.events().get(0).get("acks").asString());
     }

@@ -64,7 +64,10 @@ class TransactionSessionTest {
         WorkloadRecords records = new WorkloadRecords(PARTITIONS, recordKeys, 16);
         Recording recording = new Recording(run.recorder(), records);
         session = new TransactionSession(
-                producer, new RecordedConsumer(consumer, recording, records.ofFirstTopic()), mistake, recording);
+                ProducerClient.of(producer),
+                new RecordedConsumer(ConsumerClient.of(consumer), recording, records.ofFirstTopic()),
+                mistake,
+                recording);
         assertTrue(session.begin());
         consumer.updateBeginningOffsets(Map.of(INPUT, 0L));
         consumer.rebalance(List.of(INPUT));

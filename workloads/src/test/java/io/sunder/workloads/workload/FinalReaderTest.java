@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.workloads.client.ConsumerClient;
 import io.sunder.workloads.client.FakeClock;
 import io.sunder.workloads.client.RecordedConsumer;
 import io.sunder.workloads.client.RecordedRun;
@@ -182,7 +183,7 @@ class FinalReaderTest {
     private FinalReader reader() {
         Recording recording = new Recording(run.recorder(), records);
         return new FinalReader(
-                read -> new RecordedConsumer(consumers.remove(), recording, read),
+                read -> new RecordedConsumer(ConsumerClient.of(consumers.remove()), recording, read),
                 records,
                 () -> acknowledged,
                 clock,

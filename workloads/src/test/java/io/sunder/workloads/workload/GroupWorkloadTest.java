@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.workloads.client.ConsumerClient;
 import io.sunder.workloads.client.FakeClock;
 import io.sunder.workloads.client.RecordedConsumer;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
@@ -249,6 +250,6 @@ class GroupWorkloadTest {
     }
 
     private RecordedConsumer consumer(Member member) {
-        return new RecordedConsumer(member, recording, records);
+        return new RecordedConsumer(ConsumerClient.of(member), recording, records);
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.workloads.client.ConsumerClient;
 import io.sunder.workloads.client.FakeClock;
 import io.sunder.workloads.client.RecordedConsumer;
 import io.sunder.workloads.client.RecordedRun;
@@ -219,6 +220,7 @@ class ReaderWorkerTest {
     }
 
     private ReaderWorker<RecordedConsumer> worker(ReaderWorker.Reading<RecordedConsumer> reading) {
-        return new ReaderWorker<>(() -> new RecordedConsumer(consumers.remove(), recording, records), reading, clock);
+        return new ReaderWorker<>(
+                () -> new RecordedConsumer(ConsumerClient.of(consumers.remove()), recording, records), reading, clock);
     }
 }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.workloads.client.CapturingProducer;
 import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.client.ConsumerClient;
+import io.sunder.workloads.client.ProducerClient;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import io.sunder.workloads.client.RecordedRun;
 import io.sunder.workloads.client.Recording.Totals;
@@ -23,11 +25,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.MockShareConsumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.MockProducer;
-import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
@@ -234,10 +234,10 @@ class RunningWorkloadTest {
     private KafkaClients clients() {
         return new KafkaClients() {
             @Override
-            public Producer<byte[], byte[]> producer(Map<String, Object> properties) {
+            public ProducerClient producer(Map<String, Object> properties) {
                 MockProducer<byte[], byte[]> producer = producers.get();
                 opened.add(producer);
-                return producer;
+                return ProducerClient.of(producer);
             }
 
             @Override
@@ -246,8 +246,8 @@ class RunningWorkloadTest {
             }
 
             @Override
-            public Consumer<byte[], byte[]> consumer(Map<String, Object> properties) {
-                return new ScriptedConsumer(RECORDS).ending(ends(0, 0));
+            public ConsumerClient consumer(Map<String, Object> properties) {
+                return ConsumerClient.of(new ScriptedConsumer(RECORDS).ending(ends(0, 0)));
             }
         };
     }

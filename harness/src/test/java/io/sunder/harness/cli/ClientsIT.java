@@ -1,0 +1,168 @@
+package io.sunder.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.sunder.harness.cli.SunderProcess.Ended;
+import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.RunClients;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.ScheduleFile;
+import io.sunder.harness.run.Script;
+import io.sunder.harness.run.StandingCluster;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.workloads.client.AdapterCheck;
+import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.workload.Workload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The adapters of the documentation, and an old Java client, on one Kafka cluster. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ClientsIT {
+    static final Path EXAMPLES = Path.of("../docs/examples").toAbsolutePath().normalize();
+
+    /** The quickstart's own faults make a producer send twice only by chance. */
+    private static final String LOST_ANSWER = """
+            faults:
+              - {id: answer-lost, when: {acked: 20}, drop: {from: client, to: leader(orders-0), api: Produce, message: response, count: 3}, for: 6s}
+            """;
+
+    @TempDir
+    private static Path folder;
+
+    private Optional<StandingCluster> cluster = Optional.empty();
+
+    /** A program that {@code .ci/clients} has installed. */
+    static String installed(String name) {
+        String home = System.getenv("SUNDER_CLIENTS");
+        assumeTrue(home != null, "export SUNDER_CLIENTS=$(.ci/clients) to test clients in Python and Go");
+        return Path.of(home, "bin", name).toString();
+    }
+
+    private static String command(String client) {
+        if (client.endsWith(".py")) {
+            return "'" + installed("python") + "' '"
+                    + EXAMPLES.resolve("clients").resolve(client) + "'";
+        }
+        return client.startsWith("java:") ? client : "'" + installed(client) + "'";
+    }
+
+    private StandingCluster cluster() {
+        if (cluster.isEmpty()) {
+            String text = "name: clients";
+            cluster = Optional.of(new StandingCluster(
+                    ScheduleFile.like(Map.of("ready-timeout", "3m"), ScenarioFile.parse("clients", text), text, folder),
+                    new OngoingRuns(),
+                    RunDirectory.create(folder, "cluster", Instant.now())));
+        }
+        return cluster.get();
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.ifPresent(StandingCluster::close);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"librdkafka.py", "kafka_python.py", "franz-go", "java:4.1.1"})
+    void anAdapterPassesEveryStep(String client) throws InterruptedException {
+        Path logs = folder.resolve(client);
+        try (AdapterCheck check = new AdapterCheck(
+                RunClients.command(command(client), OngoingRuns.silent()),
+                logs,
+                () -> cluster().bootstrapServers(),
+                client.replaceAll("[^a-z]", ""),
+                Clock.system())) {
+            for (AdapterCheck.CheckStep step : check.steps()) {
+                assertEquals(Optional.empty(), check.attempt(step), step.claim());
+            }
+        }
+        if (client.startsWith("java:")) {
+            assertThat(logs.resolve("producer.log")).content().contains("Kafka version: 4.1.1");
+        }
+    }
+
+    @Test
+    void theCheckNamesAnAdaptersMistake() throws IOException, InterruptedException {
+        Path wrong = Files.writeString(
+                folder.resolve("wrong.py"),
+                Files.readString(EXAMPLES.resolve("clients/librdkafka.py"))
+                        .replace("{\"offset\": m.offset()}", "{\"offset\": m.offset() + 1}"));
+        Ended check = SunderProcess.run(
+                folder,
+                Duration.ofMinutes(3),
+                "client",
+                "check",
+                command(wrong.toString()),
+                "--bootstrap-server=" + cluster().bootstrapServers());
+        assertThat(check.output()).contains("FAILED  sends records", "expected 0, got 1", "ready for no workload");
+        assertEquals(1, check.exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"librdkafka.py,true", "librdkafka.py,false", "franz-go,true", "franz-go,false"})
+    void theQuickstartFindsDuplicatesOnlyWithoutIdempotence(String client, boolean idempotent)
+            throws InterruptedException {
+        String text = ScenarioLibrary.text("quickstart")
+                .orElseThrow()
+                .replace("faults:\n", LOST_ANSWER)
+                .replace("min-acknowledged: 1000", "min-acknowledged: 100")
+                .replace("time-limit: 42s", "time-limit: 37s")
+                .replace("orders", client.replaceAll("[^a-z]", "") + idempotent);
+        Verdict verdict = play(text, command(client), idempotent);
+        assertEquals(Outcome.VALID, verdict.outcome(), verdict.toPrettyJson());
+        assertEquals(
+                !idempotent,
+                verdict.findings().stream().anyMatch(found -> found.kind() == AnomalyKind.DUPLICATE),
+                verdict.toPrettyJson());
+    }
+
+    @Test
+    void aProgramThatDiesIsReplacedAndMakesTheRunUnknown() throws InterruptedException {
+        Verdict verdict = play(
+                "{name: dies, topics: [{name: dies}], time-limit: 5s}",
+                "sed -u 6q | " + command("franz-go") + "; exit 9",
+                true);
+        assertEquals(Outcome.UNKNOWN, verdict.outcome(), verdict.toPrettyJson());
+        assertThat(verdict.unknown()).anyMatch(reason -> reason.contains("the program ended with exit code 9"));
+        assertThat(folder.resolve("dies/latest/clients").toFile().list()).hasSizeGreaterThan(4);
+    }
+
+    /** No send may time out: librdkafka then takes a new epoch, and can write a record twice (see the track record). */
+    private Verdict play(String text, String client, boolean idempotent) throws InterruptedException {
+        Scenario written = ScenarioFile.parse("test", text);
+        Scenario scenario = written.withWorkload(written.workload()
+                .with(Workload.CLIENT, client)
+                .with(Workload.RATE, 50)
+                .with(Workload.PRODUCERS, 2)
+                .with(Workload.CONSUMERS, 1)
+                .with(
+                        Workload.PRODUCER,
+                        Map.of("enable.idempotence", String.valueOf(idempotent), "delivery.timeout.ms", "120000")));
+        return cluster()
+                .play(
+                        scenario,
+                        RunDirectory.create(folder, scenario.name(), Instant.now()),
+                        Script.until(scenario.limits().time()))
+                .verdict();
+    }
+}

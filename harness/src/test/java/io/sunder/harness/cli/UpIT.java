@@ -1,0 +1,100 @@
+package io.sunder.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.cli.SunderProcess.Ended;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code sunder up} and {@code sunder fault}, as users start them. */
+class UpIT {
+    private static final Duration LIMIT = Duration.ofMinutes(4);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aPytestSuiteRunsUnderFaultsAndItsEventsAreJudged() throws IOException, InterruptedException {
+        Path example = ClientsIT.EXAMPLES.resolve("pytest");
+        Ended up = SunderProcess.run(
+                folder,
+                LIMIT,
+                "up",
+                example.resolve("leader-killed.yaml").toString(),
+                "--target=target-broker",
+                "--",
+                ClientsIT.installed("python"),
+                "-B",
+                "-m",
+                "pytest",
+                "-p",
+                "no:cacheprovider",
+                example.toString());
+        assertThat(up.output()).contains("1 passed", "witness leader-dies", "800 events of yours");
+        assertEquals(0, up.exitCode(), up.output());
+    }
+
+    @Test
+    void aCommandThatFailsOrMissesTheFaultsDoesNotPass() throws IOException, InterruptedException {
+        Files.writeString(
+                folder.resolve("late.yaml"),
+                "{name: late, target: target-broker, brokers: 1, topics: [{name: t, replication-factor: 1}], workload: {producers: 1, consumers: 1},"
+                        + " time-limit: 5m, faults: [{id: late, at: 4m, kill: 1}]}");
+        Ended up = SunderProcess.run(folder, LIMIT, "up", "late.yaml", SunderProcess.LIGHT, "--", "sh", "-c", "exit 7");
+        assertThat(up.output()).contains("UNKNOWN", "failed with exit code 7", "before these faults had begun: late");
+        assertEquals(1, up.exitCode(), up.output());
+    }
+
+    @Test
+    void takesOrdersFromKeyboardAndSocketAlsoForATopicOfTheUsers()
+            throws IOException, InterruptedException, ExecutionException {
+        try (SunderProcess up = SunderProcess.start(folder, "up", "--target=target-broker")) {
+            String bootstrap = printed(up, "bootstrap (\\S+)\n");
+            printed(up, "(type an order)");
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+                admin.createTopics(List.of(new NewTopic("mine", Map.of(0, List.of(2)))))
+                        .all()
+                        .get();
+            }
+            assertEquals(ExitCode.USAGE, fault("kill", "leader(mine-1)"));
+            assertEquals(0, fault("kill", "leader(mine-0)"));
+            up.type("status");
+            assertThat(printed(up, "nodes (.*)\n")).contains("broker-1 running", "broker-2 stopped");
+            up.type("heal");
+            printed(up, "(healed by-hand)");
+            assertEquals(0, fault("quit"));
+            Ended ended = up.await(LIMIT);
+            assertEquals(0, ended.exitCode(), ended.output());
+            assertEquals(ExitCode.USAGE, fault("status"));
+        }
+    }
+
+    private int fault(String... order) {
+        return Main.execute(Stream.concat(Stream.of("fault", "--store=" + folder.resolve("store")), Stream.of(order))
+                .toArray(String[]::new));
+    }
+
+    private static String printed(SunderProcess up, String pattern) throws IOException, InterruptedException {
+        for (int look = 0; look < 10 * LIMIT.toSeconds() && up.handle().isAlive(); look++) {
+            Matcher found = Pattern.compile("(?m)^(?:up +)?" + pattern).matcher(up.output());
+            if (found.find()) {
+                return found.group(1);
+            }
+            Thread.sleep(100);
+        }
+        throw new AssertionError("no " + pattern + " in:\n" + up.output());
+    }
+}

@@ -1,0 +1,71 @@
+package io.sunder.workloads.client;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Callback;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/** What workloads need of a producer. Methods and exceptions mean what those of Kafka's {@link Producer} mean. */
+public interface ProducerClient {
+    Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> message, Callback callback);
+
+    void initTransactions();
+
+    void beginTransaction();
+
+    /** Commits offsets for the consumer that was opened with this producer. */
+    void sendOffsetsToTransaction(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerClient member);
+
+    void commitTransaction();
+
+    void abortTransaction();
+
+    void close(Duration limit);
+
+    /** Kafka's own, in this process. */
+    static ProducerClient of(Producer<byte[], byte[]> producer) {
+        return new ProducerClient() {
+            @Override
+            public Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> message, Callback callback) {
+                return producer.send(message, callback);
+            }
+
+            @Override
+            public void initTransactions() {
+                producer.initTransactions();
+            }
+
+            @Override
+            public void beginTransaction() {
+                producer.beginTransaction();
+            }
+
+            @Override
+            public void sendOffsetsToTransaction(
+                    Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerClient member) {
+                producer.sendOffsetsToTransaction(
+                        offsets, member.groupMetadata().orElseThrow());
+            }
+
+            @Override
+            public void commitTransaction() {
+                producer.commitTransaction();
+            }
+
+            @Override
+            public void abortTransaction() {
+                producer.abortTransaction();
+            }
+
+            @Override
+            public void close(Duration limit) {
+                producer.close(limit);
+            }
+        };
+    }
+}
