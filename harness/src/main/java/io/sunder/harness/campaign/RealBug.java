@@ -4,6 +4,7 @@ import io.sunder.harness.campaign.DefectResult.Mark;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.workloads.workload.Workload;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A known bug of a released Kafka. Its scenario in the library names an affected version.
  *
  * @param id in Kafka's tracker
- * @param unaffected a target without it
+ * @param unaffected a target without it; a client, where the scenario names one
  * @param anomalies a violation of any of these kinds shows it
  */
 public record RealBug(String id, String unaffected, List<String> anomalies) {
@@ -26,6 +27,7 @@ public record RealBug(String id, String unaffected, List<String> anomalies) {
             new RealBug("KAFKA-20734", "kafka:4.2.1", WRONG_END),
             new RealBug("KAFKA-18991", "kafka:3.9.1", List.of("lost-write", "vanished-read", "committed-truncation")),
             new RealBug("KAFKA-17754", "kafka:4.4.0", WRONG_END),
+            new RealBug("KAFKA-19012", "java:4.1.2", List.of("phantom")),
             // No release has the fix yet; the target broker has its rule.
             new RealBug("KAFKA-15591", "target-broker", List.of("duplicate")));
 
@@ -53,7 +55,22 @@ public record RealBug(String id, String unaffected, List<String> anomalies) {
     /** Its scenario, on the affected version or on the other. */
     public Scenario scenario(boolean affected) {
         Scenario scenario = ScenarioFile.parse(id, scenarioText());
-        return affected ? scenario : scenario.withTarget(unaffected);
+        if (affected) {
+            return scenario;
+        }
+        return ofClient()
+                ? scenario.withWorkload(scenario.workload().with(Workload.CLIENT, unaffected))
+                : scenario.withTarget(unaffected);
+    }
+
+    /** The release of broker or client that is tried. */
+    public String version(boolean affected) {
+        Scenario scenario = scenario(affected);
+        return ofClient() ? scenario.workload().get(Workload.CLIENT) : scenario.target();
+    }
+
+    private boolean ofClient() {
+        return unaffected.startsWith("java:");
     }
 
     /** What became of its runs on the affected version ({@code with}) and on the other. */
@@ -76,7 +93,7 @@ public record RealBug(String id, String unaffected, List<String> anomalies) {
                     bug.id(),
                     Collections.frequency(with, Mark.RIGHT),
                     with.size(),
-                    bug.scenario(true).target(),
+                    bug.version(true),
                     Collections.frequency(without, Mark.RIGHT),
                     without.size(),
                     bug.unaffected());

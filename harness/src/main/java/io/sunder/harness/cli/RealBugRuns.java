@@ -50,7 +50,7 @@ final class RealBugRuns {
     private List<Mark> marks(RealBug bug, boolean affected, OngoingRuns runs) throws InterruptedException {
         List<Mark> marks = new ArrayList<>();
         for (int i = 0; i < times && !runs.isStopped(); i++) {
-            String name = bug.id() + "  " + bug.scenario(affected).target() + "  seed " + (firstSeed + i);
+            String name = bug.id() + "  " + bug.version(affected) + "  seed " + (firstSeed + i);
             console.working(name);
             Trial trial = new DefectTrials(keep, runs).trial(bug, affected, firstSeed + i);
             console.say(String.format(Locale.ROOT, "%s %4.0f s  %s", name, trial.seconds(), trial.text()));

@@ -1,5 +1,6 @@
 package io.sunder.harness.campaign;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -19,9 +20,9 @@ class RealBugTest {
     @Test
     void eachHasAScenarioTwoVersionsAndAnomaliesThatExist() {
         for (RealBug bug : RealBug.ALL) {
-            assertNotEquals(
-                    Target.parse(bug.scenario(true).target()),
-                    Target.parse(bug.scenario(false).target()));
+            assertNotEquals(bug.version(true), bug.version(false));
+            assertEquals(bug.unaffected(), bug.version(false));
+            assertDoesNotThrow(() -> Target.parse(bug.scenario(false).target()));
             bug.anomalies().forEach(name -> assertTrue(AnomalyKind.named(name).isPresent(), name));
         }
     }
