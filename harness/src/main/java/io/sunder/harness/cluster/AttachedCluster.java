@@ -54,7 +54,9 @@ public final class AttachedCluster extends BrokerCluster {
         return BootstrapTarget.allowsLinks(security)
                 ? nodes().stream()
                         .map(broker -> new LinkEndpoint(
-                                link(broker), InetSocketAddress.createUnresolved("127.0.0.1", 0), directAddress(broker.id())))
+                                link(broker),
+                                InetSocketAddress.createUnresolved("127.0.0.1", 0),
+                                directAddress(broker.id())))
                         .toList()
                 : List.of();
     }

@@ -168,14 +168,27 @@ public final class LinkMesh implements AutoCloseable {
                 .map(each ->
                         each.getValue() + "=" + text(endpoint(each.getKey()).listen()))
                 .collect(Collectors.joining(","));
-        onClientLinks(ToxicDirection.DOWNSTREAM, new LinkEffect.LinkToxic("kafka_addresses", Map.of("addresses", pairs))); }
+        onClientLinks(
+                ToxicDirection.DOWNSTREAM, new LinkEffect.LinkToxic("kafka_addresses", Map.of("addresses", pairs)));
+    }
 
-/** Has clients' links pass on ApiVersions requests in an old version. Embedded engine only. */
-public void greetInAnOldVersion() { onClientLinks(ToxicDirection.UPSTREAM, new LinkEffect.LinkToxic("kafka_old_greeting", Map.of())); }
+    /** Has clients' links pass on ApiVersions requests in an old version. Embedded engine only. */
+    public void greetInAnOldVersion() {
+        onClientLinks(ToxicDirection.UPSTREAM, new LinkEffect.LinkToxic("kafka_old_greeting", Map.of()));
+    }
 
-private void onClientLinks(ToxicDirection stream, LinkEffect.LinkToxic toxic) {
- try { for (Link link : links.values()) { if (link.endpoint().id().from().equals("client")) { link.add(toxic.type(), stream, toxic); } } }
- catch (IOException e) { throw new LinkException("cannot rewrite Kafka frames on clients' links; run it with --toxiproxy embedded", e); } }
+    private void onClientLinks(ToxicDirection stream, LinkEffect.LinkToxic toxic) {
+        try {
+            for (Link link : links.values()) {
+                if (link.endpoint().id().from().equals("client")) {
+                    link.add(toxic.type(), stream, toxic);
+                }
+            }
+        } catch (IOException e) {
+            throw new LinkException(
+                    "cannot rewrite Kafka frames on clients' links; run it with --toxiproxy embedded", e);
+        }
+    }
 
     /** Where the link listens and leads, with the port that was really taken. */
     public LinkEndpoint endpoint(LinkId id) {

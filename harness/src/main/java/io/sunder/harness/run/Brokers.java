@@ -1,8 +1,8 @@
 package io.sunder.harness.run;
 
-import io.sunder.harness.target.NodePlace.Purpose;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.NodePlace.Purpose;
 import io.sunder.workloads.client.BrokerConnection;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.time.Duration;
@@ -29,8 +29,16 @@ record Brokers(SortedMap<Integer, BrokerEndpoint> endpoints, List<Integer> ownId
                 .filter(Node::isBroker)
                 .forEach(broker -> endpoints.put(
                         broker.id(), new BrokerEndpoint(cluster.directAddress(broker.id()), cluster.security())));
-        boolean onLinks = cluster.target().file().filter(file -> !file.topology(1, 1).listens(Node.broker(1), Purpose.DIRECT)).isPresent();
-return new Brokers(endpoints, cluster.ownIds(), onLinks ? cluster.bootstrapServers() : endpoints.values().stream().map(Object::toString).collect(Collectors.joining(",")));
+        boolean onLinks = cluster.target()
+                .file()
+                .filter(file -> !file.topology(1, 1).listens(Node.broker(1), Purpose.DIRECT))
+                .isPresent();
+        return new Brokers(
+                endpoints,
+                cluster.ownIds(),
+                onLinks
+                        ? cluster.bootstrapServers()
+                        : endpoints.values().stream().map(Object::toString).collect(Collectors.joining(",")));
     }
 
     List<Integer> numbers() {
@@ -42,15 +50,15 @@ return new Brokers(endpoints, cluster.ownIds(), onLinks ? cluster.bootstrapServe
     }
 
     /** Empty for nobody known. Stateless brokers may all have one id; it means the first, or their answers would look like elections. */
-OptionalInt number(int ownId) { int number = ownIds.indexOf(ownId) + 1;
+    OptionalInt number(int ownId) {
+        int number = ownIds.indexOf(ownId) + 1;
         return number == 0 ? OptionalInt.empty() : OptionalInt.of(number);
     }
 
     /** For an admin client. */
     Map<String, Object> clientProperties() {
         Map<String, Object> properties = new HashMap<>(endpoints.get(1).security());
-        properties.put(
-                "bootstrap.servers", servers);
+        properties.put("bootstrap.servers", servers);
         return properties;
     }
 

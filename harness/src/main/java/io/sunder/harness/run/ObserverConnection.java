@@ -1,6 +1,5 @@
 package io.sunder.harness.run;
 
-import java.util.Set;
 import io.sunder.harness.run.ClusterView.PartitionView;
 import io.sunder.workloads.client.BrokerConnection;
 import java.io.Closeable;
@@ -40,12 +39,12 @@ final class ObserverConnection implements Closeable {
     private static final short FETCH_VERSION = 11;
 
     private final Brokers brokers;
-    
+
     private final BrokerConnection connection;
 
     ObserverConnection(Brokers brokers, int broker, Duration deadline) {
         this.brokers = brokers;
-        
+
         this.connection = brokers.connect(broker, deadline);
     }
 

@@ -1,6 +1,5 @@
 package io.sunder.harness.run;
 
-import io.sunder.workloads.client.BrokerConnection;
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.AttachedCluster;
 import io.sunder.harness.cluster.BrokerCluster;
@@ -24,6 +23,7 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.WholeFile;
 import io.sunder.histories.history.IoReason;
+import io.sunder.workloads.client.BrokerConnection;
 import io.sunder.workloads.client.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,7 +64,8 @@ final class TestBed implements AutoCloseable {
                 throw new Interruption.StoppedException();
             }
             bed.start(settings, directory, console, stop, clock);
-            bed.admitNewClients(console);bed.setFeatures(settings.scenario().cluster().features());
+            bed.admitNewClients(console);
+            bed.setFeatures(settings.scenario().cluster().features());
             return bed;
         } catch (RuntimeException e) {
             try {
@@ -179,15 +180,16 @@ final class TestBed implements AutoCloseable {
     }
 
     private void admitNewClients(Console console) {
- try (BrokerConnection broker = brokers().connect(1, Duration.ofSeconds(10))) {
-  if (cluster.target().jvm().isEmpty() && broker.hangsUpOnNewClients()) {
-   console.say("note      the target hangs up on the newest ApiVersions request, against KIP-511" + (mesh.links().isEmpty() ? "" : "; the links pass it on in an older version"));
-   mesh.greetInAnOldVersion();
-  }
- }
-}
+        try (BrokerConnection broker = brokers().connect(1, Duration.ofSeconds(10))) {
+            if (cluster.target().jvm().isEmpty() && broker.hangsUpOnNewClients()) {
+                console.say("note      the target hangs up on the newest ApiVersions request, against KIP-511"
+                        + (mesh.links().isEmpty() ? "" : "; the links pass it on in an older version"));
+                mesh.greetInAnOldVersion();
+            }
+        }
+    }
 
-private void setFeatures(Map<String, Integer> levels) {
+    private void setFeatures(Map<String, Integer> levels) {
         if (levels.isEmpty()) {
             return;
         }

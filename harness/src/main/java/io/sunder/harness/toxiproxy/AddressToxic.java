@@ -1,7 +1,5 @@
 package io.sunder.harness.toxiproxy;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.sunder.harness.toxiproxy.Conversation.RequestHead;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -32,8 +30,11 @@ record AddressToxic(String addresses) implements Toxic.Attributes {
     @Override
     public FlowStage stage(Flow flow, ToxicMeter meter) {
         Map<Integer, RequestHead> answered = new HashMap<>();
-flow.conversation().onAnswer(request -> answered.put(request.correlationId(), request));
-return new RewritingStage(flow.conversation(), frame -> { RequestHead request = answered.remove(frame.getInt(Integer.BYTES)); return request == null ? frame : rewritten(request, frame); });
+        flow.conversation().onAnswer(request -> answered.put(request.correlationId(), request));
+        return new RewritingStage(flow.conversation(), frame -> {
+            RequestHead request = answered.remove(frame.getInt(Integer.BYTES));
+            return request == null ? frame : rewritten(request, frame);
+        });
     }
 
     /** A response with its length; the same one if it has no address to rewrite, or kafka-clients can't read it. */
@@ -110,5 +111,4 @@ return new RewritingStage(flow.conversation(), frame -> { RequestHead request = 
         }
         return false;
     }
-
 }

@@ -41,7 +41,7 @@ class ScenarioLibraryTest {
                             .matcher(Files.readString(file))
                             .results()
                             .filter(example -> !example.group(1).contains("\nports:")) // a target file
-.forEach(example -> examples.add(example.group(1)));
+                            .forEach(example -> examples.add(example.group(1)));
                 }
             }
         }

@@ -44,7 +44,17 @@ class TargetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "kafka:", "kafka:../4", "pulsar", "Kafka", "bootstrap:", "bootstrap:host", "bootstrap:host:99999"})
+    @ValueSource(
+            strings = {
+                "",
+                "kafka:",
+                "kafka:../4",
+                "pulsar",
+                "Kafka",
+                "bootstrap:",
+                "bootstrap:host",
+                "bootstrap:host:99999"
+            })
     void anythingElseIsRefused(String text) {
         assertThrows(IllegalArgumentException.class, () -> Target.parse(text));
     }

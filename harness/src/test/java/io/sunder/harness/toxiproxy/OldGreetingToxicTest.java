@@ -1,26 +1,42 @@
 package io.sunder.harness.toxiproxy;
 
-import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.requests.ApiVersionsRequest;
-import org.apache.kafka.common.message.ApiVersionsResponseData;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
+
 class OldGreetingToxicTest {
- private static ByteBuffer frame(AbstractRequest request) { return ErrorAnswer.framed(request.serializeWithHeader(new RequestHeader(request.apiKey(), request.version(), "me", 7))); }
+    private static ByteBuffer frame(AbstractRequest request) {
+        return ErrorAnswer.framed(
+                request.serializeWithHeader(new RequestHeader(request.apiKey(), request.version(), "me", 7)));
+    }
 
- @Test void onlyANewGreetingIsChanged() {
-  assertEquals(new RequestHeader(ApiKeys.API_VERSIONS, (short) 3, "me", 7), RequestHeader.parse(OldGreetingToxic.older(frame(new ApiVersionsRequest.Builder().build())).position(Integer.BYTES)));
-  for (ByteBuffer other : List.of(frame(new ApiVersionsRequest.Builder((short) 0).build()), frame(MetadataRequest.Builder.allTopics().build()))) { assertSame(other, OldGreetingToxic.older(other)); }
- }
+    @Test
+    void onlyANewGreetingIsChanged() {
+        assertEquals(
+                new RequestHeader(ApiKeys.API_VERSIONS, (short) 3, "me", 7),
+                RequestHeader.parse(OldGreetingToxic.older(frame(new ApiVersionsRequest.Builder().build()))
+                        .position(Integer.BYTES)));
+        for (ByteBuffer other : List.of(
+                frame(new ApiVersionsRequest.Builder((short) 0).build()),
+                frame(MetadataRequest.Builder.allTopics().build()))) {
+            assertSame(other, OldGreetingToxic.older(other));
+        }
+    }
 
- /** The answer is not rewritten, which a later kafka-clients may make necessary. */
- @Test void theAnswerHasTheFormThatTheNewestClientExpects() {
-  assertSame(ApiVersionsResponseData.SCHEMAS[3], ApiVersionsResponseData.SCHEMAS[ApiKeys.API_VERSIONS.latestVersion()]);
- }
+    /** The answer is not rewritten, which a later kafka-clients may make necessary. */
+    @Test
+    void theAnswerHasTheFormThatTheNewestClientExpects() {
+        assertSame(
+                ApiVersionsResponseData.SCHEMAS[3],
+                ApiVersionsResponseData.SCHEMAS[ApiKeys.API_VERSIONS.latestVersion()]);
+    }
 }

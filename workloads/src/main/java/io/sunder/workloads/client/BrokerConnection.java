@@ -1,11 +1,11 @@
 package io.sunder.workloads.client;
 
-import java.net.SocketException;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -107,15 +107,28 @@ public final class BrokerConnection implements Closeable {
     }
 
     /** Whether it hangs up on the first request of this kafka-clients, although it answers an older one. */
-public boolean hangsUpOnNewClients() {
-// As on a client's second connection, when it knows whom it expects.
-var greeting = new ApiVersionsRequest.Builder(); greeting.setClusterId("any-cluster"); greeting.setNodeId(1);
- try { return connected(open -> {
-   try { exchange(open, greeting.build()); return false; } catch (EOFException | SocketException e) { return true; } });
- } catch (IOException e) { return false; } finally { close(); }
-}
+    public boolean hangsUpOnNewClients() {
+        // As on a client's second connection, when it knows whom it expects.
+        var greeting = new ApiVersionsRequest.Builder();
+        greeting.setClusterId("any-cluster");
+        greeting.setNodeId(1);
+        try {
+            return connected(open -> {
+                try {
+                    exchange(open, greeting.build());
+                    return false;
+                } catch (EOFException | SocketException e) {
+                    return true;
+                }
+            });
+        } catch (IOException e) {
+            return false;
+        } finally {
+            close();
+        }
+    }
 
-private interface Talk<T> {
+    private interface Talk<T> {
         T on(KafkaChannel open) throws IOException;
     }
 

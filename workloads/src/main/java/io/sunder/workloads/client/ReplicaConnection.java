@@ -131,8 +131,11 @@ public class ReplicaConnection implements Closeable {
         List<BatchEpoch> epochs = new ArrayList<>();
         long next = asked;
         for (RecordBatch batch : FetchResponse.recordsOrFail(answer).batches()) {
-            if (!epochs.isEmpty() && batch.baseOffset() < next) { throw new IOException("an answer whose batches go back from offset " + next + " to " + batch.baseOffset()); }
-epochs.add(new BatchEpoch(batch.partitionLeaderEpoch(), batch.baseOffset()));
+            if (!epochs.isEmpty() && batch.baseOffset() < next) {
+                throw new IOException(
+                        "an answer whose batches go back from offset " + next + " to " + batch.baseOffset());
+            }
+            epochs.add(new BatchEpoch(batch.partitionLeaderEpoch(), batch.baseOffset()));
             next = batch.nextOffset();
             if (!batch.isControlBatch()) {
                 for (Record message : batch) {

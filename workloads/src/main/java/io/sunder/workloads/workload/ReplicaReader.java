@@ -204,7 +204,7 @@ final class ReplicaReader implements Runnable {
         OptionalInt epoch = epochBefore;
         for (BatchEpoch batch : part.epochs()) {
             // A broker without leader epochs leaves the producer's -1 in its batches.
-if (batch.epoch() >= 0 && batch.start() < below && !epoch.equals(OptionalInt.of(batch.epoch()))) {
+            if (batch.epoch() >= 0 && batch.start() < below && !epoch.equals(OptionalInt.of(batch.epoch()))) {
                 read.epoch(batch.epoch(), batch.start());
                 epoch = OptionalInt.of(batch.epoch());
             }

@@ -52,7 +52,7 @@ class ReplicaConnectionTest {
     private final BlockingQueue<FetchRequest> asked = new LinkedBlockingQueue<>();
     private volatile Optional<FetchResponseData.PartitionData> answer = Optional.empty();
     private volatile short newestFetch = 17;
-private ServerSocket server;
+    private ServerSocket server;
 
     @BeforeEach
     void open() throws IOException {
@@ -88,23 +88,38 @@ private ServerSocket server;
             assertEquals(6, part.next());
         }
         FetchRequest request = asked.remove();
-        
+
         assertEquals(-1, request.replicaId());
         assertEquals("rack-b", request.rackId());
         assertEquals(0, request.maxWait());
         assertEquals(5, request.data().topics().get(0).partitions().get(0).fetchOffset());
     }
 
-    @Test void speaksAVersionThatTheBrokerKnows() throws IOException { newestFetch = 6; answer = Optional.of(data(Errors.NONE));
-try (ReplicaConnection connection = connection()) { connection.fetch(ORDERS, 0); }
-assertEquals(6, asked.remove().version()); }
+    @Test
+    void speaksAVersionThatTheBrokerKnows() throws IOException {
+        newestFetch = 6;
+        answer = Optional.of(data(Errors.NONE));
+        try (ReplicaConnection connection = connection()) {
+            connection.fetch(ORDERS, 0);
+        }
+        assertEquals(6, asked.remove().version());
+    }
 
-@Test void batchesThatGoBackFailTheReadAndNotTheRun() {
-ByteBuffer batch = MemoryRecords.withRecords(4L, Compression.NONE, new SimpleRecord(new byte[] {1})).buffer();
-answer = Optional.of(data(Errors.NONE).setRecords(MemoryRecords.readableRecords(ByteBuffer.allocate(1000).put(batch.duplicate()).put(batch).flip())));
-try (ReplicaConnection connection = connection()) { assertThrows(IOException.class, () -> connection.fetch(ORDERS, 0)); } }
+    @Test
+    void batchesThatGoBackFailTheReadAndNotTheRun() {
+        ByteBuffer batch = MemoryRecords.withRecords(4L, Compression.NONE, new SimpleRecord(new byte[] {1}))
+                .buffer();
+        answer = Optional.of(data(Errors.NONE)
+                .setRecords(MemoryRecords.readableRecords(ByteBuffer.allocate(1000)
+                        .put(batch.duplicate())
+                        .put(batch)
+                        .flip())));
+        try (ReplicaConnection connection = connection()) {
+            assertThrows(IOException.class, () -> connection.fetch(ORDERS, 0));
+        }
+    }
 
-@Test
+    @Test
     void aRefusalSaysWhetherTheOffsetIsOutOfRange() throws IOException {
         try (ReplicaConnection connection = connection()) {
             answer = Optional.of(data(Errors.OFFSET_OUT_OF_RANGE));
