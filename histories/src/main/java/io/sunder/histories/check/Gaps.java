@@ -1,6 +1,7 @@
 package io.sunder.histories.check;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Where readers of one key passed over offsets: between two records of one poll, between two polls, or between the
@@ -20,26 +21,23 @@ public final class Gaps {
         FROM_BEGINNING
     }
 
-    private int size;
-    private long[] from = new long[4];
-    private long[] to = new long[4];
-    private long[] process = new long[4];
-    private long[] before = new long[4];
-    private long[] began = new long[4];
-    private long[] completed = new long[4];
-    private Kind[] kind = new Kind[4];
+    private final LongColumn from = new LongColumn();
+    private final LongColumn to = new LongColumn();
+    private final LongColumn process = new LongColumn();
+    private final LongColumn before = new LongColumn();
+    private final LongColumn began = new LongColumn();
+    private final LongColumn completed = new LongColumn();
+    private final List<Kind> kind = new ArrayList<>();
 
     void add(Kind gapKind, long reader, long fromOffset, long toOffset, long beforeEvent, long beganAt, long event) {
-        if (size == from.length) {
-            grow(2 * size);
-        }
-        from[size] = fromOffset;
-        to[size] = toOffset;
-        process[size] = reader;
-        before[size] = beforeEvent;
-        began[size] = beganAt;
-        completed[size] = event;
-        kind[size++] = gapKind;
+
+        from.add(fromOffset);
+        to.add(toOffset);
+        process.add(reader);
+        before.add(beforeEvent);
+        began.add(beganAt);
+        completed.add(event);
+        kind.add(gapKind);
     }
 
     /**
@@ -47,59 +45,49 @@ public final class Gaps {
      * gap becomes the two that are left. That it came back has a finding of its own.
      */
     void filled(long reader, long event, long offset) {
-        for (int gap = size - 1; gap >= 0 && completed[gap] == event && process[gap] == reader; gap--) {
-            if (from[gap] < offset && offset < to[gap]) {
-                add(Kind.WITHIN_POLL, reader, offset, to[gap], event, began[gap], event);
-                to[gap] = offset;
+        for (int gap = size() - 1; gap >= 0 && completed.get(gap) == event && process.get(gap) == reader; gap--) {
+            if (from.get(gap) < offset && offset < to.get(gap)) {
+                add(Kind.WITHIN_POLL, reader, offset, to.get(gap), event, began.get(gap), event);
+                to.set(gap, offset);
                 return;
             }
         }
     }
 
-    private void grow(int capacity) {
-        from = Arrays.copyOf(from, capacity);
-        to = Arrays.copyOf(to, capacity);
-        process = Arrays.copyOf(process, capacity);
-        before = Arrays.copyOf(before, capacity);
-        began = Arrays.copyOf(began, capacity);
-        completed = Arrays.copyOf(completed, capacity);
-        kind = Arrays.copyOf(kind, capacity);
-    }
-
     public int size() {
-        return size;
+        return kind.size();
     }
 
     /** The offset read before the gap; -1 from the beginning. */
     public long from(int gap) {
-        return from[gap];
+        return from.get(gap);
     }
 
     /** The offset read after the gap. */
     public long to(int gap) {
-        return to[gap];
+        return to.get(gap);
     }
 
     public long process(int gap) {
-        return process[gap];
+        return process.get(gap);
     }
 
     /** The event that read {@link #from}, or the assignment that went to the beginning. */
     public long before(int gap) {
-        return before[gap];
+        return before.get(gap);
     }
 
     /** The assignment with which the reader had gone to the beginning, {@link Records#NONE} if it had not. */
     public long began(int gap) {
-        return began[gap];
+        return began.get(gap);
     }
 
     /** The event that read {@link #to}. */
     public long completed(int gap) {
-        return completed[gap];
+        return completed.get(gap);
     }
 
     public Kind kind(int gap) {
-        return kind[gap];
+        return kind.get(gap);
     }
 }
