@@ -6,6 +6,7 @@ import io.sunder.histories.selftest.CheckBench;
 import io.sunder.histories.selftest.RecorderBench;
 import io.sunder.workloads.client.Clock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code sunder bench}: measures Sunder's own parts. Each comparison is made within one run. */
@@ -156,6 +158,28 @@ final class BenchCommand {
             throw new CommandLine.ParameterException(
                     spec.commandLine().getSubcommands().get("check"), e.getMessage());
         }
+        return ExitCode.VALID;
+    }
+
+    @Command(
+            name = "history",
+            mixinStandardHelpOptions = true,
+            description = "Writes the valid history that 'bench check' measures, for measurements of your own.")
+    int history(
+            @Option(
+                            names = "--events",
+                            paramLabel = "N",
+                            converter = Converters.Count.class,
+                            defaultValue = "1M",
+                            description = "Its size (default: ${DEFAULT-VALUE}).")
+                    long events,
+            @Parameters(paramLabel = "FILE", description = "Where to; compressed if it ends with .zst or .gz.")
+                    Path file) {
+        if (Files.isRegularFile(file)) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine().getSubcommands().get("history"), file + " exists already");
+        }
+        CheckBench.BenchHistory.write(file, events);
         return ExitCode.VALID;
     }
 }

@@ -3,12 +3,16 @@ package io.sunder.harness.cli;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption;
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.Turns;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistorySource;
+import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.VerdictText;
 import io.sunder.workloads.client.Clock;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -64,6 +69,18 @@ final class CheckCommand implements Callable<Integer> {
             paramLabel = "N",
             description = "Show N findings of each kind; 0 shows all (default: 3, with --json 10).")
     private Optional<Integer> limit = Optional.empty();
+
+    @Option(
+            names = "--in-turns",
+            description =
+                    "For a history that is too large for the memory: check some partitions at a time. The verdict is the same. A file is also checked this way after the memory has run out.")
+    private boolean inTurns;
+
+    @Option(
+            names = "--scratch",
+            paramLabel = "DIR",
+            description = "Folder for the temporary file of a check in turns (default: the system's).")
+    private Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
 
     @Option(
             names = "--follow",
@@ -127,6 +144,8 @@ final class CheckCommand implements Callable<Integer> {
             wrong = "standard input can be read only once";
         } else if (follow && (files.size() > 1 || isStandardInput(files.get(0)))) {
             wrong = "--follow takes one file";
+        } else if (follow && inTurns) {
+            wrong = "--follow can't check in turns";
         } else if (limit.filter(asked -> asked < 0).isPresent()) {
             wrong = "--limit must not be negative";
         } else if (!follow && (untilComplete || idleTimeout.isPresent())) {
@@ -142,22 +161,43 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     /** One file's verdict or error; the other files are worth a verdict all the same. */
-    private int check(Path file) {
+    private int check(Path file) throws InterruptedException {
         HistorySource source = isStandardInput(file) ? HistorySource.standardInput(System.in) : HistorySource.of(file);
         try {
-            Verdict verdict = HistoryCheck.check(source, mostExamples());
+            Verdict verdict = verdict(source);
             System.out.println(rendered(verdict));
             return ExitCode.of(verdict.outcome());
         } catch (HistoryException e) {
             return failed(source, e.getMessage(), ExitCode.USAGE);
+        } catch (IOException e) {
+            return failed(
+                    source,
+                    "can't write to " + scratch + ": " + IoReason.of(e) + "; name another folder with --scratch",
+                    ExitCode.HARNESS);
         } catch (RuntimeException e) {
             return failed(source, source.where() + ": unexpected error: " + e, ExitCode.HARNESS);
         } catch (OutOfMemoryError e) {
             return failed(
                     source,
-                    source.where() + ": out of memory; give more with SUNDER_JAVA_OPTIONS=-Xmx4g",
+                    source.where() + ": out of memory; give more with SUNDER_JAVA_OPTIONS=-Xmx4g"
+                            + (inTurns || Files.isRegularFile(file) ? "" : ", or try --in-turns"),
                     ExitCode.HARNESS);
         }
+    }
+
+    private Verdict verdict(HistorySource source) throws IOException, InterruptedException {
+        Consumer<String> progress = line -> System.err.println("sunder: " + source.where() + ": " + line);
+        if (!inTurns) {
+            try {
+                return HistoryCheck.check(source, mostExamples());
+            } catch (OutOfMemoryError e) {
+                if (source.file().filter(Files::isRegularFile).isEmpty()) {
+                    throw e; // a pipe can't be read again
+                }
+                progress.accept("too large for the memory; starting again with --in-turns");
+            }
+        }
+        return Turns.check(source, mostExamples(), scratch, Runtime.getRuntime().maxMemory() / 2, progress);
     }
 
     private int mostExamples() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -14,6 +15,8 @@ import java.util.stream.IntStream;
  * All checkers, and which finding comes before which. A checker of a key is a function: it reads what was collected about the
  * key and returns what it found. What it explains, those behind it leave out; see {@link Explained}. The checkers of
  * transactions look across keys, after all that is wrong with single records is known.
+ *
+ * <p>A checker that looks into another key must find there what it needs in {@link Turns}, too.
  *
  * <p>A checker that crashes makes the verdict unknown, never valid, and does not keep the others from running.
  */
@@ -63,6 +66,15 @@ final class Checkers {
      * @param reports makes empty reports
      */
     static Result run(HistoryIndex history, Supplier<Report> reports) {
+        return run(history, reports, key -> true, true);
+    }
+
+    /**
+     * The same on some keys.
+     *
+     * @param transactions whether all keys that transactions touch are among them; else none is
+     */
+    static Result run(HistoryIndex history, Supplier<Report> reports, IntPredicate keys, boolean transactions) {
         KeyCheck.Scope scope =
                 new KeyCheck.Scope(history, new ClusterContext(history), new TornTransactions(history), reports);
         List<Explained> explained = IntStream.range(0, history.keys())
@@ -70,6 +82,7 @@ final class Checkers {
                 .toList();
         Checkers checkers = new Checkers(scope, explained);
         List<KeyResult> results = IntStream.range(0, history.keys())
+                .filter(keys)
                 .parallel()
                 .mapToObj(checkers::ofKey)
                 .toList();
@@ -80,7 +93,7 @@ final class Checkers {
             missing.addAll(result.missing);
             checkers.crashes.addAll(result.crashes);
         }
-        if (history.transactions().any()) {
+        if (transactions && history.transactions().any()) {
             checkers.acrossKeys(missing, report);
         }
         return new Result(report, explained, checkers.crashes);

@@ -125,24 +125,23 @@ public final class HistoryCheck {
     }
 
     private static Verdict verdict(String name, HistoryIndex history, Checkers.Result checked) {
-        List<Findings> findings = checked.report().findings(history);
-        List<SilentGroup> silent = SilentGroup.of(history, checked.explained());
+        return verdict(name, history, CheckedKeys.of(history, checked, key -> true));
+    }
+
+    /** Needs no record of the history, only what its keys have in common. */
+    static Verdict verdict(String name, HistoryIndex history, CheckedKeys checked) {
+        List<Findings> findings = checked.findings();
         List<String> unknown = new ArrayList<>(checked.crashes());
-        unknown.addAll(UnknownReasons.of(history, findings));
-        silent.forEach(group -> unknown.add(group.words()));
-        long limitMs = history.header()
-                .map(header -> header.expectations().unavailableLimitMs().orElse(DEFAULT_LIMIT_MS))
-                .orElse(DEFAULT_LIMIT_MS);
+        unknown.addAll(UnknownReasons.of(history, checked));
         Map<String, Availability> availability = new LinkedHashMap<>();
-        for (int key = 0; key < history.keys(); key++) {
-            SendWindows windows = history.key(key).windows();
-            if (windows.attempted()) {
-                availability.put(
-                        history.key(key).name(),
-                        windows.availability(limitMs, history.faults().standstills()));
+        checked.keys().forEach(key -> key.availability().ifPresent(found -> availability.put(key.name(), found)));
+        for (SilentGroup group : SilentGroup.of(history)) {
+            long waiting = checked.waitingFor(group);
+            if (waiting > 0) {
+                unknown.add(group.words(waiting));
+                availability.put(group.name(), group.availability());
             }
         }
-        silent.forEach(group -> availability.put(group.name(), group.availability()));
         return new Verdict(
                 outcome(findings, unknown),
                 name,
@@ -154,8 +153,14 @@ public final class HistoryCheck {
                 unknown,
                 history.faults().all().stream().map(RecordedFault::summary).toList(),
                 availability,
-                limitMs,
+                unavailableLimitMs(history),
                 warnings(history));
+    }
+
+    static long unavailableLimitMs(HistoryIndex history) {
+        return history.header()
+                .map(header -> header.expectations().unavailableLimitMs().orElse(DEFAULT_LIMIT_MS))
+                .orElse(DEFAULT_LIMIT_MS);
     }
 
     private static List<String> warnings(HistoryIndex history) {

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Everything that the checkers know of a history, collected in one pass over it: each event goes to whoever keeps something of
@@ -57,8 +58,13 @@ public final class HistoryIndex implements HistoryVisitor {
 
     /** Reads a history; throws {@link io.sunder.histories.history.HistoryException} if it can't. */
     public static HistoryIndex of(HistorySource source) {
+        return of(index -> HistoryReader.read(source, index.keys, index.values, index));
+    }
+
+    /** @param reading hands all events to the index that it gets */
+    static HistoryIndex of(Function<HistoryIndex, ReadSummary> reading) {
         HistoryIndex index = new HistoryIndex();
-        index.summary = HistoryReader.read(source, index.keys, index.values, index);
+        index.summary = reading.apply(index);
         index.leaders.odd().forEach(key -> index.key(index.keys.id(key)));
         index.byKey.forEach(key -> key.windows().end(index.times.lastTime()));
         return index;
@@ -93,6 +99,10 @@ public final class HistoryIndex implements HistoryVisitor {
 
     private void invokedSend(Event event, int i, int transaction, OpenOperation operation) {
         KeyIndex key = key(event.sendKey(i));
+        if (event.sendValue(i) == Event.LEFT_OUT) {
+            operation.note(event.sendKey(i), Records.NONE, Records.NONE);
+            return;
+        }
         int row = key.invoked(event, i, transaction, !acksClaimed);
         if (row == Records.NONE) {
             throw new MalformedEventException("value " + values.text(event.sendValue(i)) + " was sent to " + key.name()
@@ -125,13 +135,16 @@ public final class HistoryIndex implements HistoryVisitor {
     }
 
     private void completedSends(Event event, OpenOperation operation) {
+        acknowledged += event.type() == EventType.OK ? operation.notes() : 0;
         for (int note = 0; note < operation.notes(); note++) {
             KeyIndex key = key(operation.key(note));
             int row = operation.row(note);
+            if (row == Records.NONE) {
+                continue; // its key has another turn
+            }
             if (event.type() == EventType.OK) {
                 long offset = offsetOf(event, note, key.records().value(row), operation.key(note));
                 key.acknowledged(row, offset, operation.mark(note), event);
-                acknowledged++;
             } else {
                 key.notAcknowledged(row, event);
                 claimed(key.records(), row, event, note, operation);

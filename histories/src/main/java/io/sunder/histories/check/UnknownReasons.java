@@ -35,7 +35,7 @@ final class UnknownReasons {
         this.history = history;
     }
 
-    static List<String> of(HistoryIndex history, List<Findings> findings) {
+    static List<String> of(HistoryIndex history, CheckedKeys checked) {
         if (!history.faults().neverReady().isEmpty()) {
             // That nothing was sent or read follows from it.
             return new ArrayList<>(history.faults().neverReady());
@@ -46,10 +46,10 @@ final class UnknownReasons {
         unknown.traffic();
         unknown.faults();
         if (history.header().map(header -> header.expectations().finalRead()).orElse(false)) {
-            unknown.finalRead();
+            unknown.finalRead(checked);
         }
-        unknown.shortRereads();
-        unknown.unseen(findings);
+        checked.keys().forEach(key -> key.shortReread().ifPresent(unknown.reasons::add));
+        unknown.unseen(checked.findings());
         return unknown.reasons;
     }
 
@@ -111,42 +111,37 @@ final class UnknownReasons {
         }
     }
 
-    private void finalRead() {
+    private void finalRead(CheckedKeys checked) {
         if (!history.finalReads().attempted()) {
             reasons.add("there is no final read: no process asked for end offsets after the last fault was healed and"
                     + " then read from the beginning");
             return;
         }
-        for (int key = 0; key < history.keys(); key++) {
-            KeyIndex keyScan = history.key(key);
-            if (history.leaders().goneSince(keyScan.name()).isPresent()) {
-                continue; // nobody can read it, and that is a loss
-            }
-            Optional<KeyFinalRead> read = history.finalRead(key);
-            if (read.isEmpty()) {
-                if (keyScan.records().size() > 0) {
-                    reasons.add("final read incomplete: " + keyScan.name() + " was left out");
-                }
-            } else if (!read.get().complete()) {
-                reasons.add("final read incomplete: " + keyScan.name() + " reached "
-                        + read.get().reached() + " of " + read.get().wanted());
-            }
+        checked.keys().forEach(key -> key.incompleteRead().ifPresent(reasons::add));
+    }
+
+    static Optional<String> incompleteRead(HistoryIndex history, int key) {
+        String name = history.key(key).name();
+        if (history.leaders().goneSince(name).isPresent()) {
+            return Optional.empty(); // nobody can read it, and that is a loss
         }
+        Optional<KeyFinalRead> finalRead = history.finalRead(key);
+        if (finalRead.isEmpty() && history.key(key).records().size() > 0) {
+            return Optional.of("final read incomplete: " + name + " was left out");
+        }
+        return finalRead
+                .filter(read -> !read.complete())
+                .map(read -> "final read incomplete: " + name + " reached " + read.reached() + " of " + read.wanted());
     }
 
     /**
      * Somebody read a key again from its beginning, came to an end, and had not met what was read beyond before.
      * Without end offsets nobody knows whether it is gone or not visible for now.
      */
-    private void shortRereads() {
-        for (int key = 0; key < history.keys(); key++) {
-            if (history.finalRead(key).filter(KeyFinalRead::complete).isEmpty()) {
-                shortReread(key);
-            }
+    static Optional<String> shortReread(HistoryIndex history, int key) {
+        if (history.finalRead(key).filter(KeyFinalRead::complete).isPresent()) {
+            return Optional.empty();
         }
-    }
-
-    private void shortReread(int key) {
         Records records = history.key(key).records();
         for (FinalReads.Reread reread : history.rereads()) {
             long farthest = reread.farthest().applyAsLong(key);
@@ -156,13 +151,13 @@ final class UnknownReasons {
                 missed = before && records.offset(row) > farthest ? row : Records.NONE;
             }
             if (missed != Records.NONE) {
-                reasons.add("process " + reread.process() + " read "
+                return Optional.of("process " + reread.process() + " read "
                         + history.key(key).name()
                         + " again from the beginning and came to its end at offset " + farthest + " (event "
                         + reread.emptySince() + "), though offset " + records.offset(missed) + " had been read before");
-                return;
             }
         }
+        return Optional.empty();
     }
 
     private void unseen(List<Findings> findings) {
@@ -178,22 +173,19 @@ final class UnknownReasons {
     }
 
     /**
-     * A group whose members polled until the end and received nothing any more, though the faults were healed and records waited.
-     * That breaks no promise of safety, and nobody can call it valid.
+     * A group whose members polled until the end and received nothing any more, though the faults were healed.
+     * That breaks no promise of safety, but if records waited nobody can call it valid.
      *
-     * @param name {@code group sunder}
      * @param from when it was last served, or the last fault was healed, nanoseconds since start
      * @param to when a member polled for the last time
-     * @param waiting number of records behind the group's position
      */
-    record SilentGroup(String name, long from, long to, long waiting) {
+    record SilentGroup(ObservedGroup group, long from, long to) {
         /** A group may need so long to come together again. */
         private static final long SILENCE_NANOS = 10_000_000_000L;
 
         private static final long NANOS_PER_MS = 1_000_000;
 
-        /** @param explained for each key which records are gone */
-        static List<SilentGroup> of(HistoryIndex history, List<Explained> explained) {
+        static List<SilentGroup> of(HistoryIndex history) {
             List<RecordedFault> faults = history.faults().all();
             if (history.groups().all().isEmpty()
                     || faults.stream().anyMatch(fault -> fault.endTime().isEmpty())) {
@@ -204,40 +196,27 @@ final class UnknownReasons {
                     .max()
                     .orElse(0);
             return history.groups().all().stream()
-                    .map(group -> of(history, explained, group, healed))
-                    .flatMap(Optional::stream)
+                    .map(group -> new SilentGroup(group, Math.max(healed, group.servedUntil()), group.lastPollTime()))
+                    .filter(silent -> silent.to - silent.from >= SILENCE_NANOS)
                     .toList();
         }
 
-        private static Optional<SilentGroup> of(
-                HistoryIndex history, List<Explained> explained, ObservedGroup group, long healed) {
-            long from = Math.max(healed, group.servedUntil());
-            long to = group.lastPollTime();
-            if (to - from < SILENCE_NANOS) {
-                return Optional.empty();
-            }
-            long waiting = 0;
-            for (int key = 0; key < history.keys(); key++) {
-                if (group.reads(history.key(key).name(), key)) {
-                    waiting += waiting(history, key, explained.get(key), group.progress(key), from, to - SILENCE_NANOS);
-                }
-            }
-            return waiting == 0 ? Optional.empty() : Optional.of(new SilentGroup(group.words(), from, to, waiting));
+        /** {@code group sunder}. */
+        String name() {
+            return group.words();
         }
 
         /**
          * Records that were there in time and that the group has not come to. Where it would begin anew, older ones may not
          * count.
          */
-        private static long waiting(
-                HistoryIndex history,
-                int key,
-                Explained explained,
-                Optional<GroupProgress> progress,
-                long from,
-                long inTime) {
+        long waiting(HistoryIndex history, int key, Explained explained) {
+            if (!group.reads(history.key(key).name(), key)) {
+                return 0;
+            }
+            long inTime = to - SILENCE_NANOS;
             Records records = history.key(key).records();
-            long reached = progress.map(GroupProgress::reached).orElse(Event.UNKNOWN_OFFSET);
+            long reached = group.progress(key).map(GroupProgress::reached).orElse(Event.UNKNOWN_OFFSET);
             long count = 0;
             for (int row = 0; row < records.size(); row++) {
                 boolean behind = reached == Event.UNKNOWN_OFFSET
@@ -255,11 +234,11 @@ final class UnknownReasons {
         }
 
         /** {@code group sunder received nothing for the last 18 s though 3,420 records waited}. */
-        String words() {
+        String words(long waiting) {
             return String.format(
                     Locale.ROOT,
                     "%s received nothing for the last %d s though %,d records waited",
-                    name,
+                    name(),
                     (to - from) / (1000 * NANOS_PER_MS),
                     waiting);
         }

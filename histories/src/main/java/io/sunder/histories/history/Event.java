@@ -10,7 +10,7 @@ import tools.jackson.databind.node.MissingNode;
 /**
  * One event, in a form that the reader fills anew for each row: whoever wants to keep something copies it. Micro-operations
  * lie flat: {@link #sends()} sends, and {@link #groups()} groups of polled records, each of one key. Keys and values are
- * numbers of {@link Keys} and {@link ValueNumbers}.
+ * numbers of {@link Keys} and {@link ValueNumbers}. A new field is also packed by {@link HistoryPacker}.
  */
 public final class Event {
     /** Where an acknowledged send came back without an offset. */
@@ -27,6 +27,9 @@ public final class Event {
     public static final long NO_RECORD_KEY = Long.MAX_VALUE;
     /** {@link #endOffset} of a key that a rebalance took from a member. */
     public static final long TAKEN_AWAY = -2;
+
+    /** {@link #sendValue} where a {@link PackedHistory} is replayed for other keys; no value has this number. */
+    public static final long LEFT_OUT = Long.MIN_VALUE / 2 - 1;
 
     private static final long[] NONE_TOLD = {};
     private static final int FIRST_RECORDS = 16;
@@ -339,9 +342,12 @@ public final class Event {
 
     /** Closes a group over the records added since the last one; none if there are none. */
     void endGroup(int key) {
-        if (records == (groups == 0 ? 0 : groupEnds[groups - 1])) {
-            return;
+        if (records > groupStart(groups)) {
+            addGroup(key);
         }
+    }
+
+    void addGroup(int key) {
         if (groups == groupKeys.length) {
             groupKeys = Arrays.copyOf(groupKeys, 2 * groups);
             groupEnds = Arrays.copyOf(groupEnds, 2 * groups);

@@ -40,6 +40,13 @@ public final class EventParser {
         this.replicaReads = new ReplicaReads(keys, microOps);
     }
 
+    /** For rows from the middle of a history: until one tells its time, times are negative. */
+    static EventParser ofPiece(Keys keys, ValueNumbers values) {
+        EventParser parser = new EventParser(Rows.MAPPER, keys, values);
+        parser.lastTime = -1;
+        return parser;
+    }
+
     /**
      * Reads one row from its bytes, JSON or EDN, if it has the form in which recorders write most rows.
      *

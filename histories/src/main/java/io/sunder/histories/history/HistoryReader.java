@@ -79,7 +79,8 @@ public final class HistoryReader {
             batch.header().ifPresent(visitor::header);
             for (int i = 0; i < batch.size(); i++) {
                 try {
-                    event(batch.event(i));
+                    visit(batch.event(i), operations.accept(batch.event(i)), visitor);
+                    events++;
                 } catch (MalformedEventException e) {
                     throw new HistoryException(source.where(), batch.line(i), e.getMessage());
                 }
@@ -98,9 +99,7 @@ public final class HistoryReader {
         throw (RuntimeException) failure;
     }
 
-    private void event(Event event) {
-        OpenOperation operation = operations.accept(event);
-        events++;
+    static void visit(Event event, @Nullable OpenOperation operation, HistoryVisitor visitor) {
         if (operation != null) {
             if (event.type() == EventType.INVOKE) {
                 visitor.invoked(event, operation);

@@ -43,6 +43,11 @@ public final class HistorySource {
         return new HistorySource("standard input", "-", Optional.empty(), Optional.of(in));
     }
 
+    /** A stream that is read once, to its end; see {@link #where} and {@link #name}. */
+    public static HistorySource of(String where, String name, InputStream in) {
+        return new HistorySource(where, name, Optional.empty(), Optional.of(in));
+    }
+
     /** A stream copied to a file, where it can be read again and again under its old name. */
     public HistorySource copiedTo(Path copy) throws IOException {
         Files.copy(stream.orElseThrow(), copy, StandardCopyOption.REPLACE_EXISTING);

@@ -56,7 +56,9 @@ final class RowParser implements Runnable, Rows.Handler {
     public void row(JsonParser parser, boolean first) {
         header = false;
         if (first) {
-            first(parser);
+            Optional<HistoryHeader> found = first(BoundedTree.read(parser), events, batch.next());
+            found.ifPresent(batch::setHeader);
+            header = found.isPresent();
         } else {
             events.parse(parser, batch.next());
         }
@@ -75,17 +77,14 @@ final class RowParser implements Runnable, Rows.Handler {
         }
     }
 
-    /** The first row may be the header; a tree is cheap here and tells. */
-    private void first(JsonParser parser) {
-        JsonNode node = BoundedTree.read(parser);
-        header = node.has("format");
-        if (header) {
+    /** The first row may be the header; a tree is cheap here and tells. Else it goes into the event. */
+    static Optional<HistoryHeader> first(JsonNode node, EventParser events, Event event) {
+        if (node.has("format")) {
             try {
-                batch.setHeader(HistoryHeader.ofJson(node));
+                return Optional.of(HistoryHeader.ofJson(node));
             } catch (IllegalArgumentException | ArithmeticException e) {
                 throw new MalformedEventException(String.valueOf(e.getMessage()));
             }
-            return;
         }
         if (node.has("timestamp") && node.has("name") && !node.has("index")) {
             throw new MalformedEventException("is the output of a verifiable producer or consumer and not a history;"
@@ -93,8 +92,9 @@ final class RowParser implements Runnable, Rows.Handler {
         }
         try (JsonParser tokens = Rows.MAPPER.treeAsTokens(node)) {
             tokens.nextToken();
-            events.parse(tokens, batch.next());
+            events.parse(tokens, event);
         }
+        return Optional.empty();
     }
 
     /**

@@ -236,7 +236,7 @@ public final class CheckBench {
      * A valid history of about as many events as one likes: sends to four keys; three readers poll every record, forty to a
      * poll, and a final read reads them all. Of eleven events ten belong to sends, so nothing is cheap for the checker.
      */
-    static final class BenchHistory {
+    public static final class BenchHistory {
         private static final int KEYS = 4;
         private static final int READERS = 3;
         private static final int BATCH = 10 * KEYS;
@@ -246,7 +246,7 @@ public final class CheckBench {
         private BenchHistory() {}
 
         /** Writes a history of at least as many events, and not many more. */
-        static void write(Path file, long events) {
+        public static void write(Path file, long events) {
             long perBatch = 2L * BATCH + 2L * READERS + 2;
             long sends = (events / perBatch + 1) * BATCH;
             HistoryHeader header = new HistoryHeader(

@@ -1,7 +1,9 @@
 package io.sunder.histories.check;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
@@ -16,8 +18,16 @@ abstract class HistoryCases {
     @TempDir
     Path folder;
 
+    /** A checker that looks into another key must do so in {@link Turns}, too; so each history is checked both ways. */
     Verdict verdict(String history) {
-        return HistoryCheck.check(HistoryText.write(folder, history));
+        Path file = HistoryText.write(folder, history);
+        Verdict verdict = HistoryCheck.check(file);
+        assertEquals(
+                verdict,
+                assertDoesNotThrow(
+                        () -> Turns.check(HistorySource.of(file), Findings.DEFAULT_EXAMPLES, folder, 1, line -> {})),
+                "in turns");
+        return verdict;
     }
 
     /** Expected: the verdict's word, then findings as {@code kind/class*count}. */

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 
 /** Changes a history blindly, in as many places as asked; it stays well formed, and means whatever it then means. */
-final class Vandal {
+public final class Vandal {
     private final Random random;
     private final List<Row> rows;
 
@@ -23,7 +23,7 @@ final class Vandal {
         this.rows = new ArrayList<>(history.rows());
     }
 
-    static DrawnHistory damage(DrawnHistory history, int places, Random random) {
+    public static DrawnHistory damage(DrawnHistory history, int places, Random random) {
         Vandal vandal = new Vandal(history, random);
         for (int i = 0; i < places; i++) {
             vandal.somewhere();

@@ -1,0 +1,98 @@
+package io.sunder.histories.history;
+
+import com.github.luben.zstd.Zstd;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.Arrays;
+
+/**
+ * Numbers and texts, packed into bytes and taken out again in the same order. A small number takes one byte (zigzag varints, as
+ * in Protocol Buffers), so offsets and values are packed as their distance from the one before.
+ */
+final class PackedColumn {
+    private static final int LONGEST_NUMBER = 10;
+
+    private byte[] bytes;
+    private int position;
+
+    /** The latest offset and integer value that went in or came out. */
+    long offset;
+
+    long value;
+
+    PackedColumn() {
+        this(new byte[2 * LONGEST_NUMBER]);
+    }
+
+    private PackedColumn(byte[] bytes) {
+        this.bytes = bytes;
+    }
+
+    void put(long number) {
+        if (position + LONGEST_NUMBER > bytes.length) {
+            bytes = Arrays.copyOf(bytes, 2 * bytes.length);
+        }
+        long rest = (number << 1) ^ (number >> 63);
+        for (; (rest & ~0x7FL) != 0; rest >>>= 7) {
+            bytes[position++] = (byte) (rest | 0x80);
+        }
+        bytes[position++] = (byte) rest;
+    }
+
+    /** By characters, since UTF-8 has no place for half a surrogate pair, which JSON can hold. */
+    void put(String text) {
+        put(text.length());
+        for (int i = 0; i < text.length(); i++) {
+            put(text.charAt(i) - '@');
+        }
+    }
+
+    long number() {
+        byte next = bytes[position++];
+        long packed = next & 0x7F;
+        for (int shift = 7; next < 0; shift += 7) {
+            next = bytes[position++];
+            packed |= (next & 0x7FL) << shift;
+        }
+        return (packed >>> 1) ^ -(packed & 1);
+    }
+
+    int integer() {
+        return (int) number();
+    }
+
+    String text() {
+        char[] text = new char[integer()];
+        for (int i = 0; i < text.length; i++) {
+            text[i] = (char) (number() + '@');
+        }
+        return new String(text);
+    }
+
+    /** How many bytes were put in. */
+    int size() {
+        return position;
+    }
+
+    void write(DataOutputStream out) throws IOException {
+        byte[] compressed = new byte[(int) Zstd.compressBound(position)];
+        // With a checksum: a bit that the disk flips must not become a finding.
+        int length = (int) Zstd.compressByteArray(compressed, 0, compressed.length, bytes, 0, position, 1, true);
+        out.writeInt(position);
+        out.writeInt(length);
+        out.write(compressed, 0, length);
+    }
+
+    static PackedColumn read(DataInputStream in) throws IOException {
+        int size = in.readInt();
+        byte[] compressed = new byte[in.readInt()];
+        in.readFully(compressed);
+        return new PackedColumn(Zstd.decompress(compressed, size));
+    }
+
+    static void skip(DataInputStream in) throws IOException {
+        in.skipNBytes(Integer.BYTES);
+        in.skipNBytes(in.readInt());
+    }
+}
