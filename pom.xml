@@ -239,6 +239,13 @@
   </dependencies>
 
   <profiles>
+    <!-- Spark is a large download that the command line doesn't need. -->
+    <profile>
+      <id>spark</id>
+      <modules>
+        <module>histories/spark</module>
+      </modules>
+    </profile>
     <profile>
       <id>docker</id>
       <properties>

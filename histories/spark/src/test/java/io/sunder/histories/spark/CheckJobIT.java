@@ -1,0 +1,169 @@
+package io.sunder.histories.spark;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.history.Compression;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.selftest.HistoryGenerator;
+import io.sunder.histories.selftest.HistoryGenerator.HistoryShape;
+import io.sunder.histories.verdict.Verdict;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.spark.launcher.JavaModuleOptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Submits the job's jar once, to a cluster of three executors that are processes of their own. {@code -Dsunder.spark.histories=DIR}
+ * adds the histories in a folder.
+ */
+class CheckJobIT {
+    private static final String QUICK_START = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+
+    @TempDir
+    Path folder;
+
+    /** By argument of the job, the one file that has the same history. */
+    private final Map<Path, Path> histories = new LinkedHashMap<>();
+
+    /** By argument, a part of the message. */
+    private final Map<Path, String> refused = new LinkedHashMap<>();
+
+    @Test
+    void givesTheVerdictsOfCheckAndRefusesWhatIsNotOneHistory() throws Exception {
+        for (String examples : List.of(
+                "../examples", "../examples-large", System.getProperty("sunder.spark.histories", "../examples"))) {
+            try (Stream<Path> files = Files.walk(Path.of(examples).toRealPath())) {
+                files.filter(file -> file.toString().matches(".*\\.(jsonl|edn)(\\.zst|\\.gz)?"))
+                        .forEach(file -> histories.put(file, file));
+            }
+        }
+        assertTrue(histories.size() > 50);
+        manyFiles();
+        List<Path> all = Stream.concat(histories.keySet().stream(), refused.keySet().stream())
+                .toList();
+
+        String said = submit(all);
+
+        for (int i = 0; i < all.size(); i++) {
+            Path history = all.get(i);
+            Path verdict = folder.resolve("out/" + (i + 1) + "/verdict.json");
+            assertEquals(histories.containsKey(history), Files.exists(verdict), () -> history + "\n" + said);
+            if (refused.containsKey(history)) {
+                assertTrue(said.contains(refused.get(history)), () -> history + "\n" + said);
+            } else {
+                assertEquals(
+                        HistoryCheck.check(histories.get(history)).toPrettyJson() + "\n", Files.readString(verdict));
+            }
+        }
+        assertTrue(said.contains("3 task(s): checking"), said);
+        try (Stream<Path> left = Files.walk(folder.resolve("out"))) {
+            assertFalse(left.anyMatch(file -> file.toString().contains("_packed")));
+        }
+    }
+
+    /** A history whose readers meet phantoms and miss records, cut in several ways. */
+    private void manyFiles() throws IOException {
+        Path whole = folder.resolve("drawn");
+        HistoryGenerator.draw(new HistoryShape(1, Contract.strictest(), 5, 400, false, true))
+                .write(whole);
+        List<String> lines = Files.readAllLines(whole).stream()
+                .map(line -> line.contains("\"poll\"") ? line.replace("7]", "70]") : line)
+                .toList();
+        Files.write(whole, lines);
+        assertEquals(Verdict.Outcome.INVALID, HistoryCheck.check(whole).outcome());
+        List<String> begin = lines.subList(0, 100);
+        List<String> middle = lines.subList(100, 200);
+        List<String> end = lines.subList(200, lines.size());
+        histories.put(whole, whole);
+        histories.put(
+                files(
+                        "parts/drawn",
+                        Map.of(
+                                "9.zst",
+                                begin,
+                                "10.gz",
+                                middle,
+                                "11",
+                                end,
+                                "12",
+                                List.of(),
+                                "_SUCCESS",
+                                List.of("yes"))),
+                whole);
+        Path torn = Files.writeString(folder.resolve("torn"), Files.readString(whole) + "{\"ind");
+        histories.put(torn, torn);
+        refused.put(
+                files("gap", Map.of("a", begin, "c", end)),
+                "gap/c: begins with index 199, expected 99; a file before it is missing");
+        refused.put(files("late", Map.of("b", middle, "c", end)), "late/b: begins with index 99, expected 0");
+        refused.put(files("twice", Map.of("a", begin, "b", begin)), "expected 99; the files overlap");
+        refused.put(
+                files("headers", Map.of("a", begin, "b", List.of(lines.get(0).replace("generator", "other")))),
+                "has another header than");
+        refused.put(
+                files("again", Map.of("a", List.of(lines.get(1), lines.get(1)))),
+                "again/a, line 2: index 0 does not rise");
+        refused.put(files("words", Map.of("a", List.of("{no JSON}"))), "words/a, line 1: is not valid JSON");
+        refused.put(folder.resolve("nothing*"), "nothing*: there is no such file");
+    }
+
+    private Path files(String name, Map<String, List<String>> lines) throws IOException {
+        Path parts = Files.createDirectories(folder.resolve(name));
+        for (Map.Entry<String, List<String>> part : lines.entrySet()) {
+            Path file = parts.resolve(part.getKey());
+            try (OutputStream out = Compression.of(file).compress(Files.newOutputStream(file))) {
+                for (String line : part.getValue()) {
+                    out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+                }
+            }
+        }
+        return parts;
+    }
+
+    /** Does what the script spark-submit does; returns the output. */
+    private String submit(List<Path> arguments) throws IOException, InterruptedException {
+        Path home = Path.of("target/spark-home").toAbsolutePath();
+        List<String> command =
+                new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-cp", home + "/jars/*"));
+        command.addAll(List.of((JavaModuleOptions.defaultModuleOptions() + " " + QUICK_START
+                        + " org.apache.spark.deploy.SparkSubmit --master local-cluster[3,1,2048]")
+                .split(" ", -1)));
+        Stream.of(
+                        "ui.enabled=false",
+                        "log.level=WARN",
+                        "default.parallelism=3",
+                        "executor.extraJavaOptions=" + QUICK_START)
+                .forEach(setting -> command.addAll(List.of("--conf", "spark." + setting)));
+        command.addAll(List.of("target/sunder-spark.jar", "--piece-bytes=3000", "--out=" + folder.resolve("out")));
+        arguments.forEach(history -> command.add(history.toString()));
+        Path log = Path.of("target/spark-submit.log");
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+        builder.environment()
+                .putAll(Map.of(
+                        "SPARK_HOME", home.toString(), "SPARK_SCALA_VERSION", "2.13", "SPARK_LOCAL_IP", "127.0.0.1"));
+        Process job = builder.start();
+        try {
+            assertTrue(job.waitFor(15, TimeUnit.MINUTES), "the job did not end; see " + log);
+        } finally {
+            job.descendants().forEach(ProcessHandle::destroyForcibly);
+            job.destroyForcibly();
+        }
+        String said = Files.readString(log);
+        assertEquals(Verdict.Outcome.INVALID.exitCode(), job.exitValue(), said);
+        return said;
+    }
+}
