@@ -22,6 +22,11 @@ public record CampaignPlan(List<CampaignCase> cases, String seeds, Map<String, S
         options = List.copyOf(options);
     }
 
+    /** The same with other cases. */
+    public CampaignPlan withCases(List<CampaignCase> others) {
+        return new CampaignPlan(others, seeds, settings, options);
+    }
+
     /** The cases that have no result among these. */
     public List<CaseKey> notRun(List<CaseResult> results) {
         Set<CaseKey> run = results.stream().map(CaseResult::key).collect(Collectors.toSet());

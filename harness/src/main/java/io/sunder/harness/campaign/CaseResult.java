@@ -66,7 +66,11 @@ public record CaseResult(
 
     /** The same of a run whose folder is gone. */
     CaseResult withoutFolder() {
-        return new CaseResult(key, ending, expected, violations, message, seconds, "", details);
+        return withFolder("");
+    }
+
+    CaseResult withFolder(String other) {
+        return new CaseResult(key, ending, expected, violations, message, seconds, other, details);
     }
 
     /** The same as one that shows nothing. */

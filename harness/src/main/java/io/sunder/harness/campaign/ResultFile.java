@@ -3,6 +3,7 @@ package io.sunder.harness.campaign;
 import io.sunder.harness.campaign.CampaignPlan.CampaignCase;
 import io.sunder.harness.campaign.CampaignPlan.CaseKey;
 import io.sunder.harness.campaign.CaseResult.Ending;
+import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.JsonNode;
@@ -57,6 +59,12 @@ public final class ResultFile {
         } catch (IOException e) {
             throw new RunException(file + " can't be written: " + IoReason.of(e), e);
         }
+    }
+
+    /** Replaces all results. */
+    synchronized void write(List<CaseResult> results) {
+        RunDirectory.write(
+                file, results.stream().map(result -> json(result) + "\n").collect(Collectors.joining()));
     }
 
     private void mendTornLine() throws IOException {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +61,36 @@ public final class RunFolders {
                 .filter(Files::isRegularFile)
                 .map(file -> root.resolveSibling("").relativize(file).toString().replace('\\', '/'))
                 .toList();
+    }
+
+    /**
+     * Copies a result's run into another store, but for links.
+     *
+     * @return the result with its new folder; without one if the run is not here
+     */
+    CaseResult copy(CaseResult result, Path store) throws IOException {
+        Optional<Path> found = run(result)
+                .map(Path::normalize)
+                .filter(run -> run.startsWith(root)
+                        && RunDirectory.isName(run.getFileName().toString())
+                        && Files.isDirectory(run));
+        if (found.isEmpty()) {
+            return result.withoutFolder();
+        }
+        Path name = root.relativize(found.get());
+        // Two machines may begin a run in the same millisecond.
+        Path copy = Files.exists(store.resolve(name))
+                ? RunDirectory.create(store, name.getName(0).toString(), Instant.now())
+                        .path()
+                : store.resolve(name);
+        try (Stream<Path> files = Files.find(found.get(), Integer.MAX_VALUE, (path, file) -> file.isRegularFile())) {
+            for (Path file : files.toList()) {
+                Path target = copy.resolve(found.get().relativize(file));
+                Files.createDirectories(target.getParent());
+                Files.copy(file, target);
+            }
+        }
+        return result.withFolder(copy.toString());
     }
 
     private Optional<Path> run(CaseResult result) {

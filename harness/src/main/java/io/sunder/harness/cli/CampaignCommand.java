@@ -8,10 +8,13 @@ import io.sunder.harness.campaign.CampaignRunner.KeepPolicy;
 import io.sunder.harness.campaign.CampaignSettings;
 import io.sunder.harness.campaign.CaseResult;
 import io.sunder.harness.campaign.Comparison;
+import io.sunder.harness.campaign.Merge;
 import io.sunder.harness.campaign.Nights;
 import io.sunder.harness.campaign.ResultFile;
 import io.sunder.harness.campaign.RunFolders;
 import io.sunder.harness.campaign.RunFolders.FolderLock;
+import io.sunder.harness.campaign.WorkShard;
+import io.sunder.harness.campaign.WorkShard.ShardFile;
 import io.sunder.harness.cli.CampaignSources.ScenarioProblems;
 import io.sunder.harness.cli.CampaignSources.Seeds;
 import io.sunder.harness.docker.ImageSettings;
@@ -103,6 +106,12 @@ final class CampaignCommand implements Callable<Integer> {
             description = "Results, summaries, and the runs that did not end as expected (default: ${DEFAULT-VALUE}).")
     private Path folder = Path.of("store/campaign");
 
+    @Option(
+            names = "--shard",
+            paramLabel = "K/N",
+            description = "Run the K-th of N shares of the cases, such as 3/10; 'sunder merge' joins the folders.")
+    private WorkShard shard = WorkShard.WHOLE;
+
     @Option(names = "--fresh", description = "Start again: delete the results and runs in the folder.")
     private boolean fresh;
 
@@ -151,7 +160,7 @@ final class CampaignCommand implements Callable<Integer> {
         List<CampaignCase> cases = CampaignSources.cases(sources, seeds.values());
         // What is wrong with a scenario or an option is said before anything runs.
         CampaignPlan plan = new CampaignPlan(cases, seeds.text(), asRun(cases), options());
-        List<CaseResult> earlier = compare.map(this::results).orElse(List.of()).stream()
+        List<CaseResult> earlier = compare.map(other -> compared(command, other)).orElse(List.of()).stream()
                 .filter(result -> plan.settings().containsKey(result.key().scenario()))
                 .toList();
         FolderLock lock = FolderLock.take(folder).orElseThrow(this::company);
@@ -184,7 +193,13 @@ final class CampaignCommand implements Callable<Integer> {
         return sharedOptions(command, run);
     }
 
-    private int conduct(CampaignPlan plan, List<CaseResult> earlier) throws InterruptedException {
+    private int conduct(CampaignPlan whole, List<CaseResult> earlier) throws InterruptedException {
+        CampaignPlan plan = whole.withCases(shard.of(whole.cases()));
+        ShardFile share = new ShardFile(shard, whole, Optional.empty());
+        if (Merge.isMerged(folder)) {
+            throw new ParameterException(
+                    command.commandLine(), folder + " was made by 'sunder merge'; name another with --folder");
+        }
         ResultFile results = new ResultFile(folder);
         CampaignSettings settings = new CampaignSettings(folder);
         RunFolders runs = new RunFolders(folder.resolve("runs"));
@@ -198,8 +213,9 @@ final class CampaignCommand implements Callable<Integer> {
         if (!results.exists()) {
             settings.clear();
         }
-        settings.conflict(plan.settings()).ifPresent(this::refuse);
+        settings.conflict(plan.settings()).or(() -> share.conflict(folder)).ifPresent(this::refuse);
         settings.add(plan.settings());
+        share.write(folder);
         // What a campaign that was killed had under way will be run again; after --fresh all is.
         runs.removeAllBut(results.last());
         Console console = StandardOutput.console();
@@ -230,7 +246,7 @@ final class CampaignCommand implements Callable<Integer> {
                 "another campaign is at work in " + folder + "; wait for it, or name another folder with --folder");
     }
 
-    private List<CaseResult> results(Path of) {
+    static List<CaseResult> compared(CommandSpec command, Path of) {
         ResultFile file = new ResultFile(of);
         if (!file.exists()) {
             throw new ParameterException(command.commandLine(), "--compare: " + of + " has no results of a campaign");

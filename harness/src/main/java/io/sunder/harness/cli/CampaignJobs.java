@@ -9,6 +9,7 @@ import io.sunder.harness.campaign.CaseResult;
 import io.sunder.harness.campaign.CaseResult.Meaning;
 import io.sunder.harness.campaign.GitHubNotes;
 import io.sunder.harness.campaign.JUnitXml;
+import io.sunder.harness.campaign.Merge;
 import io.sunder.harness.campaign.Nights;
 import io.sunder.harness.campaign.ResultFile;
 import io.sunder.harness.report.Console;
@@ -213,8 +214,8 @@ final class CampaignJobs {
         console.say("");
         console.say(CampaignReport.table(results));
         if (!notRun.isEmpty()) {
-            console.say(notRun.size() + " of " + report.plan().cases().size()
-                    + " cases not run; the same command goes on with them");
+            console.say(notRun.size() + " of " + report.plan().cases().size() + " cases not run"
+                    + (Merge.isMerged(folder) ? "" : "; the same command goes on with them"));
         }
         report.remarks().forEach(console::say);
         report.comparison().ifPresent(each -> console.say(each.text()));

@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.cli.CampaignSources.Seeds;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.run.LinkEngine;
@@ -40,6 +41,7 @@ final class Converters {
         command.registerConverter(NemesisKind.class, of(Converters::nemesis));
         command.registerConverter(LinkEngine.class, of(Converters::linkEngine));
         command.registerConverter(Seeds.class, of(Seeds::parse));
+        command.registerConverter(WorkShard.class, of(WorkShard::parse));
     }
 
     /** Picocli shows the message of this exception alone as it is. */

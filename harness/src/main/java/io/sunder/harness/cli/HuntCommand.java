@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.campaign.CampaignPlan;
 import io.sunder.harness.campaign.CampaignReport;
 import io.sunder.harness.campaign.CampaignSettings;
 import io.sunder.harness.campaign.CaseResult;
@@ -7,10 +8,13 @@ import io.sunder.harness.campaign.DefectCatalogue;
 import io.sunder.harness.campaign.Nights;
 import io.sunder.harness.campaign.ResultFile;
 import io.sunder.harness.campaign.RunFolders.FolderLock;
+import io.sunder.harness.campaign.WorkShard;
+import io.sunder.harness.campaign.WorkShard.ShardFile;
 import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.hunt.Hunt;
 import io.sunder.harness.hunt.HuntSettings;
+import io.sunder.harness.hunt.HuntShards;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
@@ -111,6 +115,13 @@ final class HuntCommand implements Callable<Integer> {
             description = "Where to keep what was learned, for later hunts (default: corpus in the folder).")
     private Optional<Path> corpus = Optional.empty();
 
+    @Option(
+            names = "--shard",
+            paramLabel = "K/N",
+            description =
+                    "Be the K-th of N machines, such as 3/10; 'sunder merge' joins their folders. A shard only reads --corpus, and learns in its folder.")
+    private Optional<WorkShard> shard = Optional.empty();
+
     @Override
     public Integer call() throws InterruptedException {
         HuntSettings settings = settings();
@@ -125,12 +136,23 @@ final class HuntCommand implements Callable<Integer> {
                 .orElseThrow(
                         () -> wrong("another hunt is at work in " + folder + "; name another folder with --folder"));
         try (OrderlyEnd end = new OrderlyEnd()) {
-            new CampaignSettings(folder).conflict(words).ifPresent(conflict -> {
-                throw wrong(
-                        folder + " has results of other settings: " + conflict + ". Name another folder with --folder");
-            });
+            ShardFile share = new ShardFile(
+                    shard.orElse(WorkShard.WHOLE),
+                    new CampaignPlan(List.of(), Long.toString(seed), words, List.of()),
+                    Optional.of(settings.target()));
+            new CampaignSettings(folder)
+                    .conflict(words)
+                    .or(() -> share.conflict(folder))
+                    .ifPresent(conflict -> {
+                        throw wrong(folder + " has results of other settings: " + conflict
+                                + ". Name another folder with --folder");
+                    });
             Console console = StandardOutput.console();
-            Hunt hunt = new Hunt(settings, end.runs(), console);
+            if (shard.isPresent()) {
+                HuntShards.learn(settings.corpus(), corpus.stream().toList());
+            }
+            Hunt hunt = new Hunt(settings, share.shard(), end.runs(), console);
+            share.write(folder);
             new CampaignSettings(folder).add(words);
             console.say(
                     "hunt       on " + settings.target() + " for " + DurationText.format(budget) + ", in " + folder);
@@ -172,7 +194,7 @@ final class HuntCommand implements Callable<Integer> {
                     !unguided,
                     first,
                     folder,
-                    corpus.orElse(folder.resolve("corpus")));
+                    corpus.filter(named -> shard.isEmpty()).orElse(folder.resolve(HuntShards.CORPUS)));
         } catch (IllegalArgumentException e) {
             throw wrong(e.getMessage());
         }

@@ -29,6 +29,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             UpCommand.class,
             FaultCommand.class,
             ClientCommand.class,
+            MergeCommand.class,
             ReplayCommand.class,
             ShrinkCommand.class,
             CheckCommand.class,

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,10 +78,25 @@ final class Corpus {
         if (isNew) {
             plans.add(new KeptPlan(plan, reached, 0));
         }
-        if (plans.size() > MOST_PLANS) {
+        makeRoom();
+        return isNew;
+    }
+
+    /** Takes over what another has learned. Both may stem from one corpus, so a sum would count that twice. */
+    synchronized void add(Corpus other) {
+        other.counts.forEach((what, count) -> counts.merge(what, count, Math::max));
+        Map<EpisodePlan, KeptPlan> each = new LinkedHashMap<>();
+        Stream.concat(plans.stream(), other.plans.stream())
+                .forEach(kept -> each.merge(kept.plan, kept, (one, same) -> one.tries >= same.tries ? one : same));
+        plans.clear();
+        plans.addAll(each.values());
+        makeRoom();
+    }
+
+    private void makeRoom() {
+        while (plans.size() > MOST_PLANS) {
             plans.remove(Collections.min(plans, Comparator.comparingDouble(this::energy)));
         }
-        return isNew;
     }
 
     synchronized List<Situation> neverReached() {

@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Which branches of a target's replication code have run, by JaCoCo's agent in every node. Thread-safe. */
 final class Coverage {
+    static final String FILE = "coverage.exec";
+
     private final JvmTarget target;
     private final File file;
     private final ExecutionDataStore all = new ExecutionDataStore();
@@ -44,7 +46,7 @@ final class Coverage {
     /** @param corpus has what earlier hunts reached; that of other builds of a class counts for nothing */
     Coverage(JvmTarget target, Path corpus) throws IOException {
         this.target = target;
-        this.file = corpus.resolve("coverage.exec").toFile();
+        this.file = corpus.resolve(FILE).toFile();
         if (file.exists()) {
             load(file.toPath());
         }

@@ -9,6 +9,7 @@ import io.sunder.harness.campaign.CaseResult.Ending;
 import io.sunder.harness.campaign.JsonFile;
 import io.sunder.harness.campaign.ResultFile;
 import io.sunder.harness.campaign.RunFolders;
+import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.report.Console.Colour;
@@ -50,7 +51,7 @@ public final class Hunt {
     static final String CLUSTERS = "clusters";
     static final String SHRUNK = "shrunk.yaml";
 
-    private static final String STATE = "hunt.json";
+    static final String STATE = "hunt.json";
     private static final int MOST_KEPT_ERRORS = 5;
 
     /** Two bugs can have one symptom, which only their evidence tells apart. */
@@ -67,6 +68,7 @@ public final class Hunt {
             int episodes, double seconds, double lastNewSeconds, int vacuous, Map<String, List<Long>> findings) {}
 
     private final HuntSettings settings;
+    private final WorkShard shard;
     private final OngoingRuns runs;
     private final Console console;
     private final ResultFile results;
@@ -84,6 +86,12 @@ public final class Hunt {
 
     /** Reads what its folders have; the caller holds the folder's lock. */
     public Hunt(HuntSettings settings, OngoingRuns runs, Console console) throws IOException {
+        this(settings, WorkShard.WHOLE, runs, console);
+    }
+
+    /** One that plays a shard's episodes; as plans are drawn by an episode's number, they are not those of other shards. */
+    public Hunt(HuntSettings settings, WorkShard shard, OngoingRuns runs, Console console) throws IOException {
+        this.shard = shard;
         this.settings = settings;
         this.runs = runs;
         this.console = console;
@@ -170,7 +178,7 @@ public final class Hunt {
     }
 
     synchronized int nextEpisode() {
-        return ++episodes;
+        return shard.episode(++episodes);
     }
 
     EpisodePlan plan(int episode) {
@@ -306,7 +314,11 @@ public final class Hunt {
                         NAME, "", result.key().seed(), scenarios.getOrDefault(first(result.key()), NAME)))
                 .toList();
         CampaignReport plain = CampaignReport.of(
-                new CampaignPlan(cases, "1.." + episodes, words, List.of()),
+                new CampaignPlan(
+                        cases,
+                        "1.." + cases.stream().mapToLong(CampaignCase::seed).reduce(episodes, Math::max),
+                        words,
+                        List.of()),
                 results,
                 folders,
                 Optional.empty(),

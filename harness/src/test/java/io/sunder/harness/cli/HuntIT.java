@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.harness.campaign.ResultFile;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,12 +26,22 @@ class HuntIT {
         assertThat(folder.resolve("night/summary.html")).content().contains("Z/report.html");
         assertThat(folder.resolve("night/coverage/io.sunder.broker.replica/Partition.java.html"))
                 .exists();
-        assertThat(folder.resolve("learned/corpus.json")).content().contains("strikes");
+        assertThat(new ResultFile(folder.resolve("night")).last())
+                .allMatch(result -> result.key().seed() % 3 == 2);
         assertThat(folder.resolve("night/clusters")).doesNotExist();
 
         Ended again = hunt("0s");
         assertEquals(ExitCode.INVALID, again.exitCode(), again.output());
         assertThat(again.output()).contains("in 1 of the episodes").doesNotContain("found      ");
+
+        Ended merged =
+                SunderProcess.run(folder, Duration.ofMinutes(2), "merge", "night", "--folder=all", "--corpus=learned");
+        assertEquals(ExitCode.INVALID, merged.exitCode(), merged.output());
+        assertThat(merged.output())
+                .contains("unfinished: 1/3, 3/3", "of the episodes: all/runs/hunt/")
+                .containsPattern("[1-9]\\d+ of \\d+ branches");
+        assertThat(folder.resolve("all/summary.html")).content().contains("Z/report.html");
+        assertThat(folder.resolve("learned/corpus.json")).content().contains("strikes");
     }
 
     private Ended hunt(String budget) throws IOException, InterruptedException {
@@ -42,6 +53,7 @@ class HuntIT {
                 "--defect=RP-3039",
                 "--defect=KAFKA-9807",
                 "--first",
+                "--shard=2/3",
                 "--jobs=1",
                 "--budget=" + budget,
                 "--folder=night",

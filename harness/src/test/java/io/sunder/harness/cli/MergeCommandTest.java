@@ -1,0 +1,153 @@
+package io.sunder.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.campaign.CampaignPlan.CampaignCase;
+import io.sunder.harness.campaign.CampaignPlan.CaseKey;
+import io.sunder.harness.campaign.CaseResult;
+import io.sunder.harness.campaign.CaseResult.Ending;
+import io.sunder.harness.campaign.ResultFile;
+import io.sunder.harness.campaign.WorkShard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Shards are begun by the real commands with no time to run anything; then they are given results. */
+class MergeCommandTest {
+    private static final String RUN = "runs/quickstart/20261202T054000.000Z";
+
+    @TempDir
+    Path folder;
+
+    private int sunder(String line) {
+        return Main.execute(Stream.of(line.split(" "))
+                .map(word -> word.replace("~", folder + "/"))
+                .toArray(String[]::new));
+    }
+
+    private void begin(String name, String options) {
+        assertEquals(ExitCode.UNKNOWN, sunder("campaign quickstart --budget 0s --folder ~" + name + " " + options));
+    }
+
+    private void ended(String name, String scenario, long seed, Ending ending) throws IOException {
+        if (ending != Ending.VALID) {
+            Files.writeString(
+                    Files.createDirectories(folder.resolve(name).resolve(RUN)).resolve("report.html"), "of " + seed);
+        }
+        new ResultFile(folder.resolve(name))
+                .add(new CaseResult(
+                        new CaseKey(scenario, seed),
+                        ending,
+                        Ending.VALID,
+                        Map.of(),
+                        "",
+                        1,
+                        ending == Ending.VALID ? "" : "/another/machine/" + RUN));
+    }
+
+    @Test
+    void eachCaseGoesToOneShardAndEachShardGetsEveryScenario() {
+        List<CampaignCase> all =
+                CampaignSources.cases(List.of("quickstart", "vacuous", "unclean-election"), List.of(1L, 2L, 3L, 4L));
+        List<CampaignCase> dealt = new ArrayList<>();
+        for (int number = 1; number <= 3; number++) {
+            List<CampaignCase> own = new WorkShard(number, 3).of(all);
+            assertThat(own)
+                    .hasSize(4)
+                    .extracting(CampaignCase::scenario)
+                    .contains("quickstart", "vacuous", "unclean-election");
+            dealt.addAll(own);
+        }
+        assertThat(dealt).containsExactlyInAnyOrderElementsOf(all);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0/3", "4/3", "1/0", "3", "a/b", "1/99999999999"})
+    void whatIsNoShardIsRefused(String shard) {
+        assertEquals(ExitCode.USAGE, sunder("campaign quickstart --budget 0s --folder ~a --shard " + shard));
+    }
+
+    @Test
+    void itIsGreenOnlyWithEveryCaseOfEveryShard() throws IOException {
+        begin("a", "--shard 1/2");
+        ended("a", "quickstart", 1, Ending.VALID);
+        ended("a", "quickstart", 3, Ending.VALID);
+        assertEquals(ExitCode.VALID, sunder("campaign quickstart --budget 0s --folder ~a --shard 1/2"));
+        assertEquals(ExitCode.UNKNOWN, sunder("merge ~a --folder ~all"));
+        begin("b", "--shard 2/2");
+        assertEquals(ExitCode.UNKNOWN, sunder("merge ~a ~b --folder ~all"));
+        assertThat(folder.resolve("all/summary.html")).content().contains("2 of 3 cases run", "unfinished: 2/2");
+        ended("b", "quickstart", 2, Ending.VALID);
+        assertEquals(ExitCode.VALID, sunder("merge ~b ~a --folder ~all --compare ~all"));
+        assertThat(folder.resolve("all/summary.html"))
+                .content()
+                .contains("3 of 3 cases run", "Compared with", "0 of 3");
+    }
+
+    @Test
+    void failedRunsComeAlongEvenIfTheyHaveTheSameName() throws IOException {
+        begin("a", "--shard 1/2");
+        begin("b", "--shard 2/2");
+        ended("a", "quickstart", 1, Ending.INVALID);
+        ended("b", "quickstart", 2, Ending.INVALID);
+        assertEquals(ExitCode.INVALID, sunder("merge ~a ~b --folder ~all"));
+        assertThat(new ResultFile(folder.resolve("all")).last()).hasSize(2).allSatisfy(result -> {
+            Path page = Path.of(result.folder(), "report.html");
+            assertThat(page).hasContent("of " + result.key().seed());
+            assertThat(folder.resolve("all/summary.html"))
+                    .content()
+                    .contains("\"" + folder.resolve("all").relativize(page));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--shard 1/2",
+                "--shard 2/3",
+                "--shard 2/2 --seeds 4..6",
+                "--shard 2/2 --target kafka:4.3.1",
+                "--shard 2/2 vacuous"
+            })
+    void shardsOfOtherWorkAreRefused(String options) {
+        begin("a", "--shard 1/2");
+        begin("b", options);
+        assertEquals(ExitCode.USAGE, sunder("merge ~a ~b --folder ~all"));
+        assertThat(folder.resolve("all")).doesNotExist();
+    }
+
+    @Test
+    void nobodyWritesOverAnothersResults() throws IOException {
+        begin("a", "--shard 1/2");
+        ended("a", "quickstart", 1, Ending.INVALID);
+        assertEquals(ExitCode.USAGE, sunder("merge ~a --folder ~a"));
+        assertEquals(ExitCode.USAGE, sunder("campaign quickstart --budget 0s --folder ~a --shard 2/2"));
+        assertEquals(ExitCode.INVALID, sunder("merge ~a --folder ~all"));
+        assertEquals(ExitCode.USAGE, sunder("campaign quickstart --budget 0s --folder ~all --fresh"));
+        assertThat(folder.resolve("a").resolve(RUN)).exists();
+    }
+
+    @Test
+    void theShardsOfAHuntBeginWithOneCorpusAndEndInOne() throws IOException {
+        Path corpus = Files.createDirectories(folder.resolve("corpus")).resolve("corpus.json");
+        Files.writeString(corpus, "{\"counts\":{\"old\":5},\"plans\":[]}");
+        for (int number = 1; number <= 2; number++) {
+            sunder("hunt --unguided --budget 0s --corpus ~corpus --folder ~" + number + " --shard " + number + "/2");
+            Path own = folder.resolve(number + "/corpus/corpus.json");
+            Files.writeString(own, Files.readString(own).replace("\"old\"", "\"new" + number + "\":1,\"old\""));
+            ended(Integer.toString(number), "hunt", number, Ending.VALID);
+        }
+        assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 --folder ~all"));
+        assertEquals(ExitCode.VALID, sunder("merge ~1 ~2 --folder ~all --corpus ~corpus"));
+        assertThat(corpus).content().contains("{\"new1\":1,\"new2\":1,\"old\":5}");
+    }
+}
