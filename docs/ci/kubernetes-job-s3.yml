@@ -1,0 +1,55 @@
+# A hunt in ten pods, with the results in an S3 bucket. The secret has the place, and rclone's settings:
+#   kubectl create secret generic sunder-s3 --from-literal=PLACE=my-bucket/tonight --from-literal=RCLONE_S3_PROVIDER=AWS \
+#     --from-literal=RCLONE_S3_ACCESS_KEY_ID=... --from-literal=RCLONE_S3_SECRET_ACCESS_KEY=...
+# A complete Job only says that all folders are in the bucket. The verdict comes from:
+#   rclone copy :s3:my-bucket/tonight shards && sunder merge shards/*
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: sunder-s3
+spec:
+  completionMode: Indexed
+  completions: 10 # the same as SHARDS below
+  parallelism: 10
+  # A pod that was evicted or broke down is replaced, and begins its shard anew.
+  backoffLimitPerIndex: 2
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions: [{type: DisruptionTarget, status: "True"}]
+      - action: FailJob # wrong arguments
+        onExitCodes: {containerName: sunder, operator: In, values: [254]}
+  template:
+    spec:
+      restartPolicy: Never
+      automountServiceAccountToken: false
+      securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000}
+      initContainers:
+        - name: sunder
+          image: sunder/sunder:local # name it as your registry does
+          command: [sh, -c]
+          args:
+            - |
+              shard=$((JOB_COMPLETION_INDEX + 1))
+              sunder $WORK --shard "$shard/$SHARDS" --folder "/results/$shard"
+              code=$?
+              # Whatever results there are get uploaded, above all bad ones.
+              test "$code" -le 2 || test -f "/results/$shard/results.jsonl" || exit "$code"
+          env:
+            - name: SHARDS
+              value: "10"
+            - name: WORK # or: campaign quickstart leader-restart --seeds 1..100
+              value: hunt --budget 2h
+          resources:
+            requests: {cpu: "2", memory: 4Gi}
+            limits: {memory: 4Gi}
+          volumeMounts: [{name: results, mountPath: /results}]
+      containers:
+        - name: upload
+          image: rclone/rclone:1
+          command: [rclone, copy, --config=, --skip-links, /results, ":s3:$(PLACE)"]
+          envFrom: [{secretRef: {name: sunder-s3}}]
+          volumeMounts: [{name: results, mountPath: /results}]
+      volumes:
+        - name: results
+          emptyDir: {}

@@ -1,0 +1,54 @@
+# A campaign in ten pods, with the results on a volume. Afterwards, kubernetes-merge.yml joins them.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: sunder-results
+spec:
+  accessModes: [ReadWriteMany]
+  resources:
+    requests: {storage: 20Gi}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: sunder
+spec:
+  completionMode: Indexed
+  completions: 10 # the same as SHARDS below
+  parallelism: 10
+  # A pod that was evicted or broke down is replaced, and goes on with the cases that are left.
+  backoffLimitPerIndex: 2
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions: [{type: DisruptionTarget, status: "True"}]
+      - action: FailIndex # a verdict is never tried again; the other shards go on
+        onExitCodes: {operator: In, values: [1, 2]}
+      - action: FailJob # wrong arguments
+        onExitCodes: {operator: In, values: [254]}
+  template:
+    spec:
+      restartPolicy: Never
+      terminationGracePeriodSeconds: 90
+      automountServiceAccountToken: false
+      securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000}
+      containers:
+        - name: sunder
+          image: sunder/sunder:local # name it as your registry does
+          command: [sh, -c]
+          args:
+            - |
+              shard=$((JOB_COMPLETION_INDEX + 1))
+              exec sunder $WORK --shard "$shard/$SHARDS" --folder "/results/shards/$shard"
+          env:
+            - name: SHARDS
+              value: "10"
+            - name: WORK # or: hunt --budget 2h --corpus /results/merged/corpus
+              value: campaign quickstart leader-restart network-partition isr-flapping --seeds 1..100
+          resources:
+            requests: {cpu: "2", memory: 3Gi}
+            limits: {memory: 3Gi}
+          volumeMounts: [{name: results, mountPath: /results}]
+      volumes:
+        - name: results
+          persistentVolumeClaim: {claimName: sunder-results}
