@@ -49,7 +49,9 @@ for line in sys.stdin:
             case "poll":
                 answer["records"] = [[name(m), m.offset, b64encode(m.value or b"").decode()] for some in consumer.poll(r["ms"]).values() for m in some]
             case "end-offsets": answer["offsets"] = {name(p): end for p, end in consumer.end_offsets(keys, r["ms"]).items()}
-            case "subscribe": consumer.subscribe(r["topics"], listener=Tell())
+            case "subscribe":
+                consumer.subscribe(r["topics"], listener=Tell())
+                for topic in r["topics"]: consumer.partitions_for_topic(topic)  # else 3.0.13 may never finish joining
             case "commit": consumer.commit(offsets, r["ms"])
             case "seek": consumer.seek(partition(r["key"]), r["offset"])
             case "init-transactions": producer.init_transactions()
