@@ -20,7 +20,6 @@ import io.sunder.histories.verdict.VerdictText;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,15 +68,8 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private ScenarioOverrides overrides = new ScenarioOverrides();
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed for all random choices of the run.")
-    private Optional<Long> seed = Optional.empty();
-
-    @Option(
-            names = "--store",
-            paramLabel = "DIR",
-            defaultValue = "store",
-            description = "Folder of all runs (default: '${DEFAULT-VALUE}' in the current directory).")
-    private Path store = Path.of("store");
+    @Mixin
+    private RunOptions options = new RunOptions();
 
     @Option(
             names = "--toxiproxy",
@@ -93,22 +85,6 @@ final class RunCommand implements Callable<Integer> {
             description =
                     "Keep the brokers' log segments however large they are, and dump them whole. On a cluster that runs already, keep the run's topics.")
     private boolean keepData;
-
-    @Option(
-            names = "--ready-timeout",
-            paramLabel = "TIME",
-            defaultValue = "60s",
-            description = "How long the cluster may take to start (default: ${DEFAULT-VALUE}).")
-    private Duration readyTimeout = Duration.ofSeconds(60);
-
-    @Option(
-            names = "--runtime",
-            paramLabel = "WHERE",
-            defaultValue = "process",
-            description =
-                    "process: nodes are local processes; docker: containers; auto: containers where Docker answers"
-                            + " and has the images, else processes (default: ${DEFAULT-VALUE}).")
-    private RunSettings.RuntimeKind runtime = RunSettings.RuntimeKind.PROCESS;
 
     @Option(
             names = "--image",
@@ -127,9 +103,9 @@ final class RunCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         String text = text(scenario);
         Scenario asWritten = ScenarioFile.parse(scenario, text, overrides::over);
-        Scenario wanted = overrides.over(asWritten).withSeed(seed.orElse(asWritten.seed()));
-        RunSettings settings =
-                new RunSettings(named(wanted), asRun(text), store, toxiproxy, readyTimeout, containers(wanted));
+        Scenario wanted = overrides.over(asWritten).withSeed(options.seed.orElse(asWritten.seed()));
+        RunSettings settings = new RunSettings(
+                named(wanted), asRun(text), options.store, toxiproxy, options.readyTimeout, containers(wanted));
         try {
             settings.cluster();
         } catch (IllegalArgumentException e) {
@@ -149,7 +125,8 @@ final class RunCommand implements Callable<Integer> {
         Interruption stop = new Interruption();
         try (OrderlyEnd end = new OrderlyEnd(stop)) {
             return conduct(
-                    new RunSettings(wanted, asRun(text), store, toxiproxy, readyTimeout, containers(wanted)),
+                    new RunSettings(
+                            wanted, asRun(text), options.store, toxiproxy, options.readyTimeout, containers(wanted)),
                     console,
                     stop,
                     end);
@@ -167,13 +144,13 @@ final class RunCommand implements Callable<Integer> {
 
     private RunSettings.Containers containers(Scenario wanted) {
         boolean server = toxiproxy instanceof LinkEngine.Program || toxiproxy instanceof LinkEngine.Running;
-        if (runtime == RunSettings.RuntimeKind.PROCESS && toxiproxy instanceof LinkEngine.Container) {
+        if (options.runtime == RunSettings.RuntimeKind.PROCESS && toxiproxy instanceof LinkEngine.Container) {
             throw new ParameterException(
                     command.commandLine(),
                     "--toxiproxy container drives nodes in containers only; add --runtime docker, or name a"
                             + " toxiproxy-server program");
         }
-        if (runtime != RunSettings.RuntimeKind.PROCESS && server) {
+        if (options.runtime != RunSettings.RuntimeKind.PROCESS && server) {
             throw new ParameterException(
                     command.commandLine(),
                     "--toxiproxy names a server on this machine, which containers can't use; name an image of it with"
@@ -181,7 +158,7 @@ final class RunCommand implements Callable<Integer> {
         }
         try {
             return new RunSettings.Containers(
-                    runtime,
+                    options.runtime,
                     ImageSettings.of(NameValue.map(images), wanted.cluster().images(), System.getenv()));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(command.commandLine(), e.getMessage(), e);

@@ -16,19 +16,16 @@ import io.sunder.workloads.client.Clock;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
@@ -65,29 +62,8 @@ final class UpCommand implements Callable<Integer> {
     @Mixin
     private ScenarioOverrides overrides = new ScenarioOverrides();
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed for all random choices of the run.")
-    private Optional<Long> seed = Optional.empty();
-
-    @Option(
-            names = "--store",
-            paramLabel = "DIR",
-            defaultValue = "store",
-            description = "Folder of all runs (default: '${DEFAULT-VALUE}').")
-    private Path store = Path.of("store");
-
-    @Option(
-            names = "--ready-timeout",
-            paramLabel = "TIME",
-            defaultValue = "60s",
-            description = "How long the cluster may take to start (default: ${DEFAULT-VALUE}).")
-    private Duration readyTimeout = Duration.ofSeconds(60);
-
-    @Option(
-            names = "--runtime",
-            paramLabel = "WHERE",
-            defaultValue = "process",
-            description = "process, docker or auto, as for 'run' (default: ${DEFAULT-VALUE}).")
-    private RunSettings.RuntimeKind runtime = RunSettings.RuntimeKind.PROCESS;
+    @Mixin
+    private RunOptions options = new RunOptions();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -107,7 +83,7 @@ final class UpCommand implements Callable<Integer> {
         Interruption stop = new Interruption();
         try (OrderlyEnd end = new OrderlyEnd(stop);
                 UpScript script = new UpScript(
-                        overrides.over(written).withSeed(seed.orElse(written.seed())),
+                        overrides.over(written).withSeed(options.seed.orElse(written.seed())),
                         program,
                         console,
                         stop,
@@ -152,11 +128,11 @@ final class UpCommand implements Callable<Integer> {
             RunSettings settings = new RunSettings(
                     scenario,
                     ScenarioWriter.text(scenario),
-                    store,
+                    options.store,
                     new LinkEngine.Fitting(),
-                    readyTimeout,
+                    options.readyTimeout,
                     new RunSettings.Containers(
-                            runtime,
+                            options.runtime,
                             ImageSettings.of(Map.of(), scenario.cluster().images(), System.getenv())));
             settings.cluster();
             return settings;
