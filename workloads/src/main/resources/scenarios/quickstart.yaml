@@ -26,9 +26,9 @@ faults:
     at: 18s
     isolate: leader(orders-0)
     for: 7s
-  # One second later it still leads: nobody has noticed yet.
+  # Half a second later it still leads: nobody has noticed yet.
   - id: then-killed
-    at: 19s
+    when: {witnessed: leader-cut-off, delay: 500ms}
     kill: leader(orders-0)
     restart-after: 7s
   - id: leader-stands-still

@@ -56,20 +56,21 @@ public sealed interface Anchor {
 
         @Override
         public Optional<String> awaitedFault() {
-            return condition instanceof Condition.Healed healed ? Optional.of(healed.fault()) : Optional.empty();
+            return condition.awaitedFault();
         }
 
         @Override
         public void putInto(Map<String, Object> entry, Duration timeLimit) {
             Map<String, Object> event = new LinkedHashMap<>();
-            event.put(awaitedFault().isPresent() ? "fault" : condition.word(), condition.yaml());
+            boolean after = condition instanceof Condition.Healed;
+            event.put(after ? "fault" : condition.word(), condition.yaml());
             if (!delay.isZero()) {
                 event.put("delay", DurationText.format(delay));
             }
-            if (awaitedFault().isEmpty()) {
-                entry.put("when", event);
-            } else {
+            if (after) {
                 entry.put("after", delay.isZero() ? condition.yaml() : event);
+            } else {
+                entry.put("when", event);
             }
             if (!notBefore.isZero()) {
                 entry.put("not-before", DurationText.format(notBefore));

@@ -12,18 +12,23 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /** Something that happens in a run and that a fault can wait for. {@code toString} says it in words. */
 public sealed interface Condition {
     /** The names of all conditions in a schedule. */
-    Set<String> WORDS = Set.of("acked", "isr-shrunk", "isr-restored", "leader-changed", "lag", "healed");
+    Set<String> WORDS = Set.of("acked", "isr-shrunk", "isr-restored", "leader-changed", "lag", "witnessed", "healed");
 
     /** Its name in a schedule. */
     String word();
 
     /** What stands there. */
     Object yaml();
+
+    /** The id of the fault that it is about; empty if it is about none. */
+    default Optional<String> awaitedFault() {
+        return Optional.empty();
+    }
 
     /** Begins to wait for it: a change is one against what is seen from now on. */
     Watch watch(Seen run);
@@ -38,9 +43,9 @@ public sealed interface Condition {
     /**
      * What can be seen of a run.
      *
-     * @param healed whether a fault, by its id, has struck and is healed
+     * @param struck a fault by its id; empty unless it has struck
      */
-    record Seen(Roles roles, RunProgress progress, Predicate<String> healed) {
+    record Seen(Roles roles, RunProgress progress, Function<String, Optional<StruckFault>> struck) {
         /** A partition that no broker describes may well have a leader. */
         private boolean isLeaderless(String key) {
             return !roles.replicas(key).isEmpty() && roles.leader(key).isEmpty();
@@ -61,6 +66,7 @@ public sealed interface Condition {
             case "isr-restored" -> new IsrRestored(names.observedPartition(value));
             case "leader-changed" -> new LeaderChanged(names.observedPartition(value));
             case "lag" -> Lag.read(value.entries("partition", "over", "replica"), names);
+            case "witnessed" -> new Witnessed(value.text());
             default -> new Healed(value.text());
         };
     }
@@ -235,6 +241,34 @@ public sealed interface Condition {
         }
     }
 
+    /** A fault of the same schedule has taken effect. On a busy machine that can be seconds after it was due. */
+    record Witnessed(String fault) implements Condition {
+        @Override
+        public String word() {
+            return "witnessed";
+        }
+
+        @Override
+        public Object yaml() {
+            return fault;
+        }
+
+        @Override
+        public Optional<String> awaitedFault() {
+            return Optional.of(fault);
+        }
+
+        @Override
+        public Watch watch(Seen run) {
+            return () -> run.struck().apply(fault).flatMap(StruckFault::witness).map(proof -> fault + " has taken effect");
+        }
+
+        @Override
+        public String toString() {
+            return "the witness of " + fault;
+        }
+    }
+
     /** A fault of the same schedule has struck and is healed. */
     record Healed(String fault) implements Condition {
         @Override
@@ -248,8 +282,13 @@ public sealed interface Condition {
         }
 
         @Override
+        public Optional<String> awaitedFault() {
+            return Optional.of(fault);
+        }
+
+        @Override
         public Watch watch(Seen run) {
-            return () -> run.healed().test(fault) ? Optional.of(fault + " is healed") : Optional.empty();
+            return () -> run.struck().apply(fault).flatMap(StruckFault::ended).map(end -> fault + " is healed");
         }
 
         @Override

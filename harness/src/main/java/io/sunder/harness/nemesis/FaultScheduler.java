@@ -106,7 +106,7 @@ public final class FaultScheduler implements AutoCloseable {
                 after(
                         Math.max(0, wait.toMillis()),
                         () -> await(
-                                fault, on, on.condition().watch(new Condition.Seen(roles, progress, this::isHealed))));
+                                fault, on, on.condition().watch(new Condition.Seen(roles, progress, this::began))));
             } else {
                 Duration at = ((Anchor.At) fault.spec().anchor()).time();
                 begin(fault, at.minus(elapsed.get()));
@@ -188,8 +188,8 @@ public final class FaultScheduler implements AutoCloseable {
         }
     }
 
-    private boolean isHealed(String fault) {
-        return struck(fault).filter(one -> one.ended().isPresent()).isPresent() && !neverBegan(fault);
+    private Optional<StruckFault> began(String fault) {
+        return struck(fault).filter(one -> !neverBegan(fault));
     }
 
     private boolean neverBegan(String id) {

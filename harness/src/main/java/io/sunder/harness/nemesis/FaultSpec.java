@@ -79,7 +79,7 @@ public record FaultSpec(String id, Anchor anchor, Duration lasts, Fault fault, b
     }
 
     /**
-     * The faults that can't begin before {@code limit}: those with a later time, and those that wait for the heal of such a
+     * The faults that can't begin before {@code limit}: those with a later time, and those that wait for such a
      * one. In the schedule's order.
      */
     public static List<FaultSpec> tooLate(List<FaultSpec> schedule, Duration limit) {

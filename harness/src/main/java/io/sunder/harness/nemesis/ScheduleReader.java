@@ -243,9 +243,7 @@ public final class ScheduleReader {
 
     private Condition condition(String id, String word, YamlValue value) {
         Condition condition = Condition.read(word, value, names);
-        if (condition instanceof Condition.Healed) {
-            awaited.put(id, value);
-        }
+        condition.awaitedFault().ifPresent(other -> awaited.put(id, value));
         return condition;
     }
 

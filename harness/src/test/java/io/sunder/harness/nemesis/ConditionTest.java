@@ -15,7 +15,7 @@ class ConditionTest {
     private final FakeRoles roles = new FakeRoles();
 
     private Condition.Watch trigger(Condition condition) {
-        return condition.watch(new Condition.Seen(roles, () -> 0, fault -> false));
+        return condition.watch(new Condition.Seen(roles, () -> 0, fault -> Optional.empty()));
     }
 
     @Test
@@ -70,7 +70,7 @@ class ConditionTest {
                 return lags.containsKey(replica) ? OptionalLong.of(lags.get(replica)) : OptionalLong.empty();
             }
         };
-        Condition.Seen run = new Condition.Seen(roles, progress, fault -> false);
+        Condition.Seen run = new Condition.Seen(roles, progress, fault -> Optional.empty());
         Condition.Watch any = new Condition.Lag("orders-0", OptionalInt.empty(), 100).watch(run);
         Condition.Watch three = new Condition.Lag("orders-0", OptionalInt.of(3), 100).watch(run);
 
