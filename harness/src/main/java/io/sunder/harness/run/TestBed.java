@@ -8,7 +8,6 @@ import io.sunder.harness.cluster.NeverReadyException;
 import io.sunder.harness.cluster.ProcessCluster;
 import io.sunder.harness.docker.DockerCluster;
 import io.sunder.harness.evidence.ServerLogs.LogPositions;
-import io.sunder.harness.link.AppliedEffect;
 import io.sunder.harness.link.Delay;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.LinkException;
@@ -28,10 +27,12 @@ import io.sunder.workloads.client.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The cluster that a run is made on, whose every connection is proven to go through the mesh of links. */
@@ -130,7 +131,7 @@ final class TestBed implements AutoCloseable {
     private void start(RunSettings settings, RunDirectory directory, Console console, Interruption stop, Clock clock) {
         mesh.add(cluster.links());
         tellEngines(directory.links());
-        mesh.links().stream().findFirst().ifPresent(this::rehearse);
+        rehearse();
         long began = clock.nanoTime();
         startNodes(settings.scenario().faults(), stop);
         double seconds = (clock.nanoTime() - began) / 1e9;
@@ -211,10 +212,16 @@ final class TestBed implements AutoCloseable {
         }
     }
 
-    /** The first effect of a mesh takes a second to load what it needs; on an unused link that costs no fault its start. */
-    private void rehearse(LinkId any) {
-        try (AppliedEffect effect = mesh.apply(any, new Delay(Duration.ofMillis(1)), Direction.BOTH)) {
-            effect.heal();
+    /**
+     * The first effect of an engine takes a second to load what it needs; on an unused link that costs no fault its start. Each node
+     * may have an engine of its own.
+     */
+    private void rehearse() {
+        Set<String> rehearsed = new HashSet<>();
+        for (LinkId link : mesh.links()) {
+            if (rehearsed.add(link.from())) {
+                mesh.apply(link, new Delay(Duration.ofMillis(1)), Direction.BOTH).heal();
+            }
         }
     }
 
