@@ -7,6 +7,7 @@ import io.sunder.harness.campaign.SavedRun;
 import io.sunder.harness.cli.CampaignSources.Seeds;
 import io.sunder.harness.hunt.Hunt;
 import io.sunder.harness.hunt.HuntSettings;
+import io.sunder.harness.hunt.SearchCost;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.run.OngoingRuns;
@@ -22,8 +23,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -33,6 +36,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -47,7 +51,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Measures the time to the first violation for each planted bug: guided, unguided, and by single runs with random faults.",
-            "All get the same time and jobs on this machine, in turns. With the defaults it takes many hours."
+            "All get the same processor time and jobs, in turns. With the defaults it takes many hours."
         })
 final class HuntBench implements Callable<Integer> {
     enum Search {
@@ -84,8 +88,8 @@ final class HuntBench implements Callable<Integer> {
     @Option(
             names = "--budget",
             paramLabel = "TIME",
-            defaultValue = "5m",
-            description = "For each try (default: ${DEFAULT-VALUE}).")
+            defaultValue = "10m",
+            description = "Processor time for each try, of Sunder and its nodes together (default: ${DEFAULT-VALUE}).")
     private Duration budget = Duration.ZERO;
 
     @Option(
@@ -105,24 +109,37 @@ final class HuntBench implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         List<PlantedDefect> defects = defects();
+        Map<Search, List<Optional<SearchCost>>> medians = new LinkedHashMap<>();
+        System.out.println("Medians to the first violation: seconds of processor time, seconds on the clock, tries that found it");
         System.out.println(row("defect", searches.stream().map(YamlValue::word)));
         try (OrderlyEnd end = new OrderlyEnd()) {
             for (PlantedDefect defect : defects) {
-                Map<Search, List<Optional<Duration>>> times = new LinkedHashMap<>();
+                Map<Search, List<Optional<SearchCost>>> costs = new LinkedHashMap<>();
                 for (long seed : seeds.values()) {
                     for (Search search : searches) {
-                        times.computeIfAbsent(search, none -> new ArrayList<>())
-                                .add(measure(defect, search, seed, end.runs())
-                                        .filter(time -> time.compareTo(budget) <= 0));
+                        costs.computeIfAbsent(search, none -> new ArrayList<>())
+                                .add(measure(defect, search, seed, end.runs()).filter(cost -> !isUsedUp(cost)));
                         if (end.runs().isStopped()) {
                             return ExitCode.UNKNOWN;
                         }
                     }
                 }
-                System.out.println(row(defect.id(), times.values().stream().map(HuntBench::median)));
+                System.out.println(row(defect.id(), costs.values().stream().map(HuntBench::cell)));
+                costs.forEach((search, tries) -> medians.computeIfAbsent(search, none -> new ArrayList<>())
+                        .add(median(tries)));
             }
         }
+        System.out.println(row("all defects", medians.values().stream().map(HuntBench::cell)));
         return ExitCode.VALID;
+    }
+
+    private boolean isUsedUp(SearchCost cost) {
+        return cost.processor().compareTo(budget) > 0 || cost.wall().compareTo(longest()) > 0;
+    }
+
+    /** A search whose clusters hang takes no processor time. */
+    private Duration longest() {
+        return budget.multipliedBy(3);
     }
 
     private List<PlantedDefect> defects() {
@@ -149,21 +166,33 @@ final class HuntBench implements Callable<Integer> {
                 .strip();
     }
 
-    /** A try that found nothing is slower than all others. */
-    static String median(List<Optional<Duration>> tries) {
-        List<Duration> found = tries.stream().flatMap(Optional::stream).sorted().toList();
-        return (tries.size() / 2 < found.size() ? found.get(tries.size() / 2).toSeconds() + " s" : "-") + " ("
-                + found.size() + " of " + tries.size() + ")";
+    /** By processor time. A try that found nothing costs more than all others. */
+    private static Optional<SearchCost> median(List<Optional<SearchCost>> tries) {
+        return tries.stream()
+                .flatMap(Optional::stream)
+                .sorted(Comparator.comparing(SearchCost::processor))
+                .skip(tries.size() / 2)
+                .findFirst();
     }
 
-    private Optional<Duration> measure(PlantedDefect defect, Search search, long seed, OngoingRuns runs)
+    static String cell(List<Optional<SearchCost>> tries) {
+        return String.format(
+                Locale.ROOT,
+                "%4s %4s  %d of %d",
+                median(tries).map(cost -> "" + cost.processor().toSeconds()).orElse("-"),
+                median(tries).map(cost -> "" + cost.wall().toSeconds()).orElse("-"),
+                tries.stream().filter(Optional::isPresent).count(),
+                tries.size());
+    }
+
+    private Optional<SearchCost> measure(PlantedDefect defect, Search search, long seed, OngoingRuns runs)
             throws IOException, InterruptedException, ExecutionException {
         Path own = Files.createTempDirectory(
                 Files.createDirectories(folder), defect.id() + "-" + YamlValue.word(search) + "-" + seed + "-");
         HuntSettings settings = new HuntSettings(
                 OwnBroker.NAME,
                 HuntCommand.planted(Map.of(), List.of(defect.id())),
-                budget,
+                longest(),
                 jobs,
                 seed,
                 search == Search.GUIDED,
@@ -172,11 +201,11 @@ final class HuntBench implements Callable<Integer> {
                 own);
         return search == Search.NEMESIS
                 ? singleRuns(settings, runs)
-                : new Hunt(settings, runs, OngoingRuns.silent()).run();
+                : new Hunt(settings, runs, OngoingRuns.silent()).run(this::isUsedUp);
     }
 
     /** The quickstart with random faults, on a new cluster each time. */
-    private Optional<Duration> singleRuns(HuntSettings settings, OngoingRuns runs)
+    private Optional<SearchCost> singleRuns(HuntSettings settings, OngoingRuns runs)
             throws InterruptedException, ExecutionException {
         Scenario base = ScenarioFile.parse(
                 "quickstart",
@@ -192,13 +221,13 @@ final class HuntBench implements Callable<Integer> {
                         Duration.ofSeconds(3)));
         SavedRun.Reruns reruns = new SavedRun.Reruns(Map.of(), settings.folder(), runs);
         AtomicLong seed = new AtomicLong(1_000 * settings.seed());
-        List<Duration> found = new CopyOnWriteArrayList<>();
-        long begun = System.nanoTime();
+        List<SearchCost> found = new CopyOnWriteArrayList<>();
+        Supplier<SearchCost> meter = SearchCost.meter();
         Callable<Void> job = () -> {
-            while (found.isEmpty() && !runs.isStopped() && System.nanoTime() - begun < budget.toNanos()) {
+            while (found.isEmpty() && !runs.isStopped() && !isUsedUp(meter.get())) {
                 reruns.run(random.withSeed(seed.incrementAndGet())).ifPresent(result -> {
                     if (result.ending() == CaseResult.Ending.INVALID) {
-                        found.add(Duration.ofNanos(System.nanoTime() - begun));
+                        found.add(meter.get());
                     } else if (!result.folder().isEmpty()) {
                         RunDirectory.of(Path.of(result.folder())).delete();
                     }

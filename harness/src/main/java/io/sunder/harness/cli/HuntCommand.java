@@ -156,7 +156,7 @@ final class HuntCommand implements Callable<Integer> {
             new CampaignSettings(folder).add(words);
             console.say(
                     "hunt       on " + settings.target() + " for " + DurationText.format(budget) + ", in " + folder);
-            hunt.run();
+            hunt.run(cost -> false);
             List<CaseResult> results = new ResultFile(folder).last();
             int code = end.exitWith(CampaignJobs.exitCode(results, 1));
             CampaignReport report = hunt.report(words);

@@ -37,6 +37,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -82,7 +84,9 @@ public final class Hunt {
     private int vacuous;
     private int errors;
     private double lastNew;
-    private volatile Optional<Duration> firstViolation = Optional.empty();
+    private final Supplier<SearchCost> meter = SearchCost.meter();
+    private volatile Predicate<SearchCost> usedUp = cost -> false;
+    private volatile Optional<SearchCost> firstViolation = Optional.empty();
 
     /** Reads what its folders have; the caller holds the folder's lock. */
     public Hunt(HuntSettings settings, OngoingRuns runs, Console console) throws IOException {
@@ -118,10 +122,12 @@ public final class Hunt {
     /**
      * Hunts until the budget is used up or it is stopped; nothing runs afterwards.
      *
-     * @return how long it took to the first violation of this call
+     * @param usedUp whether it has cost enough before that
+     * @return what the first violation of this call has cost
      * @throws RunException if episodes can't be played at all
      */
-    public Optional<Duration> run() throws InterruptedException, IOException {
+    public Optional<SearchCost> run(Predicate<SearchCost> usedUp) throws InterruptedException, IOException {
+        this.usedUp = usedUp;
         Path clusters = settings.folder().resolve(CLUSTERS);
         DirectoryTree.delete(clusters);
         Files.createDirectories(clusters);
@@ -174,6 +180,7 @@ public final class Hunt {
     boolean isOver() {
         return runs.isStopped()
                 || elapsed().compareTo(settings.budget()) >= 0
+                || usedUp.test(meter.get())
                 || (settings.firstOnly() && firstViolation.isPresent());
     }
 
@@ -207,7 +214,7 @@ public final class Hunt {
         symptom.ifPresent(name -> findings.computeIfAbsent(name, none -> new ArrayList<>())
                 .add(result.key().seed()));
         if (result.ending() == Ending.INVALID && firstViolation.isEmpty()) {
-            firstViolation = Optional.of(elapsed());
+            firstViolation = Optional.of(meter.get());
         }
         boolean kept = symptom.filter(name -> findings.get(name).size() <= MOST_KEPT_OF_A_SYMPTOM)
                 .isPresent();
