@@ -51,6 +51,7 @@ public final class CampaignSettings {
         sum.update(summed.getBytes(StandardCharsets.UTF_8));
         Scenario.ClusterSettings cluster = scenario.cluster();
         RuntimeKind runtime = containers.runtime();
+        String client = scenario.workload().get(Workload.CLIENT).replaceAll("\\s+", " ");
         return scenario.target()
                 + Target.parse(scenario.target())
                         .build()
@@ -62,7 +63,7 @@ public final class CampaignSettings {
                 + new TreeMap<>(SecretSettings.masked(cluster.properties())) + ", "
                 + DurationText.format(scenario.limits().time()) + ", "
                 + scenario.workload().get(Workload.PRODUCERS) + " producers, rate "
-                + scenario.workload().get(Workload.RATE)
+                + scenario.workload().get(Workload.RATE) + ", client " + client
                 + scenario.nemesis().map(nemesis -> ", " + nemesis).orElse("") + ", file "
                 + Long.toHexString(sum.getValue());
     }

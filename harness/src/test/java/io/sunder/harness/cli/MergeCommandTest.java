@@ -116,6 +116,7 @@ class MergeCommandTest {
                 "--shard 2/3",
                 "--shard 2/2 --seeds 4..6",
                 "--shard 2/2 --target kafka:4.3.1",
+                "--shard 2/2 --client java:3.9.1",
                 "--shard 2/2 vacuous"
             })
     void shardsOfOtherWorkAreRefused(String options) {
