@@ -89,11 +89,11 @@ public final class Merge {
         return first.hunted();
     }
 
-    /** The shards that are missing, have cases left, or as a hunt have no result. */
+    /** The shards that are missing, have cases left, or as a hunt have no result or were cut off. */
     public List<WorkShard> unfinished() {
         Set<WorkShard> finished = shards.stream()
                 .filter(folder -> hunted().isPresent()
-                        ? !folder.results.isEmpty()
+                        ? !folder.results.isEmpty() && Files.exists(folder.path.resolve(ShardFile.ENDED))
                         : plan().withCases(folder.file.shard().of(plan().cases()))
                                 .notRun(folder.results)
                                 .isEmpty())
@@ -132,9 +132,7 @@ public final class Merge {
         runs.removeAllBut(Set.of());
         List<CaseResult> all = new ArrayList<>();
         for (ShardFolder shard : shards) {
-
             for (CaseResult result : shard.results) {
-
                 all.add(new RunFolders(shard.path.resolve("runs")).copy(result, folder.resolve("runs")));
             }
         }

@@ -2,6 +2,10 @@ package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.CampaignPlan.CampaignCase;
 import io.sunder.harness.campaign.CampaignPlan.CaseKey;
+import io.sunder.harness.run.RunException;
+import io.sunder.histories.history.IoReason;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -77,6 +81,14 @@ public record WorkShard(int number, int count) {
     public record ShardFile(WorkShard shard, CampaignPlan plan, Optional<String> hunted) {
         static final String NAME = "shard.json";
 
+        /** A hunt has no list of cases by which one could tell that it was cut off. */
+        static final String ENDED = "shard.ended";
+
+        /** Says that the hunt in a folder has used up its budget; the next {@link #write} takes that back. */
+        public static void markEnded(Path folder) throws IOException {
+            Files.writeString(folder.resolve(ENDED), "");
+        }
+
         static Optional<ShardFile> read(Path folder) {
             return JsonFile.read(folder.resolve(NAME), ShardFile.class);
         }
@@ -93,6 +105,11 @@ public record WorkShard(int number, int count) {
 
         /** Leaves out the texts of scenarios, which may hold secrets. */
         public void write(Path folder) {
+            try {
+                Files.deleteIfExists(folder.resolve(ENDED));
+            } catch (IOException e) {
+                throw new RunException(folder.resolve(ENDED) + " can't be removed: " + IoReason.of(e), e);
+            }
             List<CampaignCase> cases = plan.cases().stream()
                     .map(one -> new CampaignCase(one.scenario(), "", one.seed(), one.source()))
                     .toList();

@@ -157,6 +157,9 @@ final class HuntCommand implements Callable<Integer> {
             console.say(
                     "hunt       on " + settings.target() + " for " + DurationText.format(budget) + ", in " + folder);
             hunt.run(cost -> false);
+            if (!end.runs().isStopped()) {
+                ShardFile.markEnded(folder);
+            }
             List<CaseResult> results = new ResultFile(folder).last();
             int code = end.exitWith(CampaignJobs.exitCode(results, 1));
             CampaignReport report = hunt.report(words);

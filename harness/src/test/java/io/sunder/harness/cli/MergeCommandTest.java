@@ -150,5 +150,9 @@ class MergeCommandTest {
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 --folder ~all"));
         assertEquals(ExitCode.VALID, sunder("merge ~1 ~2 --folder ~all --corpus ~corpus"));
         assertThat(corpus).content().contains("{\"new1\":1,\"new2\":1,\"old\":5}");
+
+        // As it is after a kill.
+        Files.delete(folder.resolve("2/shard.ended"));
+        assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 ~2 --folder ~all"));
     }
 }
