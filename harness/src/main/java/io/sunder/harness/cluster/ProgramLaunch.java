@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * How a program of a target file is started. It knows nothing of Sunder, so it gets a process group of its own, which takes the
- * signals, and a guard that ends that group with the harness. The process id is the program's.
+ * signals, and a guard that ends that group with the harness, and what has left it (see {@link OrphanGuard}). The process id is the program's.
  *
  * @param ownHosts a command that runs another one with the node's hosts file as {@code /etc/hosts}; empty if it knows no other node
  */
@@ -25,9 +25,10 @@ record ProgramLaunch(NodeRecipe recipe, NodeFiles files, List<String> ownHosts) 
     private static final String GUARDED = """
             cd "$1" && shift || exit
             exec 3<&0 </dev/null
-            (setsid /bin/sh -c 'read -r _; kill -KILL "-$1"' sunder-guard $$ <&3 >/dev/null 2>&1 &)
+            (setsid /bin/sh -c 'read -r _; kill -KILL "-$2"; %s' sunder-guard "$$ $PWD" $$ <&3 >/dev/null 2>&1 &)
+            export %s="$$ $PWD"
             exec setsid "$@" 3<&-
-            """;
+            """.formatted(OrphanGuard.SWEEP, OrphanGuard.MARK);
 
     private static final String BOUND = "mount --bind \"$1\" /etc/hosts && shift && exec \"$@\"";
 

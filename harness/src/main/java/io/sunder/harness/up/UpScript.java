@@ -1,5 +1,6 @@
 package io.sunder.harness.up;
 
+import io.sunder.harness.cluster.OrphanGuard;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption;
@@ -22,12 +23,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,12 +50,10 @@ public final class UpScript implements Script, AutoCloseable {
     private final Clock clock;
     private final List<String> problems = new ArrayList<>();
 
-    /** Gathered on the way: a child whose parent has ended is nobody's descendant. */
-    private final Set<ProcessHandle> started = new HashSet<>();
-
     private Optional<RunDirectory> directory = Optional.empty();
     private Optional<Parts> parts = Optional.empty();
     private Optional<Process> process = Optional.empty();
+    private Optional<OrphanGuard> guard = Optional.empty();
     private boolean pastLimit;
     private boolean failed;
 
@@ -140,8 +137,9 @@ public final class UpScript implements Script, AutoCloseable {
                                 appended.toString(),
                                 "SUNDER_RUN",
                                 folder.toString()));
+                guard = Optional.of(new OrphanGuard(folder.toAbsolutePath().toString()));
+                builder.environment().putAll(guard.get().environment());
                 process = Optional.of(builder.start());
-                started.add(process.get().toHandle());
             }
         } catch (IOException e) {
             throw new RunException("the cluster can't be handed over: " + e.getMessage(), e);
@@ -166,8 +164,6 @@ public final class UpScript implements Script, AutoCloseable {
             live.scenario().faults().forEach(fault -> live.nemesis().heal(fault.id()));
             console.event(elapsed, "note    the scenario's time limit has passed; the cluster stays up");
         }
-        started.removeIf(one -> !one.isAlive());
-        process.ifPresent(running -> running.descendants().forEach(started::add));
         boolean done = parts.get().orders().quits()
                 || process.filter(running -> !running.isAlive()).isPresent();
         return done && (live.progress().acknowledged() > 0 || elapsed.compareTo(OVERTIME) > 0);
@@ -202,12 +198,15 @@ public final class UpScript implements Script, AutoCloseable {
     }
 
     private void endCommand() {
-        started.forEach(ProcessHandle::destroy);
-        process.ifPresent(running -> running.onExit()
-                .completeOnTimeout(running, GRACE.toMillis(), TimeUnit.MILLISECONDS)
-                .join());
-        started.forEach(ProcessHandle::destroyForcibly);
-        started.clear();
+        process.filter(Process::isAlive).ifPresent(running -> {
+            List<ProcessHandle> started = Stream.concat(Stream.of(running.toHandle()), running.descendants()).toList();
+            started.forEach(ProcessHandle::destroy);
+            running.onExit()
+                    .completeOnTimeout(running, GRACE.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+            started.forEach(ProcessHandle::destroyForcibly);
+        });
+        guard.ifPresent(OrphanGuard::close);
     }
 
     @Override

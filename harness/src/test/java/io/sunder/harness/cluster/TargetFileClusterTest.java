@@ -103,8 +103,8 @@ class TargetFileClusterTest {
     @EnabledOnOs(OS.LINUX)
     void aProgramThatNeverGetsReadyIsEndedWithAllThatItHasStarted() throws IOException {
         assertThatThrownBy(() -> start(
-                        spec("ports: {k: client}\nready: {log: serving}\ncommand: [sh, -c, '(sleep 99 & echo $! >orphan); echo thinking; sleep 99']")
-                                .withReadyTimeout(Duration.ofSeconds(3))))
+                        spec("ports: {k: client}\nready: {log: serving}\ncommand: [sh, -c, '(setsid sleep 99 & echo $! >orphan); echo thinking; sleep 99']")
+                                .withReadyTimeout(Duration.ofSeconds(5))))
                 .isInstanceOf(NeverReadyException.class)
                 .hasMessageContainingAll("broker-1 has not printed 'serving'", "thinking");
         long orphan = Long.parseLong(
