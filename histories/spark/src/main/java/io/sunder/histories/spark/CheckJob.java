@@ -34,6 +34,7 @@ public final class CheckJob implements Callable<Integer> {
     static final int BAD_INPUT = 254;
     static final int BROKE_DOWN = 255;
 
+    private static final String VERDICT = "verdict.json";
     private static final List<Integer> WORST_FIRST = List.of(1, BAD_INPUT, 2, 0);
 
     @Parameters(
@@ -81,21 +82,25 @@ public final class CheckJob implements Callable<Integer> {
         try (JavaSparkContext spark = new JavaSparkContext(conf)) {
             SparkCheck check = new SparkCheck(spark, pieceBytes, Findings.DEFAULT_EXAMPLES);
             FileSystem files = new Path(out).getFileSystem(spark.hadoopConfiguration());
+            List<Path> folders = new ArrayList<>();
+            for (int number = 1; number <= histories.size(); number++) {
+                Path folder = histories.size() == 1 ? new Path(out) : new Path(out, Integer.toString(number));
+                // An old verdict must not pass for that of a job which failed.
+                files.delete(new Path(folder, VERDICT), false);
+                folders.add(files.makeQualified(folder));
+            }
             List<Integer> codes = new ArrayList<>();
-            for (String history : histories) {
-                Path folder = histories.size() == 1 ? new Path(out) : new Path(out, Integer.toString(codes.size() + 1));
-                codes.add(check(check, new Path(history), files, files.makeQualified(folder)));
+            for (int i = 0; i < histories.size(); i++) {
+                codes.add(check(check, new Path(histories.get(i)), files, folders.get(i)));
             }
             return Collections.min(codes, Comparator.comparingInt(WORST_FIRST::indexOf));
         }
     }
 
     private static int check(SparkCheck check, Path history, FileSystem files, Path folder) throws IOException {
-        Path file = new Path(folder, "verdict.json");
-        files.delete(file, false); // an old verdict must not pass for that of a job which failed
         try {
             Verdict verdict = check.check(history, folder);
-            try (OutputStream json = files.create(file)) {
+            try (OutputStream json = files.create(new Path(folder, VERDICT))) {
                 json.write((verdict.toPrettyJson() + "\n").getBytes(StandardCharsets.UTF_8));
             }
             System.out.println(VerdictText.render(verdict, false));

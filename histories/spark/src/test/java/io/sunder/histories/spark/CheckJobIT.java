@@ -51,6 +51,7 @@ class CheckJobIT {
             }
         }
         assertTrue(histories.size() > 50);
+        manyKeys();
         manyFiles();
         List<Path> all = Stream.concat(histories.keySet().stream(), refused.keySet().stream())
                 .toList();
@@ -74,14 +75,30 @@ class CheckJobIT {
         }
     }
 
-    /** A history whose readers meet phantoms and miss records, cut in several ways. */
+    /** Most examples have one key, and so one task. These have several, under drawn contracts, with and without transactions. */
+    private void manyKeys() throws IOException {
+        for (int seed = 0; seed < 8; seed++) {
+            HistoryShape drawn = HistoryShape.draw(seed, 150);
+            Path file = folder.resolve("keys-" + seed);
+            HistoryGenerator.draw(new HistoryShape(seed, drawn.contract(), 6, 150, drawn.transactions(), true))
+                    .write(file);
+            histories.put(file, Files.write(file, misread(file)));
+        }
+    }
+
+    /** Its lines, with readers that meet phantoms and miss records. */
+    private static List<String> misread(Path history) throws IOException {
+        return Files.readAllLines(history).stream()
+                .map(line -> line.contains("\"poll\"") ? line.replace("7]", "70]") : line)
+                .toList();
+    }
+
+    /** One history, cut in several ways. */
     private void manyFiles() throws IOException {
         Path whole = folder.resolve("drawn");
         HistoryGenerator.draw(new HistoryShape(1, Contract.strictest(), 5, 400, false, true))
                 .write(whole);
-        List<String> lines = Files.readAllLines(whole).stream()
-                .map(line -> line.contains("\"poll\"") ? line.replace("7]", "70]") : line)
-                .toList();
+        List<String> lines = misread(whole);
         Files.write(whole, lines);
         assertEquals(Verdict.Outcome.INVALID, HistoryCheck.check(whole).outcome());
         List<String> begin = lines.subList(0, 100);
