@@ -13,10 +13,10 @@ import org.testcontainers.junit.jupiter.Container;
 import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.utility.DockerImageName;
 
-/** A test that has a container of its own, by Testcontainers' annotations, and a cluster by ours. */
+/** A test that has a container of its own, by Testcontainers' annotations, and a cluster in containers by ours. */
 @Tag("docker")
 @Testcontainers
-@SunderTest(target = "target-broker")
+@SunderTest(target = "target-broker", runtime = "docker", settings = "workload: {name: log, rate: 100}")
 class BesideTestcontainersIT {
     @Container
     private final GenericContainer<?> own = new GenericContainer<>(DockerImageName.parse(Images.LINKS))
@@ -28,9 +28,9 @@ class BesideTestcontainersIT {
     @Test
     void bothRun(Nemesis nemesis, Run run) throws InterruptedException {
         assertTrue(own.isRunning());
-        run.awaitAcknowledged(200, Duration.ofSeconds(30));
+        run.awaitAcknowledged(200, Duration.ofSeconds(60));
         nemesis.kill("leader(orders-0)");
-        run.awaitAcknowledged(200, Duration.ofSeconds(30));
+        run.awaitAcknowledged(200, Duration.ofSeconds(60));
         nemesis.heal();
 
         assertThat(run.history()).isValid().hasNoLostWrites();
