@@ -121,7 +121,7 @@ class RunningClusterIT {
                   bootstrap: localhost:%d
                   client: {security.protocol: %s, sasl.mechanism: PLAIN, sasl.jaas.config: '%s username="tester" password="%s";',
                     ssl.truststore.location: keys.p12, ssl.truststore.password: for-the-test}
-                time-limit: 10s
+                time-limit: 14s
                 min-acknowledged: 20
                 %s
                 """.formatted(

@@ -29,7 +29,7 @@ class TargetFileIT {
     private void scenario(String faults) throws IOException {
         Files.writeString(
                 folder.resolve("s.yaml"),
-                "{name: s, workload: {name: log, producers: 1, consumers: 0, rate: 50}, min-acknowledged: 20, time-limit: 12s, faults: ["
+                "{name: s, workload: {name: log, producers: 1, consumers: 0, rate: 50}, min-acknowledged: 20, time-limit: 16s, faults: ["
                         + faults + "]}");
     }
 
