@@ -103,8 +103,12 @@ final class RunTopics {
         return topic.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code();
     }
 
-    /** Makes those that are not given, and returns the ids of all by name. It never takes over a topic that is there. */
-    Map<String, String> provide(List<TopicSpec> topics) throws InterruptedException {
+    /**
+     * Makes those that are not given, and returns the ids of all by name. It never takes over a topic that is there.
+     *
+     * @param shared whether others may create topics in this cluster, too
+     */
+    Map<String, String> provide(List<TopicSpec> topics, boolean shared) throws InterruptedException {
         Map<String, String> ids = new HashMap<>();
         for (TopicSpec topic : topics) {
             String name = "the topic " + topic.name();
@@ -119,7 +123,7 @@ final class RunTopics {
                                 : name + " is 'given', but the cluster doesn't have it");
             }
             if (!there) {
-                create(topic);
+                create(topic, shared);
             }
             ids.put(topic.name(), insist(name + " can't be described", broker -> {
                 MetadataResponseTopic told = describe(broker, topic.name(), false);
@@ -134,8 +138,11 @@ final class RunTopics {
         return ids;
     }
 
-    /** A broker without CreateTopics may make what it is asked for. */
-    private void create(TopicSpec topic) throws InterruptedException {
+    /**
+     * A broker without CreateTopics may make what it is asked for. "It exists" can be the answer to the very first request: a broker
+     * repeats what it passes on to a slow controller.
+     */
+    private void create(TopicSpec topic, boolean shared) throws InterruptedException {
         AtomicBoolean unanswered = new AtomicBoolean();
         made.add(insist("the topic " + topic.name() + " can't be created", broker -> {
             if (!broker.apis().contains(ApiKeys.CREATE_TOPICS)) {
@@ -144,7 +151,7 @@ final class RunTopics {
                         "the cluster has no CreateTopics, and doesn't make topics that it is asked for");
                 return topic.name();
             }
-            boolean mayBeOurs = unanswered.getAndSet(true);
+            boolean mayBeOurs = unanswered.getAndSet(true) || !shared;
             for (var result : broker.ask(creation(topic), CreateTopicsResponse.class)
                     .data()
                     .topics()) {

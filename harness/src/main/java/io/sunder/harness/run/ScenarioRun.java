@@ -195,7 +195,7 @@ public final class ScenarioRun {
         Target target = bed.cluster().target();
 
         fit.requireApis(admin::has, RunHeader.isIdempotent(scenario));
-        bed.mesh().nameTopics(topics.provide(scenario.topics()));
+        bed.mesh().nameTopics(topics.provide(scenario.topics(), target.running().isPresent()));
         admin.configureGroup(
                 ClientDefaults.group(scenario.workload().get(Workload.CONSUMER)),
                 scenario.workload().kind().groupSettings());
