@@ -26,6 +26,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -179,6 +180,10 @@ class RunningClusterIT {
     @Test
     void saysWhyItCannotGetIn() throws Exception {
         assertThat(run(tls, "wrong", "").output()).contains("by SASL_SSL failed", "Invalid username or password");
+        assertThatThrownBy(() -> new BootstrapTarget("localhost:" + readable)
+                        .brokers(Map.of("security.protocol", "SASL_PLAINTEXT", "sasl.jaas.config", LOGIN + "password=open sesame;")))
+                .hasMessageContaining("sasl.jaas.config can't be used")
+                .satisfies(error -> assertThat(Utils.stackTrace(error)).doesNotContain("sesame"));
         assertThatThrownBy(() -> new BootstrapTarget("localhost:1,localhost:" + tls).brokers(Map.of()))
                 .hasMessageContainingAll(
                         "speaks PLAINTEXT was expected", "localhost:1: Connection refused", "security.protocol");

@@ -32,6 +32,8 @@ class SecretSettingsTest {
                 "sasl.oauthbearer.client.credentials.client.secret",
                 "password.encoder.secret",
                 "delegation.token.secret.key",
+                "ssl.key.pem",
+                "sasl.oauthbearer.config",
                 "my.plugin.password"
             })
     void secretsAreHiddenInMapsAndOnCommandLines(String name) {

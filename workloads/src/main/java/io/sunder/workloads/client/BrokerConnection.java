@@ -21,7 +21,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.NodeApiVersions;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.security.JaasContext;
+import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.network.ChannelMetadataRegistry;
 import org.apache.kafka.common.network.CipherInformation;
@@ -167,8 +171,9 @@ public final class BrokerConnection implements Closeable {
         SelectionKey key = socket.configureBlocking(false).register(hold(Selector.open()), SelectionKey.OP_READ);
         Map<String, Object> settings = new HashMap<>(broker.security());
         settings.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, broker.toString());
-        KafkaChannel fresh = hold(ClientUtils.createChannelBuilder(
-                        new AdminClientConfig(settings), Time.SYSTEM, new LogContext()))
+        AdminClientConfig config = new AdminClientConfig(settings);
+        requireReadableLogin(config);
+        KafkaChannel fresh = hold(ClientUtils.createChannelBuilder(config, Time.SYSTEM, new LogContext()))
                 .buildChannel(clientId, key, MAX_ANSWER_BYTES, MemoryPool.NONE, new NothingRegistered());
         fresh.finishConnect();
         for (fresh.prepare(); !fresh.ready(); fresh.prepare()) {
@@ -177,6 +182,18 @@ public final class BrokerConnection implements Closeable {
         var told = (ApiVersionsResponse) exchange(fresh, new ApiVersionsRequest.Builder((short) 0).build());
         versions = new NodeApiVersions(told.data().apiKeys(), List.of());
         return fresh;
+    }
+
+    /** Kafka's own message would quote a word of it, which may be the password. */
+    private static void requireReadableLogin(AdminClientConfig config) {
+        try {
+            if (config.getPassword(SaslConfigs.SASL_JAAS_CONFIG) != null) {
+                JaasContext.loadClientContext(config.values());
+            }
+        } catch (IllegalArgumentException | KafkaException e) {
+            throw new AuthenticationException(
+                    "sasl.jaas.config can't be used; one allowed module was expected, as in: MODULE required username=\"...\" password=\"...\";");
+        }
     }
 
     private <T extends AutoCloseable> T hold(T resource) {
