@@ -262,6 +262,7 @@ public final class ScenarioRun {
         ObservedRoles roles = new ObservedRoles(bed.cluster(), scenario.keys(), observer, admin);
         ScheduleFile schedule = new ScheduleFile(settings, roles::replicas);
         FaultContext faults = new FaultContext(bed.cluster(), bed.mesh(), roles, administrator);
+        Map<String, Long> firstOffsets = fit.firstOffsets(observer::servedEnd);
         try (RunClients clients = prepared.notingIn(journal);
                 RunningWorkload workload = new RunningWorkload(
                         RunWorkload.settings(scenario, bed.cluster().security()),
@@ -269,7 +270,7 @@ public final class ScenarioRun {
                                         script.ofWorkload(scenario),
                                         bed.cluster().bootstrapServers(),
                                         bed.brokers().endpoints())
-                                .from(fit.firstOffsets(observer::servedEnd)),
+                                .from(firstOffsets),
                         journal.recorder(),
                         scenario.seed(),
                         clients.kafka(),
@@ -291,6 +292,7 @@ public final class ScenarioRun {
             nemesis.start();
             script.begun(new LiveRun(
                     scenario,
+                    firstOffsets,
                     bed.cluster(),
                     bed.mesh().links(),
                     roles,

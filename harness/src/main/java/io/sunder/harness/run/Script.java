@@ -9,6 +9,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.HistoryRecorder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -69,6 +70,7 @@ public interface Script {
      * A run whose workload is at work, as a {@link Script} sees it. Everything in it is thread-safe and ends with the run.
      *
      * @param scenario what is run, with the faults that chance drew
+     * @param firstOffsets by key, the end of what a given partition had before the run
      * @param cluster the nodes; what is done to them goes through the nemesis, or it would leave no trace in the history
      * @param links all links of the mesh
      * @param roles who plays which role now
@@ -80,6 +82,7 @@ public interface Script {
      */
     public record LiveRun(
             Scenario scenario,
+            Map<String, Long> firstOffsets,
             BrokerCluster cluster,
             Set<LinkId> links,
             Roles roles,
@@ -89,6 +92,7 @@ public interface Script {
             Observer observer,
             HistoryRecorder history) {
         public LiveRun {
+            firstOffsets = Map.copyOf(firstOffsets);
             links = Set.copyOf(links);
         }
     }

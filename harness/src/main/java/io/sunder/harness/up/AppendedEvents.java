@@ -216,9 +216,10 @@ final class AppendedEvents implements AutoCloseable {
     /**
      * Takes the last lines, then reads all keys that were sent to and records that as their final read.
      *
+     * @param firstOffsets by key; records below them are older than the run, and are passed over
      * @return what keeps the events from being judged in full
      */
-    List<String> finish(Supplier<ConsumerClient> consumers, Duration limit) throws InterruptedException {
+    List<String> finish(Supplier<ConsumerClient> consumers, Map<String, Long> firstOffsets, Duration limit) throws InterruptedException {
         close();
         follower.join();
         // After a bad line, the records of the sends behind it would be phantoms.
@@ -228,7 +229,7 @@ final class AppendedEvents implements AutoCloseable {
             try {
                 int process = FINAL_READER;
                 for (String key : sent.keySet()) {
-                    read(consumer, key, process--, deadline);
+                    read(consumer, key, firstOffsets.getOrDefault(key, 0L), process--, deadline);
                 }
             } catch (KafkaException e) {
                 problems.add("the final read of your topics failed: " + ClientErrors.text(e));
@@ -239,7 +240,7 @@ final class AppendedEvents implements AutoCloseable {
         return problems;
     }
 
-    private void read(ConsumerClient consumer, String key, int process, long deadline) {
+    private void read(ConsumerClient consumer, String key, long first, int process, long deadline) {
         int dash = key.lastIndexOf('-');
         TopicPartition partition =
                 new TopicPartition(key.substring(0, dash), Integer.parseInt(key.substring(dash + 1)));
@@ -256,6 +257,9 @@ final class AppendedEvents implements AutoCloseable {
             ArrayNode value = JSON.createArrayNode();
             ArrayNode records = value.addArray().add("poll").addObject().putArray(key);
             for (ConsumerRecord<byte[], byte[]> one : consumer.poll(POLL)) {
+                if (one.offset() < first) {
+                    continue;
+                }
                 JsonNode known = sent.get(key).get(text(one));
                 if (known == null) {
                     // Far more likely a gap in the user's events than a record that the broker made up: no violation.

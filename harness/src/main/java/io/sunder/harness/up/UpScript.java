@@ -224,6 +224,7 @@ public final class UpScript implements Script, AutoCloseable {
         problems.addAll(now.events()
                 .finish(
                         () -> KafkaClients.network().consumer(properties),
+                        now.live().firstOffsets(),
                         stop.isAsked() ? GRACE : users.limits().recovery()));
         console.say(
                 now.events().count() == 0

@@ -44,6 +44,7 @@ class AppendedEventsTest {
     @TempDir
     private Path folder;
 
+    private Map<String, Long> firstOffsets = Map.of();
     private List<String> problems = List.of();
 
     @Test
@@ -93,6 +94,17 @@ class AppendedEventsTest {
         assertThat(problems.get(0)).contains("appended.jsonl, line 5: ", problem);
     }
 
+    @Test
+    void recordsFromBeforeTheRunAreNotJudged() throws IOException, InterruptedException {
+        firstOffsets = Map.of("mine-0", 1L);
+        Verdict verdict = judge("""
+                {'process':1,'type':'invoke','f':'send','value':[['send','mine-0',7]]}
+                {'process':1,'type':'ok','f':'send','value':[['send','mine-0',[1,7]]]}
+                """, "old", "7");
+        assertThat(problems).isEmpty();
+        assertThat(verdict.findings()).isEmpty();
+    }
+
     private Verdict judge(String appended, String... stored) throws IOException, InterruptedException {
         MockConsumer<byte[], byte[]> broker = new MockConsumer<>("earliest");
         broker.updateBeginningOffsets(Map.of(MINE, 0L));
@@ -107,7 +119,7 @@ class AppendedEventsTest {
                 AppendedEvents events = new AppendedEvents(
                         folder.resolve("appended.jsonl"), List.of("mine-0"), history, Clock.system())) {
             Files.writeString(folder.resolve("appended.jsonl"), appended.replace('\'', '"'), StandardOpenOption.APPEND);
-            problems = events.finish(() -> ConsumerClient.of(broker), Duration.ofSeconds(30));
+            problems = events.finish(() -> ConsumerClient.of(broker), firstOffsets, Duration.ofSeconds(30));
         }
         return HistoryCheck.check(file);
     }
