@@ -15,6 +15,9 @@ final class OrderlyEnd implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 14;
     private static final long STAGING_SECONDS = 3;
 
+    /** A command of the user's may take five minutes to strike, and as long to heal. */
+    private static final long CLEAN_UP_MINUTES = 12;
+
     private final OngoingRuns runs = new OngoingRuns();
     private final Optional<Interruption> single;
     private final CountDownLatch done = new CountDownLatch(1);
@@ -55,7 +58,7 @@ final class OrderlyEnd implements AutoCloseable {
             single.ifPresent(Interruption::force);
         }
         try {
-            if (!done.await(staging ? STAGING_SECONDS : PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!done.await(staging ? STAGING_SECONDS : PATIENCE_SECONDS, TimeUnit.SECONDS) && !awaitCleanUp()) {
                 runs.force();
                 single.ifPresent(stop -> giveUp(stop, staging));
             }
@@ -64,6 +67,16 @@ final class OrderlyEnd implements AutoCloseable {
         }
         System.out.flush();
         Runtime.getRuntime().halt(exitCode.get());
+    }
+
+    /** Killing heals only what is Sunder's own. Returns whether all has ended meanwhile. */
+    private boolean awaitCleanUp() throws InterruptedException {
+        if (!runs.hasToCleanUp() && single.filter(Interruption::hasToCleanUp).isEmpty()) {
+            return false;
+        }
+        System.err.println("sunder: still healing and cleaning up, for at most " + CLEAN_UP_MINUTES
+                + " min; if you kill it now, run the faults' heal commands and delete the run's topics by hand");
+        return done.await(CLEAN_UP_MINUTES, TimeUnit.MINUTES);
     }
 
     private static void giveUp(Interruption stop, boolean staging) {

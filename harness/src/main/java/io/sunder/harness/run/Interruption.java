@@ -14,6 +14,7 @@ public final class Interruption {
     private final CountDownLatch asked = new CountDownLatch(1);
     private volatile Runnable lastResort = () -> {};
     private volatile boolean staging;
+    private volatile boolean foreign;
 
     /** Asks the run to end. */
     public void ask() {
@@ -38,6 +39,16 @@ public final class Interruption {
     /** Whether the cluster is being set up. */
     public boolean isStaging() {
         return staging;
+    }
+
+    /** Says that the run changes what it has not started: a cluster that runs already, or whatever the user's commands touch. */
+    void changesForeignThings() {
+        foreign = true;
+    }
+
+    /** Whether ending at once would leave something of the user's struck, or topics behind. */
+    public boolean hasToCleanUp() {
+        return foreign;
     }
 
     /** Ends everything at once. */

@@ -86,6 +86,11 @@ public final class OngoingRuns {
         going.stream().filter(Interruption::isStaging).forEach(Interruption::force);
     }
 
+    /** Whether any of them {@link Interruption#hasToCleanUp}. */
+    public boolean hasToCleanUp() {
+        return going.stream().anyMatch(Interruption::hasToCleanUp);
+    }
+
     /** Ends at once what did not end when it was asked to. */
     public void force() {
         going.forEach(Interruption::force);

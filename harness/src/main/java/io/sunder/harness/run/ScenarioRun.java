@@ -3,6 +3,7 @@ package io.sunder.harness.run;
 import io.sunder.harness.evidence.NodeData;
 import io.sunder.harness.evidence.ServerLogs;
 import io.sunder.harness.fault.Administrator;
+import io.sunder.harness.fault.CommandFault;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.nemesis.FaultScheduler;
 import io.sunder.harness.report.Console;
@@ -162,6 +163,10 @@ public final class ScenarioRun {
                         scenario.workload().kind().coordinatorTopics().stream())
                 .toList();
         Target target = bed.cluster().target();
+        if (target.running().isPresent()
+                || scenario.faults().stream().anyMatch(spec -> spec.fault() instanceof CommandFault)) {
+            stop.changesForeignThings();
+        }
         RunTopics topics = new RunTopics(bed.brokers());
         try (ClusterAdmin admin = new ClusterAdmin(bed.brokers());
                 Observer observer = new Observer(bed.brokers(), target.whole(), watched, clock::nanoTime)) {

@@ -171,6 +171,19 @@ class RunningClusterIT {
     }
 
     @Test
+    void aStrikeThatOutlastsThePatienceOfCtrlCIsHealed() throws Exception {
+        Ended ended = run(readable, "sesame", """
+                topics: [{name: interrupted}]
+                faults: [{at: 0s, run: "touch slow; kill -INT $PPID; sleep 15", heal: "rm slow", witness: "test -e slow"}]
+                """);
+
+        assertEquals(ExitCode.UNKNOWN, ended.exitCode(), ended.output());
+        assertThat(ended.output()).contains("still healing");
+        assertThat(folder.resolve("slow")).doesNotExist();
+        await().untilAsserted(() -> assertThat(owner.listTopics().names().get()).doesNotContain("interrupted"));
+    }
+
+    @Test
     void aTopicThatIsThereIsNeitherTakenOverNorDeleted() throws Exception {
         assertThat(run(tls, "sesame", "topics: [{name: precious}]").output())
                 .contains("has the topic precious already");
