@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param anomalies a violation of any of these kinds shows it
  */
 public record RealBug(String id, String unaffected, List<String> anomalies) {
-    private static final List<String> WRONG_END = List.of("G1a", "lost-write", "torn-txn");
+    private static final List<String> WRONG_END = List.of("G1a", "precommitted-read", "lost-write", "torn-txn");
 
     public static final List<RealBug> ALL = List.of(
             new RealBug("KAFKA-20734", "kafka:4.2.1", WRONG_END),
