@@ -110,7 +110,8 @@ final class HuntBench implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         List<PlantedDefect> defects = defects();
         Map<Search, List<Optional<SearchCost>>> medians = new LinkedHashMap<>();
-        System.out.println("Medians to the first violation: seconds of processor time, seconds on the clock, tries that found it");
+        System.out.println(
+                "Medians to the first violation: seconds of processor time, seconds on the clock, tries that found it");
         System.out.println(row("defect", searches.stream().map(YamlValue::word)));
         try (OrderlyEnd end = new OrderlyEnd()) {
             for (PlantedDefect defect : defects) {

@@ -261,7 +261,8 @@ public abstract class ClusterNode {
         }
         awaitLog();
         return Optional.of(node + " " + ending(exitStatus().orElse(-1)) + "; " + files.logTail()
-                + recipe().map(told -> "\nIs its program installed, and its command in " + target + " right? It has to stay in the foreground.")
+                + recipe().map(told -> "\nIs its program installed, and its command in " + target
+                                + " right? It has to stay in the foreground.")
                         .orElse(""));
     }
 

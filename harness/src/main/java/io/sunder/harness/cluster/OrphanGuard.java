@@ -31,7 +31,8 @@ public final class OrphanGuard implements AutoCloseable {
      */
     public OrphanGuard(String mark) throws IOException {
         this.mark = mark;
-        this.shell = new ProcessBuilder("/bin/sh", "-c", "trap '' INT HUP TERM; read -r _; " + SWEEP, "sunder-guard", mark)
+        this.shell = new ProcessBuilder(
+                        "/bin/sh", "-c", "trap '' INT HUP TERM; read -r _; " + SWEEP, "sunder-guard", mark)
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.DISCARD)
                 .start();

@@ -260,7 +260,8 @@ public sealed interface Condition {
 
         @Override
         public Watch watch(Seen run) {
-            return () -> run.struck().apply(fault).flatMap(StruckFault::witness).map(proof -> fault + " has taken effect");
+            return () ->
+                    run.struck().apply(fault).flatMap(StruckFault::witness).map(proof -> fault + " has taken effect");
         }
 
         @Override

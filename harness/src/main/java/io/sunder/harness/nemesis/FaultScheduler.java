@@ -105,8 +105,7 @@ public final class FaultScheduler implements AutoCloseable {
                 Duration wait = on.notBefore().minus(elapsed.get()).plusNanos(999_999);
                 after(
                         Math.max(0, wait.toMillis()),
-                        () -> await(
-                                fault, on, on.condition().watch(new Condition.Seen(roles, progress, this::began))));
+                        () -> await(fault, on, on.condition().watch(new Condition.Seen(roles, progress, this::began))));
             } else {
                 Duration at = ((Anchor.At) fault.spec().anchor()).time();
                 begin(fault, at.minus(elapsed.get()));

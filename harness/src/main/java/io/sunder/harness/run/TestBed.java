@@ -220,7 +220,8 @@ final class TestBed implements AutoCloseable {
         Set<String> rehearsed = new HashSet<>();
         for (LinkId link : mesh.links()) {
             if (rehearsed.add(link.from())) {
-                mesh.apply(link, new Delay(Duration.ofMillis(1)), Direction.BOTH).heal();
+                mesh.apply(link, new Delay(Duration.ofMillis(1)), Direction.BOTH)
+                        .heal();
             }
         }
     }

@@ -219,7 +219,8 @@ final class AppendedEvents implements AutoCloseable {
      * @param firstOffsets by key; records below them are older than the run, and are passed over
      * @return what keeps the events from being judged in full
      */
-    List<String> finish(Supplier<ConsumerClient> consumers, Map<String, Long> firstOffsets, Duration limit) throws InterruptedException {
+    List<String> finish(Supplier<ConsumerClient> consumers, Map<String, Long> firstOffsets, Duration limit)
+            throws InterruptedException {
         close();
         follower.join();
         // After a bad line, the records of the sends behind it would be phantoms.

@@ -199,7 +199,8 @@ public final class UpScript implements Script, AutoCloseable {
 
     private void endCommand() {
         process.filter(Process::isAlive).ifPresent(running -> {
-            List<ProcessHandle> started = Stream.concat(Stream.of(running.toHandle()), running.descendants()).toList();
+            List<ProcessHandle> started = Stream.concat(Stream.of(running.toHandle()), running.descendants())
+                    .toList();
             started.forEach(ProcessHandle::destroy);
             running.onExit()
                     .completeOnTimeout(running, GRACE.toMillis(), TimeUnit.MILLISECONDS)

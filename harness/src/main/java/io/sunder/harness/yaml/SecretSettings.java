@@ -28,7 +28,8 @@ public final class SecretSettings {
             .collect(Collectors.toUnmodifiableSet());
 
     /** What a broker's other settings, those of plug-ins and those of librdkafka end in. */
-    private static final Pattern USUAL = Pattern.compile("(.*[._-])?(password|passphrase|token|secret|secret[._-]key|key\\.pem|oauthbearer\\.config)");
+    private static final Pattern USUAL = Pattern.compile(
+            "(.*[._-])?(password|passphrase|token|secret|secret[._-]key|key\\.pem|oauthbearer\\.config)");
 
     /** {@code ${env:NAME}}: Kafka looks the value up where a configuration provider has it. */
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{[^{}]+}");

@@ -194,7 +194,11 @@ class RunningClusterIT {
     void saysWhyItCannotGetIn() throws Exception {
         assertThat(run(tls, "wrong", "").output()).contains("by SASL_SSL failed", "Invalid username or password");
         assertThatThrownBy(() -> new BootstrapTarget("localhost:" + readable)
-                        .brokers(Map.of("security.protocol", "SASL_PLAINTEXT", "sasl.jaas.config", LOGIN + "password=open sesame;")))
+                        .brokers(Map.of(
+                                "security.protocol",
+                                "SASL_PLAINTEXT",
+                                "sasl.jaas.config",
+                                LOGIN + "password=open sesame;")))
                 .hasMessageContaining("sasl.jaas.config can't be used")
                 .satisfies(error -> assertThat(Utils.stackTrace(error)).doesNotContain("sesame"));
         assertThatThrownBy(() -> new BootstrapTarget("localhost:1,localhost:" + tls).brokers(Map.of()))

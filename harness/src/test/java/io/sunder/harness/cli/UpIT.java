@@ -49,15 +49,27 @@ class UpIT {
     }
 
     @Test
-    void aCommandThatFailsOrMissesTheFaultsDoesNotPassAndLeavesNothingRunning() throws IOException, InterruptedException {
+    void aCommandThatFailsOrMissesTheFaultsDoesNotPassAndLeavesNothingRunning()
+            throws IOException, InterruptedException {
         Files.writeString(
                 folder.resolve("late.yaml"),
                 "{name: late, target: target-broker, brokers: 1, topics: [{name: t, replication-factor: 1}], workload: {producers: 1, consumers: 1},"
                         + " time-limit: 5m, faults: [{id: late, at: 4m, kill: 1}]}");
-        Ended up = SunderProcess.run(folder, LIMIT, "up", "late.yaml", SunderProcess.LIGHT, "--", "sh", "-c", "sleep 600 & echo $! >orphan; exit 7");
+        Ended up = SunderProcess.run(
+                folder,
+                LIMIT,
+                "up",
+                "late.yaml",
+                SunderProcess.LIGHT,
+                "--",
+                "sh",
+                "-c",
+                "sleep 600 & echo $! >orphan; exit 7");
         assertThat(up.output()).contains("UNKNOWN", "failed with exit code 7", "before these faults had begun: late");
         assertEquals(1, up.exitCode(), up.output());
-        assertThat(ProcessIdentity.of(Long.parseLong(Files.readString(folder.resolve("orphan")).strip()))).isEmpty();
+        assertThat(ProcessIdentity.of(Long.parseLong(
+                        Files.readString(folder.resolve("orphan")).strip())))
+                .isEmpty();
     }
 
     @Test

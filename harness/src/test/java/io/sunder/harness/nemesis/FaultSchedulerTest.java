@@ -269,14 +269,18 @@ class FaultSchedulerTest {
     @Test
     void beginsWhenAnotherHasTakenEffectNotWhenThatBegins() {
         nemesis = nemesis(
-                List.of(on("second", new Condition.Witnessed("f1"), Duration.ofHours(1)), spec(Duration.ZERO, FOR_EVER)),
+                List.of(
+                        on("second", new Condition.Witnessed("f1"), Duration.ofHours(1)),
+                        spec(Duration.ZERO, FOR_EVER)),
                 (action, chance) -> prepared(fault));
         nemesis.start();
         await().during(Duration.ofMillis(300)).atMost(5, SECONDS).until(() -> events.equals(List.of("f1 begin")));
 
         fault.bites = true;
         await().atMost(5, SECONDS).until(() -> events.contains("second begin"));
-        assertEquals(List.of("f1 begin", "f1 witness: it bit", "second begin"), events.stream().limit(3).toList());
+        assertEquals(
+                List.of("f1 begin", "f1 witness: it bit", "second begin"),
+                events.stream().limit(3).toList());
     }
 
     @Test
