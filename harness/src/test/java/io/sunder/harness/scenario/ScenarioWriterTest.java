@@ -61,6 +61,7 @@ class ScenarioWriterTest {
               - {when: {leader-changed: orders-0, delay: 700ms}, wipe: isr-follower(orders-0), restart-after: 5s}
               - {after: parted, lose-unflushed: followers(orders-0), restart-after: 5s}
               - {after: {fault: parted, delay: 2s}, pause: majority, for: 2s, optional: true}
+              - {when: {witnessed: parted, delay: 500ms}, pause: 3, for: 1s}
               - {when: {healed: parted}, elect: {partition: orders-1, leader: isr-follower(orders-1)}}
               - {at: 3s, stop: [leader(orders-0), controller], restart-after: 5s}
               - {at: 3s, corrupt: {node: follower(orders-1), how: truncate, where: any}, restart-after: 5s}
