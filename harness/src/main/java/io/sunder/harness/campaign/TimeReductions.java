@@ -51,11 +51,9 @@ final class TimeReductions {
 
     private static Scenario moved(Scenario scenario, Duration by) {
         Duration limit = scenario.limits().time().minus(by);
-        return limited(
-                scenario.withFaults(scenario.faults().stream()
+        return scenario.withFaults(scenario.faults().stream()
                         .map(fault -> fault.withAnchor(moved(fault.anchor(), by)))
-                        .toList()),
-                limit);
+                        .toList()).withTimeLimit(limit);
     }
 
     private static Anchor moved(Anchor anchor, Duration by) {
@@ -82,24 +80,10 @@ final class TimeReductions {
                 .plus(REST);
         List<Scenario> candidates = new ArrayList<>();
         if (limit.minus(least).compareTo(REST) >= 0) {
-            candidates.add(limited(scenario, least));
-            candidates.add(limited(scenario, least.plus(limit).dividedBy(2)));
+            candidates.add(scenario.withTimeLimit(least));
+            candidates.add(scenario.withTimeLimit(least.plus(limit).dividedBy(2)));
         }
         return candidates;
-    }
-
-    /** Events are waited for no longer than the run goes on. */
-    private static Scenario limited(Scenario scenario, Duration limit) {
-        return scenario.withLimits(scenario.limits().withTime(limit))
-                .withFaults(scenario.faults().stream()
-                        .map(fault -> fault.withAnchor(within(fault.anchor(), limit)))
-                        .toList());
-    }
-
-    private static Anchor within(Anchor anchor, Duration limit) {
-        return anchor instanceof Anchor.On on && on.within().compareTo(limit) > 0
-                ? new Anchor.On(on.condition(), on.notBefore(), on.delay(), limit)
-                : anchor;
     }
 
     private List<Scenario> allShorter(Scenario scenario) {

@@ -148,13 +148,10 @@ final class ScenarioOverrides {
         }
         Scenario changed = scenario.withWorkload(workload(scenario.workload()));
         if (timeLimit.isPresent()) {
-            Limits limits = changed.limits();
-            changed = changed.withLimits(
-                    new Limits(timeLimit.get(), limits.recovery(), limits.minAcknowledged(), limits.unavailable()));
             List<FaultSpec> late = tooLate(scenario);
             changed = changed.withFaults(changed.faults().stream()
                     .filter(fault -> !late.contains(fault))
-                    .toList());
+                    .toList()).withTimeLimit(timeLimit.get());
             if (changed.faults().isEmpty() && !scenario.faults().isEmpty()) {
                 throw new ParameterException(
                         command.commandLine(), "--time-limit leaves none of the scenario's faults time to begin");

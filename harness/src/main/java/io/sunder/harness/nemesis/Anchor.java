@@ -14,6 +14,11 @@ public sealed interface Anchor {
     /** The id of the fault that this one waits for; empty if it waits for none. */
     Optional<String> awaitedFault();
 
+    /** As it is in a run that ends at {@code limit}: an event is waited for no longer than that. */
+    default Anchor until(Duration limit) {
+        return this;
+    }
+
     /** The fault is on before the first node starts, and healed before the workload does; see {@link StartFaults}. */
     record Start() implements Anchor {
         @Override
@@ -52,6 +57,11 @@ public sealed interface Anchor {
         /** Waits from the workload's start on. */
         public On(Condition condition, Duration delay, Duration within) {
             this(condition, Duration.ZERO, delay, within);
+        }
+
+        @Override
+        public Anchor until(Duration limit) {
+            return within.compareTo(limit) > 0 ? new On(condition, notBefore, delay, limit) : this;
         }
 
         @Override

@@ -89,7 +89,7 @@ public final class ScheduleFile {
         Map<String, Object> entry =
                 new LinkedHashMap<>(concrete.withoutSecrets().yaml(limit));
         if (planned.anchor() instanceof Anchor.On || !planned.fault().equals(concrete.fault())) {
-            Anchor anchor = within(planned.anchor(), limit);
+            Anchor anchor = planned.anchor().until(limit);
             FaultSpec words =
                     new FaultSpec(planned.id(), anchor, planned.lasts(), planned.fault(), concrete.optional());
             entry.put("planned", words.withoutSecrets().yaml(limit));
@@ -99,13 +99,6 @@ public final class ScheduleFile {
         fault.witness().ifPresent(words -> entry.put("witness", words));
         fault.problem().ifPresent(words -> entry.put("problem", words));
         return entry;
-    }
-
-    /** A run that ended early has no time left for an event that was to be waited for longer. */
-    private static Anchor within(Anchor planned, Duration limit) {
-        return planned instanceof Anchor.On on && on.within().compareTo(limit) > 0
-                ? new Anchor.On(on.condition(), on.notBefore(), on.delay(), limit)
-                : planned;
     }
 
     /** A fault without a witness had no effect: a replay may do without it. */

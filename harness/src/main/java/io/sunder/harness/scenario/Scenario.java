@@ -181,6 +181,14 @@ public record Scenario(
                 name, about, target, cluster, topics, workload, newLimits, seed, claim, faults, nemesis, expect);
     }
 
+    /** With another time limit, beyond which no fault waits for its event. */
+    public Scenario withTimeLimit(Duration limit) {
+        return withLimits(limits.withTime(limit))
+                .withFaults(faults.stream()
+                        .map(fault -> fault.withAnchor(fault.anchor().until(limit)))
+                        .toList());
+    }
+
     public Scenario withFaults(List<FaultSpec> newFaults) {
         return new Scenario(
                 name, about, target, cluster, topics, workload, limits, seed, claim, newFaults, nemesis, expect);

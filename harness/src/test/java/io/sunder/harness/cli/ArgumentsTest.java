@@ -209,10 +209,11 @@ class ArgumentsTest {
     void printsWhatTheOptionsMakeOfAScenario() {
         Scenario printed = ScenarioFile.parse(
                 "printed",
-                sunder("run", "--print", "--seed", "7", "--target", "kafka:4.3.1")
+                sunder("run", "--print", "--seed", "7", "--target", "kafka:4.3.1", "--time-limit", "30s")
                         .output());
 
         assertEquals(7, printed.seed());
+        assertEquals(4, printed.faults().size());
         assertEquals("kafka:4.3.1", printed.target());
         assertTrue(sunder("run", "defect-kip-101", "--print").output().contains("\n# "), "comments stay");
     }

@@ -380,10 +380,11 @@ class ScenarioFileTest {
                           - {id: second, after: first, kill: 1}
                           - {id: first, at: 30s, kill: 1}
                           - {id: other, at: 5s, kill: 1}
+                          - {id: waits, when: {acked: 1}, not-before: 10s, kill: 1}
                         """).faults();
 
         assertEquals(
-                List.of("third", "second", "first"),
+                List.of("third", "second", "first", "waits"),
                 FaultSpec.tooLate(faults, Duration.ofSeconds(10)).stream()
                         .map(FaultSpec::id)
                         .toList());
