@@ -31,11 +31,18 @@ public final class OrphanGuard implements AutoCloseable {
      */
     public OrphanGuard(String mark) throws IOException {
         this.mark = mark;
-        this.shell = new ProcessBuilder(
-                        "/bin/sh", "-c", "trap '' INT HUP TERM; read -r _; " + SWEEP, "sunder-guard", mark)
+        // In a session of its own, where there is setsid, it outlives a signal to this JVM's whole group.
+        ProcessBuilder builder = new ProcessBuilder(
+                        "/bin/sh",
+                        "-c",
+                        "trap '' INT HUP QUIT TERM; exec $(command -v setsid) /bin/sh -c 'read -r _; " + SWEEP + "' \"$0\" \"$1\"",
+                        "sunder-guard",
+                        mark)
                 .redirectErrorStream(true)
-                .redirectOutput(Redirect.DISCARD)
-                .start();
+                .redirectOutput(Redirect.DISCARD);
+        // If this JVM is itself guarded, that guard must leave this one time for its work.
+        builder.environment().remove(MARK);
+        this.shell = builder.start();
     }
 
     /** What the program has to get. */

@@ -25,8 +25,9 @@ record ProgramLaunch(NodeRecipe recipe, NodeFiles files, List<String> ownHosts) 
     private static final String GUARDED = """
             cd "$1" && shift || exit
             exec 3<&0 </dev/null
-            (setsid /bin/sh -c 'read -r _; kill -KILL "-$2"; %s' sunder-guard "$$ $PWD" $$ <&3 >/dev/null 2>&1 &)
-            export %s="$$ $PWD"
+            unset %2$s
+            (setsid /bin/sh -c 'read -r _; kill -KILL "-$2"; %1$s' sunder-guard "$$ $PWD" $$ <&3 >/dev/null 2>&1 &)
+            export %2$s="$$ $PWD"
             exec setsid "$@" 3<&-
             """.formatted(OrphanGuard.SWEEP, OrphanGuard.MARK);
 
