@@ -71,12 +71,21 @@ final class OrderlyEnd implements AutoCloseable {
 
     /** Killing heals only what is Sunder's own. Returns whether all has ended meanwhile. */
     private boolean awaitCleanUp() throws InterruptedException {
-        if (!runs.hasToCleanUp() && single.filter(Interruption::hasToCleanUp).isEmpty()) {
+        if (!hasToCleanUp()) {
             return false;
         }
         System.err.println("sunder: still healing and cleaning up, for at most " + CLEAN_UP_MINUTES
                 + " min; if you kill it now, run the faults' heal commands and delete the run's topics by hand");
-        return done.await(CLEAN_UP_MINUTES, TimeUnit.MINUTES);
+        for (long waited = 0; waited < TimeUnit.MINUTES.toSeconds(CLEAN_UP_MINUTES) && hasToCleanUp(); waited++) {
+            if (done.await(1, TimeUnit.SECONDS)) {
+                return true;
+            }
+        }
+        return done.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private boolean hasToCleanUp() {
+        return runs.hasToCleanUp() || single.filter(Interruption::hasToCleanUp).isPresent();
     }
 
     private static void giveUp(Interruption stop, boolean staging) {
@@ -84,7 +93,7 @@ final class OrderlyEnd implements AutoCloseable {
             stop.force();
         } finally {
             if (!staging) {
-                System.err.println("sunder: could not end in good order within " + PATIENCE_SECONDS + " s");
+                System.err.println("sunder: could not end in good order in time");
                 Runtime.getRuntime().halt(ExitCode.HARNESS);
             }
         }

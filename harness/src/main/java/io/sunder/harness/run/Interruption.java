@@ -41,9 +41,9 @@ public final class Interruption {
         return staging;
     }
 
-    /** Says that the run changes what it has not started: a cluster that runs already, or whatever the user's commands touch. */
-    void changesForeignThings() {
-        foreign = true;
+    /** Says whether the run is changing what it has not started: a cluster that runs already, or whatever the user's commands touch. */
+    void changingForeignThings(boolean now) {
+        foreign = now;
     }
 
     /** Whether ending at once would leave something of the user's struck, or topics behind. */

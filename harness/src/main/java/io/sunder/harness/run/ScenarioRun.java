@@ -163,10 +163,8 @@ public final class ScenarioRun {
                         scenario.workload().kind().coordinatorTopics().stream())
                 .toList();
         Target target = bed.cluster().target();
-        if (target.running().isPresent()
-                || scenario.faults().stream().anyMatch(spec -> spec.fault() instanceof CommandFault)) {
-            stop.changesForeignThings();
-        }
+        stop.changingForeignThings(target.running().isPresent()
+                || scenario.faults().stream().anyMatch(spec -> spec.fault() instanceof CommandFault));
         RunTopics topics = new RunTopics(bed.brokers());
         try (ClusterAdmin admin = new ClusterAdmin(bed.brokers());
                 Observer observer = new Observer(bed.brokers(), target.whole(), watched, clock::nanoTime)) {
@@ -190,6 +188,7 @@ public final class ScenarioRun {
             if (target.running().isPresent() && !keepData) {
                 deleteOwn(topics);
             }
+            stop.changingForeignThings(false);
         }
     }
 
