@@ -93,7 +93,7 @@ public final class Merge {
     public List<WorkShard> unfinished() {
         Set<WorkShard> finished = shards.stream()
                 .filter(folder -> hunted().isPresent()
-                        ? !folder.results.isEmpty() && Files.exists(folder.path.resolve(ShardFile.ENDED))
+                        ? !folder.results.isEmpty() && folder.file.ended()
                         : plan().withCases(folder.file.shard().of(plan().cases()))
                                 .notRun(folder.results)
                                 .isEmpty())

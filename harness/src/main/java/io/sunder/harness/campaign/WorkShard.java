@@ -77,16 +77,18 @@ public record WorkShard(int number, int count) {
      *
      * @param plan of all shards together; a hunt's has no cases
      * @param hunted the target, if it is a hunt
+     * @param ended whether a hunt has used up its budget: it has no cases by which one could tell that it was cut off
      */
-    public record ShardFile(WorkShard shard, CampaignPlan plan, Optional<String> hunted) {
+    public record ShardFile(WorkShard shard, CampaignPlan plan, Optional<String> hunted, boolean ended) {
         static final String NAME = "shard.json";
 
-        /** A hunt has no list of cases by which one could tell that it was cut off. */
-        static final String ENDED = "shard.ended";
+        /** Of work that begins. */
+        public static ShardFile begun(WorkShard shard, CampaignPlan plan, Optional<String> hunted) {
+            return new ShardFile(shard, plan, hunted, false);
+        }
 
-        /** Says that the hunt in a folder has used up its budget; the next {@link #write} takes that back. */
-        public static void markEnded(Path folder) throws IOException {
-            Files.writeString(folder.resolve(ENDED), "");
+        public ShardFile atItsEnd() {
+            return new ShardFile(shard, plan, hunted, true);
         }
 
         static Optional<ShardFile> read(Path folder) {
@@ -105,15 +107,10 @@ public record WorkShard(int number, int count) {
 
         /** Leaves out the texts of scenarios, which may hold secrets. */
         public void write(Path folder) {
-            try {
-                Files.deleteIfExists(folder.resolve(ENDED));
-            } catch (IOException e) {
-                throw new RunException(folder.resolve(ENDED) + " can't be removed: " + IoReason.of(e), e);
-            }
             List<CampaignCase> cases = plan.cases().stream()
                     .map(one -> new CampaignCase(one.scenario(), "", one.seed(), one.source()))
                     .toList();
-            JsonFile.write(folder.resolve(NAME), new ShardFile(shard, plan.withCases(cases), hunted));
+            JsonFile.write(folder.resolve(NAME), new ShardFile(shard, plan.withCases(cases), hunted, ended));
         }
     }
 }

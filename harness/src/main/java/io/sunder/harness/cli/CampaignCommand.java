@@ -195,7 +195,7 @@ final class CampaignCommand implements Callable<Integer> {
 
     private int conduct(CampaignPlan whole, List<CaseResult> earlier) throws InterruptedException {
         CampaignPlan plan = whole.withCases(shard.of(whole.cases()));
-        ShardFile share = new ShardFile(shard, whole, Optional.empty());
+        ShardFile share = ShardFile.begun(shard, whole, Optional.empty());
         if (Merge.isMerged(folder)) {
             throw new ParameterException(
                     command.commandLine(), folder + " was made by 'sunder merge'; name another with --folder");

@@ -136,7 +136,7 @@ final class HuntCommand implements Callable<Integer> {
                 .orElseThrow(
                         () -> wrong("another hunt is at work in " + folder + "; name another folder with --folder"));
         try (OrderlyEnd end = new OrderlyEnd()) {
-            ShardFile share = new ShardFile(
+            ShardFile share = ShardFile.begun(
                     shard.orElse(WorkShard.WHOLE),
                     new CampaignPlan(List.of(), Long.toString(seed), words, List.of()),
                     Optional.of(settings.target()));
@@ -158,7 +158,7 @@ final class HuntCommand implements Callable<Integer> {
                     "hunt       on " + settings.target() + " for " + DurationText.format(budget) + ", in " + folder);
             hunt.run(cost -> false);
             if (!end.runs().isStopped()) {
-                ShardFile.markEnded(folder);
+                share.atItsEnd().write(folder);
             }
             List<CaseResult> results = new ResultFile(folder).last();
             int code = end.exitWith(CampaignJobs.exitCode(results, 1));

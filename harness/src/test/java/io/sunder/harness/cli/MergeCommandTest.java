@@ -152,7 +152,8 @@ class MergeCommandTest {
         assertThat(corpus).content().contains("{\"new1\":1,\"new2\":1,\"old\":5}");
 
         // As it is after a kill.
-        Files.delete(folder.resolve("2/shard.ended"));
+        Path shard = folder.resolve("2/shard.json");
+        Files.writeString(shard, Files.readString(shard).replace("\"ended\":true", "\"ended\":false"));
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 ~2 --folder ~all"));
     }
 }
