@@ -89,7 +89,7 @@ final class HuntBench implements Callable<Integer> {
             names = "--budget",
             paramLabel = "TIME",
             defaultValue = "10m",
-            description = "Processor time for each try, of Sunder and its nodes together (default: ${DEFAULT-VALUE}).")
+            description = "Processor time for each try, of Sunder and its nodes together; on the clock it ends after three times as long (default: ${DEFAULT-VALUE}).")
     private Duration budget = Duration.ZERO;
 
     @Option(
@@ -130,7 +130,7 @@ final class HuntBench implements Callable<Integer> {
                         .add(median(tries)));
             }
         }
-        System.out.println(row("all defects", medians.values().stream().map(HuntBench::cell)));
+        System.out.println(row("of the defects", medians.values().stream().map(HuntBench::cell)));
         return ExitCode.VALID;
     }
 
