@@ -16,8 +16,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -29,26 +28,30 @@ import tools.jackson.databind.json.JsonMapper;
  * processes on the embedded engine are {@link ControlRunsIT}'s.)
  */
 @Tag("docker")
-@Execution(ExecutionMode.CONCURRENT)
+@Isolated("beside another cluster on two processors, faults come too late to show an effect")
 class RuntimesAgreeIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Set<String> FAULTS =
             Set.of("lost-responses", "stalled-fetches", "leader-cut-off", "then-killed", "leader-stands-still");
 
-    /** The quickstart's faults one after the other: on a busy machine the system's counts take longer than its leader has to live. */
+    /**
+     * The quickstart's faults one after the other: on a busy machine the system's counts take longer than its leader has to live. They
+     * tell nothing once a fetcher has hung up on a stalled link, so here fetchers are patient.
+     */
     private static final String IN_TURN = """
             name: in-turn
             target: target-broker
             topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
             workload: {name: log, producers: 2, consumers: 2}
+            properties: {replica.socket.timeout.ms: 20000, controller.socket.timeout.ms: 20000}
             min-acknowledged: 50
-            time-limit: 25s
+            time-limit: 28s
             faults:
-              - {id: lost-responses, at: 2s, blackhole: {from: follower(orders-0), to: leader(orders-0), direction: response}, for: 4s}
-              - {id: stalled-fetches, at: 7s, stall: {from: follower(orders-1), to: leader(orders-1)}, for: 4s}
-              - {id: leader-cut-off, at: 12s, isolate: leader(orders-0), for: 5s}
-              - {id: leader-stands-still, at: 18s, pause: leader(orders-1), for: 2s}
-              - {id: then-killed, at: 22s, kill: leader(orders-0), restart-after: 1s}
+              - {id: lost-responses, at: 2s, blackhole: {from: follower(orders-0), to: leader(orders-0), direction: response}, for: 3s}
+              - {id: stalled-fetches, after: {fault: lost-responses, delay: 2s}, stall: {from: follower(orders-1), to: leader(orders-1)}, for: 3s}
+              - {id: leader-cut-off, at: 13s, isolate: leader(orders-0), for: 5s}
+              - {id: leader-stands-still, at: 20s, pause: leader(orders-1), for: 2s}
+              - {id: then-killed, at: 24s, kill: leader(orders-0), restart-after: 1s}
             """;
 
     @TempDir
