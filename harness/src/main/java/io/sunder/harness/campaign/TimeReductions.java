@@ -53,7 +53,8 @@ final class TimeReductions {
         Duration limit = scenario.limits().time().minus(by);
         return scenario.withFaults(scenario.faults().stream()
                         .map(fault -> fault.withAnchor(moved(fault.anchor(), by)))
-                        .toList()).withTimeLimit(limit);
+                        .toList())
+                .withTimeLimit(limit);
     }
 
     private static Anchor moved(Anchor anchor, Duration by) {

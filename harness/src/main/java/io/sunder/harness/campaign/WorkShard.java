@@ -2,10 +2,6 @@ package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.CampaignPlan.CampaignCase;
 import io.sunder.harness.campaign.CampaignPlan.CaseKey;
-import io.sunder.harness.run.RunException;
-import io.sunder.histories.history.IoReason;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;

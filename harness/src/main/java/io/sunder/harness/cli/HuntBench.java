@@ -89,7 +89,8 @@ final class HuntBench implements Callable<Integer> {
             names = "--budget",
             paramLabel = "TIME",
             defaultValue = "10m",
-            description = "Processor time for each try, of Sunder and its nodes together; on the clock it ends after three times as long (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Processor time for each try, of Sunder and its nodes together; on the clock it ends after three times as long (default: ${DEFAULT-VALUE}).")
     private Duration budget = Duration.ZERO;
 
     @Option(

@@ -8,7 +8,6 @@ import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.run.TargetFit;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
-import io.sunder.harness.scenario.Scenario.Limits;
 import io.sunder.harness.target.OwnBroker;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -150,8 +149,9 @@ final class ScenarioOverrides {
         if (timeLimit.isPresent()) {
             List<FaultSpec> late = tooLate(scenario);
             changed = changed.withFaults(changed.faults().stream()
-                    .filter(fault -> !late.contains(fault))
-                    .toList()).withTimeLimit(timeLimit.get());
+                            .filter(fault -> !late.contains(fault))
+                            .toList())
+                    .withTimeLimit(timeLimit.get());
             if (changed.faults().isEmpty() && !scenario.faults().isEmpty()) {
                 throw new ParameterException(
                         command.commandLine(), "--time-limit leaves none of the scenario's faults time to begin");

@@ -35,7 +35,8 @@ public final class OrphanGuard implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(
                         "/bin/sh",
                         "-c",
-                        "trap '' INT HUP QUIT TERM; exec $(command -v setsid) /bin/sh -c 'read -r _; " + SWEEP + "' \"$0\" \"$1\"",
+                        "trap '' INT HUP QUIT TERM; exec $(command -v setsid) /bin/sh -c 'read -r _; " + SWEEP
+                                + "' \"$0\" \"$1\"",
                         "sunder-guard",
                         mark)
                 .redirectErrorStream(true)

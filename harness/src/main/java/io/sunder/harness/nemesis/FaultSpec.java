@@ -88,8 +88,10 @@ public record FaultSpec(String id, Anchor anchor, Duration lasts, Fault fault, b
         do {
             before = late.size();
             for (FaultSpec fault : schedule) {
-                boolean byClock = (fault.anchor() instanceof Anchor.At at && at.time().compareTo(limit) >= 0)
-                        || (fault.anchor() instanceof Anchor.On on && on.notBefore().compareTo(limit) >= 0);
+                boolean byClock =
+                        (fault.anchor() instanceof Anchor.At at && at.time().compareTo(limit) >= 0)
+                                || (fault.anchor() instanceof Anchor.On on
+                                        && on.notBefore().compareTo(limit) >= 0);
                 boolean byFault =
                         fault.anchor().awaitedFault().map(late::contains).orElse(false);
                 if (byClock || byFault) {
