@@ -42,16 +42,17 @@ final class OffsetConflicts {
 
     /**
      * A record that was only acknowledged may have been lost, and its offset used again, as far as the contract allows
-     * the loss of an acknowledged record. Two records that were both read were both committed.
+     * the loss of an acknowledged record. Two records that were both read there were both committed. A copy that was
+     * read elsewhere proves nothing: a retry writes one, and the sender is told of the last.
      */
     private Optional<String> clause(Records.Conflict conflict) {
         int a = conflict.row();
         int b = conflict.otherRow();
-        if (records.wasRead(a) && records.wasRead(b)) {
+        if (records.wasReadAt(a, conflict.offset()) && records.wasReadAt(b, conflict.offset())) {
             return key.allowances()
                     .lossOfCommitted(Math.min(records.firstSeen(a), records.firstSeen(b)), conflict.event());
         }
-        int unread = records.wasRead(a) ? b : a;
+        int unread = records.wasReadAt(a, conflict.offset()) ? b : a;
         long shown = Math.max(told(a), told(b));
         return key.allowances().loss(unread, conflict.offset(), records.completed(unread), shown);
     }
@@ -81,7 +82,8 @@ final class OffsetConflicts {
 
     /** A value may have been acknowledged or read at another offset first, and met at this one only later. */
     private String seen(int row, Records.Conflict conflict) {
-        String read = records.wasRead(row) ? "read in " + key.at(records.firstRead(row)) : "";
+        String where = records.wasReadAt(row, conflict.offset()) ? "read in " : "read at another offset in ";
+        String read = records.wasRead(row) ? where + key.at(records.firstRead(row)) : "";
         String acked = records.acked(row) ? "acknowledged in " + key.at(records.completed(row)) : "";
         String elsewhere = records.offset(row) == conflict.offset()
                 ? ""

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Verdict;
 import java.util.List;
 import java.util.stream.Stream;
@@ -351,6 +352,25 @@ class ContractTest extends LossCases {
         assertTrue(
                 example.explanation().contains("value 11 was acknowledged at offset 1 of a (event 4 at 11.901 s)"),
                 example::explanation);
+    }
+
+    /** From a hunt on Kafka 4.4.0: the first copy was replicated, and the retry, which was acknowledged, was not. */
+    @Test
+    void theCopyOfARetryMayGoWithItsLeaderUnlessItWasReadOrWaitedForAll() {
+        String history = """
+                header acks=%s idempotence=false
+                observer: a 2 epoch=4 isr=2,3
+                1: send a 10 @ 1
+                %s
+                @10s
+                observer: a 3 epoch=5 isr=3
+                2: send a 11 @ 1
+                4: read a 0=10 1=11
+                """;
+        AnomalyKind kind = AnomalyKind.INCONSISTENT_OFFSETS;
+        assertEquals(1, verdict(history.formatted("1", "@1s")).count(kind, AnomalyClass.ALLOWED));
+        assertEquals(1, verdict(history.formatted("all", "@1s")).count(kind, AnomalyClass.VIOLATION));
+        assertEquals(1, verdict(history.formatted("1", "3: read a 1=10")).count(kind, AnomalyClass.VIOLATION));
     }
 
     @Test

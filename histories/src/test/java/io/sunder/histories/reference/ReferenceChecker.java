@@ -462,7 +462,7 @@ final class ReferenceChecker {
             List<Long> both = valuesAt(offset).subList(0, 2);
             if (both.stream().noneMatch(v -> gone.contains(v) && !deletedOnes.contains(v))) {
                 Optional<Long> unread = both.stream()
-                        .filter(v -> firstRead(v) == KeyStory.NEVER)
+                        .filter(v -> story.reads.stream().noneMatch(r -> r.offset() == offset && r.value() == v))
                         .findFirst();
                 boolean allowed = unread.isPresent()
                         ? lossAllowed(story.send(unread.get()).orElseThrow())
