@@ -242,7 +242,7 @@ class KafkaFramesTest {
         assertArrives(server, metadata(1, "c"), fetch(2, 0));
         assertTrue(System.nanoTime() - start >= 148_000_000L);
         assertTrue(counter("frame_longest_wait_milliseconds") >= 148);
-        assertEquals(1, counter("frames_struck_total"));
+        awaitCounter("frames_struck_total", 1);
     }
 
     @Test
@@ -266,7 +266,7 @@ class KafkaFramesTest {
         assertArrives(server, metadata(1, "c"));
         assertEquals(-1, server.getInputStream().read());
         assertEquals(-1, client.getInputStream().read());
-        assertEquals(1, counter("struck_connections_total"));
+        awaitCounter("struck_connections_total", 1);
     }
 
     @Test
@@ -352,7 +352,7 @@ class KafkaFramesTest {
         handshake[7] = 0;
         send(client, handshake, metadata(2, "c"));
         assertArrives(server, handshake, metadata(2, "c"));
-        assertEquals(1, counter("unreadable_connections_total"));
+        awaitCounter("unreadable_connections_total", 1);
     }
 
     @Test
