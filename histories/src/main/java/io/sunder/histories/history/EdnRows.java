@@ -4,10 +4,18 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import us.bpsm.edn.EdnIOException;
+import us.bpsm.edn.EdnSyntaxException;
 import us.bpsm.edn.Tag;
+import us.bpsm.edn.parser.CollectionBuilder;
 import us.bpsm.edn.parser.Parser;
 import us.bpsm.edn.parser.Parsers;
 
@@ -19,6 +27,9 @@ import us.bpsm.edn.parser.Parsers;
 public final class EdnRows implements Closeable {
     private static final Parser.Config CONFIG = Parsers.newParserConfigBuilder()
             .acceptUnicodeEscapesInStringLiterals(true)
+            // The parser's own maps and sets have another order in each JVM, as a keyword's hash has.
+            .setMapFactory(() -> collecting(EdnRows::mapInOrder))
+            .setSetFactory(() -> collecting(EdnRows::setInOrder))
             // Times and ids are text in a history, and stay as they are written.
             .putTagHandler(Tag.newTag("inst"), (tag, value) -> value)
             .putTagHandler(Tag.newTag("uuid"), (tag, value) -> value)
@@ -39,6 +50,46 @@ public final class EdnRows implements Closeable {
 
     public EdnRows(InputStream in) {
         source = new EdnSource(in);
+    }
+
+    private static CollectionBuilder collecting(Function<List<Object>, Object> made) {
+        List<Object> elements = new ArrayList<>();
+        return new CollectionBuilder() {
+            @Override
+            public void add(Object element) {
+                elements.add(element);
+            }
+
+            @Override
+            public Object build() {
+                return made.apply(elements);
+            }
+        };
+    }
+
+    private static Map<Object, Object> mapInOrder(List<Object> keysAndValues) {
+        if (keysAndValues.size() % 2 != 0) {
+            throw new EdnSyntaxException("a map has a key without a value");
+        }
+        Map<Object, Object> map = new LinkedHashMap<>();
+        for (int i = 0; i < keysAndValues.size(); i += 2) {
+            Object key = keysAndValues.get(i);
+            if (map.containsKey(key)) {
+                throw new EdnSyntaxException("a map has the duplicate key '" + key + "'");
+            }
+            map.put(key, keysAndValues.get(i + 1));
+        }
+        return map;
+    }
+
+    private static Set<Object> setInOrder(List<Object> elements) {
+        Set<Object> set = new LinkedHashSet<>();
+        for (Object element : elements) {
+            if (!set.add(element)) {
+                throw new EdnSyntaxException("a set has the duplicate element '" + element + "'");
+            }
+        }
+        return set;
     }
 
     /** The line at which the latest row begins, counted from 1. */

@@ -61,6 +61,13 @@ class PlainEdnTest {
         assertEquals(rows(bytes(parsed)), rows(bytes(row)));
     }
 
+    @Test
+    void mapsAndSetsKeepTheOrderOfTheFile() throws IOException {
+        assertEquals(
+                "[{\"index\":0,\"value\":{\"d\":1,\"a\":2,\"c\":3,\"b\":4},\"nodes\":[\"n3\",\"n1\",\"n4\",\"n2\"]}]",
+                rows(bytes("{:value {:d 1 :a 2 :c 3 :b 4} :nodes #{:n3 :n1 :n4 :n2}}")).toString());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

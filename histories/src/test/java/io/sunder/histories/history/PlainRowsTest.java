@@ -34,10 +34,7 @@ class PlainRowsTest {
     @EnumSource(names = {"JSONL", "EDN"})
     void aDamagedHistoryReadsTheSameEitherWay(ExportFormat format) throws IOException {
         SplittableRandom random = new SplittableRandom(20);
-        String history = drawn(300, format)
-                .lines()
-                .filter(line -> !line.contains(":observer")) // the parser of EDN keeps no order in the maps of these
-                .collect(Collectors.joining("\n", "", "\n"));
+        String history = drawn(300, format);
         int refused = 0;
         for (int i = 0; i < TRIES; i++) {
             String some = history.substring(0, history.indexOf('\n', random.nextInt(3_000)) + 1);
@@ -129,8 +126,7 @@ class PlainRowsTest {
     private String read(String text) throws IOException {
         Path file = folder.resolve("history.jsonl");
         Files.write(file, text.getBytes(StandardCharsets.UTF_8));
-        // The parser of EDN prints a map in no fixed order.
-        return Transcript.of(file).replaceAll("(duplicate key) '[\\[{].*", "$1");
+        return Transcript.of(file);
     }
 
     private static String spaced(String text) {
