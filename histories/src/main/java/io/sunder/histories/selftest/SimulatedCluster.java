@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 
 /** The partitions with their leaders, and what befalls them: replication, elections, faults, deletion. */
 final class SimulatedCluster {
@@ -74,7 +75,12 @@ final class SimulatedCluster {
     }
 
     private Map<String, Object> state(String key, int leader, List<Integer> isr) {
-        return Map.of("leader", leader, "epoch", epochs.get(key), "isr", isr);
+        return sorted(Map.of("leader", leader, "epoch", epochs.get(key), "isr", isr));
+    }
+
+    /** {@code Map.of} has another order in each JVM, but a seed must always give the same text. */
+    private static Map<String, Object> sorted(Map<String, Object> fields) {
+        return new TreeMap<>(fields);
     }
 
     private static List<Integer> isr(int first) {
@@ -114,7 +120,7 @@ final class SimulatedCluster {
         faultKind = KINDS.get(random.nextInt(KINDS.size()));
         boolean node = faultKind.equals("pause") || faultKind.equals("kill") || faultKind.equals("isolate");
         String target = node ? "broker-" + victim : victim + ">" + (1 + victim % BROKERS);
-        Map<String, Object> value = Map.of("id", "f" + faults, "targets", List.of(target));
+        Map<String, Object> value = sorted(Map.of("id", "f" + faults, "targets", List.of(target)));
         fault = Optional.of(value);
         journal.nemesis(faultKind, with(value, "begin"));
         Map<String, Object> witness = with(value, "witness");
@@ -203,7 +209,7 @@ final class SimulatedCluster {
         logs.values().forEach(log -> log.replicate(log.end()));
         observe();
         journal.nemesis(
-                "recovery", Map.of("id", "recovery", "phase", "note", "targets", List.of(), "problems", List.of()));
+                "recovery", sorted(Map.of("id", "recovery", "phase", "note", "targets", List.of(), "problems", List.of())));
     }
 
     /** A client of a simulated run. */
