@@ -7,11 +7,14 @@ import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.Suggestion;
+import io.sunder.histories.verdict.AnomalyKind;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,7 @@ final class Converters {
         command.registerConverter(NameValue.class, of(NameValue::parse));
         command.registerConverter(RuntimeKind.class, of(RuntimeKind::of));
         command.registerConverter(NemesisKind.class, of(Converters::nemesis));
+        command.registerConverter(AnomalyKind.class, of(Converters::anomaly));
         command.registerConverter(LinkEngine.class, of(Converters::linkEngine));
         command.registerConverter(Seeds.class, of(Seeds::parse));
         command.registerConverter(WorkShard.class, of(WorkShard::parse));
@@ -74,6 +78,14 @@ final class Converters {
 
     private static NemesisKind nemesis(String text) {
         return NemesisKind.of(text.trim()).orElseThrow(() -> new IllegalArgumentException(NemesisKind.unknown(text)));
+    }
+
+    /** @throws IllegalArgumentException if there is none of that name */
+    static AnomalyKind anomaly(String text) {
+        List<String> names = Arrays.stream(AnomalyKind.values()).map(AnomalyKind::json).toList();
+        return AnomalyKind.named(text)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'" + text + "' is not an anomaly; " + Suggestion.orAll(text, names)));
     }
 
     private static LinkEngine linkEngine(String text) {

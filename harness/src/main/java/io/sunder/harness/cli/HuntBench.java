@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -198,6 +199,7 @@ final class HuntBench implements Callable<Integer> {
                 jobs,
                 seed,
                 search == Search.GUIDED,
+                Set.of(),
                 true,
                 own,
                 own);

@@ -23,6 +23,7 @@ import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,8 +31,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -99,6 +102,13 @@ final class HuntCommand implements Callable<Integer> {
     @Option(names = "--unguided", description = "Draw every episode afresh, and measure no coverage.")
     private boolean unguided;
 
+    @Option(
+            names = "--known",
+            paramLabel = "ANOMALY",
+            split = ",",
+            description = "Expect this anomaly: list the episodes that show it, but don't fail for it.")
+    private List<AnomalyKind> known = new ArrayList<>();
+
     @Option(names = "--first", description = "End at the first violation, and don't shrink it.")
     private boolean first;
 
@@ -131,7 +141,8 @@ final class HuntCommand implements Callable<Integer> {
                         + Target.parse(settings.target())
                                 .build()
                                 .map(mark -> ", build " + mark)
-                                .orElse("") + ", " + new TreeMap<>(SecretSettings.masked(settings.properties())));
+                                .orElse("") + ", " + new TreeMap<>(SecretSettings.masked(settings.properties()))
+                        + settings.known().stream().sorted().map(kind -> ", known " + kind.json()).collect(Collectors.joining()));
         FolderLock lock = FolderLock.take(folder)
                 .orElseThrow(
                         () -> wrong("another hunt is at work in " + folder + "; name another folder with --folder"));
@@ -195,6 +206,7 @@ final class HuntCommand implements Callable<Integer> {
                     jobs,
                     seed,
                     !unguided,
+                    Set.copyOf(known),
                     first,
                     folder,
                     corpus.filter(named -> shard.isEmpty()).orElse(folder.resolve(HuntShards.CORPUS)));

@@ -1,6 +1,5 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.explain.Slicer.HistorySlice;
@@ -9,7 +8,6 @@ import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -109,17 +107,12 @@ final class SliceCommand implements Callable<Integer> {
 
     private FindingChoice ofKind(String word) {
         String[] parts = word.split(":", 2);
-        AnomalyKind kind = Arrays.stream(AnomalyKind.values())
-                .filter(candidate -> candidate.json().equals(parts[0]))
-                .findFirst()
-                .orElseThrow(() -> new ParameterException(
-                        command.commandLine(),
-                        "'" + parts[0] + "' is not an anomaly; "
-                                + Suggestion.orAll(
-                                        parts[0],
-                                        Arrays.stream(AnomalyKind.values())
-                                                .map(AnomalyKind::json)
-                                                .toList())));
+        AnomalyKind kind;
+        try {
+            kind = Converters.anomaly(parts[0]);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(command.commandLine(), e.getMessage(), e);
+        }
         try {
             return new FindingChoice.OfKind(kind, parts.length == 1 ? 1 : Integer.parseInt(parts[1]));
         } catch (IllegalArgumentException e) {

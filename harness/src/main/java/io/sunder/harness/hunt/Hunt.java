@@ -213,14 +213,15 @@ public final class Hunt {
         boolean isNew = symptom.isPresent() && !findings.containsKey(symptom.get());
         symptom.ifPresent(name -> findings.computeIfAbsent(name, none -> new ArrayList<>())
                 .add(result.key().seed()));
-        if (result.ending() == Ending.INVALID && firstViolation.isEmpty()) {
+        if (result.meaning() == CaseResult.Meaning.FAILED && firstViolation.isEmpty()) {
             firstViolation = Optional.of(meter.get());
         }
         boolean kept = symptom.filter(name -> findings.get(name).size() <= MOST_KEPT_OF_A_SYMPTOM)
                 .isPresent();
         if (isNew) {
             results.add(result);
-            console.say(Colour.RED.of("found      " + symptom.get() + " in episode "
+            Colour colour = result.meaning() == CaseResult.Meaning.AS_EXPECTED ? Colour.PLAIN : Colour.RED;
+            console.say(colour.of("found      " + symptom.get() + " in episode "
                     + result.key().seed() + ", at " + Console.clock(elapsed()) + ": " + result.message()));
         } else if (result.ending() == Ending.UNKNOWN && symptom.isEmpty()) {
             vacuous++;

@@ -1,9 +1,11 @@
 package io.sunder.harness.hunt;
 
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -14,6 +16,7 @@ import java.util.TreeMap;
  * @param budget after this time no episode begins
  * @param jobs how many clusters are up at a time
  * @param guided whether plans that reached something new are mutated; else all are drawn afresh, and coverage is not measured
+ * @param known anomalies that are expected: they are listed, but are no findings
  * @param firstOnly whether it ends at the first violation, without shrinking it
  */
 public record HuntSettings(
@@ -23,6 +26,7 @@ public record HuntSettings(
         int jobs,
         long seed,
         boolean guided,
+        Set<AnomalyKind> known,
         boolean firstOnly,
         Path folder,
         Path corpus) {

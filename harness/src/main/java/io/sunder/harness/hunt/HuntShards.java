@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jacoco.core.tools.ExecFileLoader;
 
@@ -64,7 +65,7 @@ public final class HuntShards {
                         .flatMap(shard -> JsonFile.read(shard.resolve(Hunt.STATE), HuntState.class).stream())
                         .reduce(new HuntState(0, 0, 0, 0, Map.of()), HuntShards::sideBySide));
         HuntSettings settings = new HuntSettings(
-                merge.hunted().orElseThrow(), Map.of(), Duration.ZERO, 1, 0, guided, false, folder, corpus);
+                merge.hunted().orElseThrow(), Map.of(), Duration.ZERO, 1, 0, guided, Set.of(), false, folder, corpus);
         CampaignReport report = new Hunt(settings, new OngoingRuns(), console)
                 .report(merge.plan().settings());
         List<CampaignCase> cases = new ArrayList<>(report.plan().cases());

@@ -30,7 +30,6 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.explain.DeltaDebugging;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
-import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,9 +48,6 @@ final class Hunter implements AutoCloseable {
     private static final int TRIES = 4;
     private static final int MOST_ERRORS_IN_A_ROW = 3;
     private static final int MOST_UNFIT_IN_A_ROW = 50;
-
-    /** A symptom that is no anomaly: the cluster is not whole, or can't be read, long after everything was healed. */
-    static final String NO_RECOVERY = "no-recovery";
 
     private final Hunt hunt;
     private final HuntSettings settings;
@@ -122,17 +118,18 @@ final class Hunter implements AutoCloseable {
         }
         StandingCluster used = Objects.requireNonNull(cluster);
         hunt.learn(plan, checked, used.nodes());
+        Diagnosis diagnosis = Diagnosis.of(checked.verdict(), settings.known());
         CaseResult result = CampaignRunner.resultOf(
                 new CaseKey(Hunt.NAME, number),
-                Ending.VALID,
-                new ScenarioRun.Result(directory, checked.verdict()),
+                diagnosis.known() ? Ending.INVALID : Ending.VALID,
+                new ScenarioRun.Result(directory, diagnosis.verdict()),
                 begun);
         Optional<String> symptom =
-                symptom(checked.verdict()).filter(found -> !runs.isStopped() || !found.equals(NO_RECOVERY));
+                diagnosis.symptom().filter(found -> !runs.isStopped() || !found.equals(Diagnosis.NO_RECOVERY));
         if (hunt.ended(result, symptom)) {
             used.endInto(directory, Optional.of(checked));
             close();
-            if (!settings.firstOnly() && hunt.first(result.key()) == number) {
+            if (!settings.firstOnly() && !diagnosis.known() && hunt.first(result.key()) == number) {
                 lookInto(plan, result, directory);
             }
         } else {
@@ -155,31 +152,8 @@ final class Hunter implements AutoCloseable {
         }
     }
 
-    /** What tells a finding from others: its first anomaly, and whether a new leader had truncated what is missing or never had it. */
-    static Optional<String> symptom(Verdict verdict) {
-        return verdict.findings().stream()
-                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
-                .findFirst()
-                .map(found -> (found.kind().losesAcknowledged() ? AnomalyKind.LOST_WRITE : found.kind()).json()
-                        + origin(found.extents().get(0).causes()))
-                .or(() -> Optional.of(NO_RECOVERY).filter(name -> isBroken(verdict)));
-    }
-
-    private static String origin(List<Cause> causes) {
-        boolean byElection = causes.stream()
-                .filter(Cause::election)
-                .anyMatch(election ->
-                        causes.stream().noneMatch(other -> !other.election() && other.broker() == election.broker()));
-        return causes.isEmpty() ? "" : byElection ? " by an election" : " by a truncation";
-    }
-
-    /** An episode that is unknown for more than faults that missed. */
-    private static boolean isBroken(Verdict verdict) {
-        return verdict.unknown().stream().anyMatch(reason -> !reason.startsWith("vacuous:"));
-    }
-
     private void replaceIfBroken(Verdict verdict) {
-        if (isBroken(verdict)) {
+        if (Diagnosis.isBroken(verdict)) {
             close();
         }
     }
@@ -300,7 +274,7 @@ final class Hunter implements AutoCloseable {
                 .findFirst()
                 .flatMap(AnomalyKind::named)
                 .map(kind -> verdict.count(kind, AnomalyClass.VIOLATION) > 0)
-                .orElseGet(() -> isBroken(verdict));
+                .orElseGet(() -> Diagnosis.isBroken(verdict));
     }
 
     /** Ends its cluster; the next episode starts another. */

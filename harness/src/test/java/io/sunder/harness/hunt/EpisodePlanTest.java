@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class EpisodePlanTest {
     private static final HuntSettings SETTINGS =
-            new HuntSettings("kafka", Map.of(), Duration.ZERO, 1, 1, true, false, Path.of(""), Path.of(""));
+            new HuntSettings("kafka", Map.of(), Duration.ZERO, 1, 1, true, Set.of(), false, Path.of(""), Path.of(""));
 
     private final RandomGenerator random = new SplittableRandom(1);
 

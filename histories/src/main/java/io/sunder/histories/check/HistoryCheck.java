@@ -6,7 +6,6 @@ import io.sunder.histories.check.UnknownReasons.SilentGroup;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistorySource;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Verdict;
@@ -143,7 +142,7 @@ public final class HistoryCheck {
             }
         }
         return new Verdict(
-                outcome(findings, unknown),
+                Outcome.of(findings, unknown),
                 name,
                 history.summary().events(),
                 history.tally().counts(),
@@ -179,10 +178,5 @@ public final class HistoryCheck {
                             .collect(Collectors.joining(", ")));
         }
         return warnings;
-    }
-
-    private static Outcome outcome(List<Findings> findings, List<String> unknown) {
-        boolean violated = findings.stream().anyMatch(f -> f.anomalyClass() == AnomalyClass.VIOLATION);
-        return violated ? Outcome.INVALID : unknown.isEmpty() ? Outcome.VALID : Outcome.UNKNOWN;
     }
 }

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * What a history proves.
@@ -52,6 +53,12 @@ public record Verdict(
 
         Outcome(int exitCode) {
             this.exitCode = exitCode;
+        }
+
+        /** What findings, and the reasons why too little was seen, come to. */
+        public static Outcome of(List<Findings> findings, List<String> unknown) {
+            boolean violated = findings.stream().anyMatch(f -> f.anomalyClass() == AnomalyClass.VIOLATION);
+            return violated ? INVALID : unknown.isEmpty() ? VALID : UNKNOWN;
         }
 
         /** The exit code of a command that ends with this verdict. */
@@ -145,6 +152,14 @@ public record Verdict(
                 .filter(f -> f.anomalyClass() == anomalyClass)
                 .mapToLong(Findings::count)
                 .sum();
+    }
+
+    /** What is left of it if the findings of some kinds are set aside, with the outcome of that. */
+    public Verdict without(Set<AnomalyKind> kinds) {
+        List<Findings> left =
+                findings.stream().filter(f -> !kinds.contains(f.kind())).toList();
+        return new Verdict(
+                Outcome.of(left, unknown), history, events, operations, contract, claim, left, unknown, faults, availability, unavailableLimitMs, warnings);
     }
 
     /** The verdict as one line of JSON, format {@code sunder-verdict/1}. */
