@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -30,6 +31,10 @@ final class RunEnd {
     private static final Duration HURRY = Duration.ofSeconds(3);
 
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(25);
+
+    /** As long as the checker lets a group take to come together again. */
+    private static final Duration GROUP_LIMIT = Duration.ofSeconds(10);
+
     private static final Duration LOOK = Duration.ofMillis(50);
 
     private final TestBed bed;
@@ -62,7 +67,7 @@ final class RunEnd {
     }
 
     /**
-     * Heals, and waits until every partition that is not gone has a leader and all of its replicas in sync.
+     * Heals, and waits until every partition that is not gone has a leader and all of its replicas in sync, and a group is served again.
      *
      * @return what a person should know: nodes that ended by themselves or could not be brought back, partitions that did not become
      *     whole in time
@@ -83,7 +88,19 @@ final class RunEnd {
         }
         nemesis.close();
         awaitWhole(keys, limit).forEach(key -> problems.add("not whole again: " + describe(key)));
+        if (problems.isEmpty()) {
+            awaitGroup();
+        }
         return problems;
+    }
+
+    /** The checker counts a group's silence from the last heal; after a slow restart the group has had no chance yet. */
+    private void awaitGroup() throws InterruptedException {
+        BooleanSupplier waits = workload.groupWaits();
+        long deadline = clock.nanoTime() + GROUP_LIMIT.toNanos();
+        while (waits.getAsBoolean() && !stop.isAsked() && clock.nanoTime() - deadline < 0) {
+            clock.sleep(LOOK.toNanos());
+        }
     }
 
     private Optional<String> bringBack(Node node, NodeState state) {

@@ -29,6 +29,7 @@ public abstract class RecordedReader {
     final HistoryRecorder history;
     final WorkloadRecords records;
     private final PolledRecords polled = new PolledRecords();
+    private boolean member;
     private boolean ended;
 
     /** @param records of the keys that are read */
@@ -68,6 +69,8 @@ public abstract class RecordedReader {
     /** Becomes a member of a group for the topics of all keys, which {@code joining} does. */
     final void subscribe(String group, Runnable joining) {
         recorded((type, error) -> history.subscribe(type, process, group, records.topics(), error), joining);
+        member = true;
+        recording.group().subscribed(records.names());
     }
 
     /** Polls once and returns the number of records. */
@@ -93,6 +96,9 @@ public abstract class RecordedReader {
             for (ConsumerRecord<byte[], byte[]> message : received.records(partition)) {
                 if (message.offset() >= first) {
                     polled.add(key, message.offset(), records.decode(message.value()));
+                    if (member) {
+                        recording.group().delivered(key, message.offset());
+                    }
                 }
             }
         }

@@ -30,6 +30,7 @@ public final class Recording {
     private final AtomicInteger nextProducer = new AtomicInteger();
     private final Counter sends = new Counter();
     private final Counter polls = new Counter();
+    private final GroupDeliveries group = new GroupDeliveries();
     private final AtomicLongArray lastAcknowledged;
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
@@ -102,6 +103,11 @@ public final class Recording {
     /** The records of all keys. */
     public WorkloadRecords records() {
         return records;
+    }
+
+    /** What the clients that subscribe have received. */
+    public GroupDeliveries group() {
+        return group;
     }
 
     /** A process number that was never used before. */

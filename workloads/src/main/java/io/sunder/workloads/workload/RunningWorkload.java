@@ -4,6 +4,7 @@ import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.ClientErrors;
 import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.client.GroupDeliveries;
 import io.sunder.workloads.client.RecordedClients;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import io.sunder.workloads.client.Recording;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -50,6 +52,7 @@ public final class RunningWorkload implements AutoCloseable {
     private final List<ReplicaReader> replicaReaders = new ArrayList<>();
     private final List<Thread> sending = new CopyOnWriteArrayList<>();
     private final List<Thread> reading = new CopyOnWriteArrayList<>();
+    private final boolean transactional;
     private volatile Optional<FinalReader> finalReader = Optional.empty();
     private volatile boolean closing;
 
@@ -120,7 +123,7 @@ public final class RunningWorkload implements AutoCloseable {
         for (int i = 0; i < settings.get(Workload.PRODUCERS); i++) {
             senders.add(new LogWorkload.ProducerWorker(run, i));
         }
-        senders.addAll(workload.transactors(run));
+        transactional = senders.addAll(workload.transactors(run));
         for (int i = 0; i < settings.get(Workload.CONSUMERS); i++) {
             readers.add(workload.consumer(run, i));
         }
@@ -178,6 +181,19 @@ public final class RunningWorkload implements AutoCloseable {
      */
     public Optional<Throwable> failure() {
         return recording.failure();
+    }
+
+    /**
+     * Tells, whenever it is asked, whether the group still waits to be served: it has received nothing since this call, though it has
+     * members and has not come to all that is acknowledged. Never true for a workload without a group.
+     */
+    public BooleanSupplier groupWaits() {
+        GroupDeliveries group = recording.group();
+        long before = group.count();
+        // Transactors are the members of their group, and end with the sending.
+        return () -> group.count() == before
+                && group.isBehind(stats().lastAcknowledged())
+                && (!transactional || sending.stream().anyMatch(Thread::isAlive));
     }
 
     /**

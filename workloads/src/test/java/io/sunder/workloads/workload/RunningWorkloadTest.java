@@ -3,6 +3,7 @@ package io.sunder.workloads.workload;
 import static io.sunder.workloads.client.ScriptedConsumer.ends;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.workloads.client.CapturingProducer;
@@ -24,7 +25,10 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.consumer.MockShareConsumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.MockProducer;
@@ -50,6 +54,7 @@ class RunningWorkloadTest {
 
     private final Queue<MockProducer<byte[], byte[]>> opened = new ConcurrentLinkedQueue<>();
     private Supplier<MockProducer<byte[], byte[]>> producers = () -> acknowledging();
+    private Supplier<MockConsumer<byte[], byte[]>> consumers = () -> new ScriptedConsumer(RECORDS).ending(ends(0, 0));
     private RecordedRun run;
 
     @BeforeEach
@@ -81,6 +86,41 @@ class RunningWorkloadTest {
         }
         assertEquals(2, opened.size());
         assertTrue(opened.stream().allMatch(MockProducer::closed));
+    }
+
+    @Test
+    void aGroupWaitsUntilItIsHandedARecord() throws InterruptedException {
+        MockConsumer<byte[], byte[]> member = new MockConsumer<>("earliest");
+        consumers = () -> member;
+        try (RunningWorkload workload = workload(WorkloadSettings.of(new GroupWorkload())
+.with(Workload.RECORD_SIZE, 16)
+                .with(Workload.CONSUMERS, 1)
+                .with(Workload.END_OFFSET_READERS, 0)
+                .with(GroupWorkload.STAY, Duration.ZERO))) {
+            BooleanSupplier waits = workload.groupWaits();
+            assertFalse(waits.getAsBoolean(), "nothing is written yet");
+            workload.start();
+            await().until(waits::getAsBoolean);
+            await().until(() -> workload.stats().acknowledged() > 10);
+            workload.stopProducing(Duration.ofSeconds(5));
+            assertTrue(waits.getAsBoolean());
+            member.schedulePollTask(() -> {
+                member.updateBeginningOffsets(ends(0, 0));
+                member.rebalance(RECORDS.partitions());
+                member.addRecord(new ConsumerRecord<>("orders", 0, 0, new byte[0], RECORDS.encode(1)));
+            });
+            await().until(() -> !waits.getAsBoolean());
+            assertTrue(workload.groupWaits().getAsBoolean(), "for the others");
+        }
+    }
+
+    @Test
+    void consumersThatAssignAreNoGroup() {
+        try (RunningWorkload workload = workload(settings())) {
+            workload.start();
+            await().until(() -> workload.stats().acknowledged() > 10 && workload.stats().poll().ok() > 0);
+            assertFalse(workload.groupWaits().getAsBoolean());
+        }
     }
 
     @Test
@@ -247,7 +287,7 @@ class RunningWorkloadTest {
 
             @Override
             public ConsumerClient consumer(Map<String, Object> properties) {
-                return ConsumerClient.of(new ScriptedConsumer(RECORDS).ending(ends(0, 0)));
+                return ConsumerClient.of(consumers.get());
             }
         };
     }
