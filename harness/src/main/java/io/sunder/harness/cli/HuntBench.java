@@ -195,6 +195,7 @@ final class HuntBench implements Callable<Integer> {
         HuntSettings settings = new HuntSettings(
                 OwnBroker.NAME,
                 HuntCommand.planted(Map.of(), List.of(defect.id())),
+                List.of(),
                 longest(),
                 jobs,
                 seed,

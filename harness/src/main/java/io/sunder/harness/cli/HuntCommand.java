@@ -79,6 +79,12 @@ final class HuntCommand implements Callable<Integer> {
     private List<NameValue> properties = new ArrayList<>();
 
     @Option(
+            names = "--fault",
+            paramLabel = "FAULT",
+            description = "Also draw this fault, such as 'disk-full: $A', where $A is any broker; may be repeated.")
+    private List<String> faults = new ArrayList<>();
+
+    @Option(
             names = "--budget",
             paramLabel = "TIME",
             defaultValue = "1h",
@@ -199,9 +205,10 @@ final class HuntCommand implements Callable<Integer> {
             Map<String, String> all = ClusterSpec.of(wanted)
                     .withProperties(planted(NameValue.map(properties), defects))
                     .properties();
-            return new HuntSettings(
+            HuntSettings settings = new HuntSettings(
                     wanted.toString(),
                     all,
+                    faults,
                     budget,
                     jobs,
                     seed,
@@ -210,6 +217,8 @@ final class HuntCommand implements Callable<Integer> {
                     first,
                     folder,
                     corpus.filter(named -> shard.isEmpty()).orElse(folder.resolve(HuntShards.CORPUS)));
+            settings.requireFaults();
+            return settings;
         } catch (IllegalArgumentException e) {
             throw wrong(e.getMessage());
         }

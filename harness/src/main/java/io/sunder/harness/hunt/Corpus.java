@@ -41,15 +41,17 @@ final class Corpus {
         });
     }
 
-    synchronized EpisodePlan next(RandomGenerator random) {
+    /** The next plan, which has only faults of these patterns: the corpus may be that of a hunt with others. */
+    synchronized EpisodePlan next(FaultPatterns patterns, RandomGenerator random) {
         if (plans.size() < FIRST_PLANS || random.nextInt(FRESH_ONE_IN) == 0) {
-            return EpisodePlan.draw(random);
+            return EpisodePlan.draw(patterns, random);
         }
         int chosen = choose(random);
         KeptPlan parent = plans.get(chosen);
         plans.set(chosen, new KeptPlan(parent.plan, parent.reached, parent.tries + 1));
-        EpisodePlan child = parent.plan.mutated(plans.get(choose(random)).plan, random);
-        return random.nextBoolean() ? child : child.mutated(parent.plan, random);
+        EpisodePlan child = parent.plan.mutated(plans.get(choose(random)).plan, patterns, random);
+        EpisodePlan next = random.nextBoolean() ? child : child.mutated(parent.plan, patterns, random);
+        return next.isOf(patterns) ? next : EpisodePlan.draw(patterns, random);
     }
 
     private int choose(RandomGenerator random) {

@@ -5,18 +5,11 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.yaml.ScenarioException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,9 +24,6 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
     private static final int LATEST_MS = 2_500;
     private static final int SHORTEST_MS = 100;
     private static final int END_MS = 4_000;
-    private static final Pattern CHOICE = Pattern.compile("<([^<>]*)>");
-    private static final List<String> ORDERS = List.of("123", "132", "213", "231", "312", "321");
-    private static final List<FaultPattern> PATTERNS = FaultPattern.all();
 
     private static final String SCENARIO = """
             name: hunt
@@ -83,7 +73,7 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
      * One fault.
      *
      * @param atMs after the load has begun to be served
-     * @param pattern the line of faults.txt that it was drawn from
+     * @param pattern the one of the {@link FaultPatterns} that it was drawn from
      * @param fault as a scenario writes it, with {@code $T} for the topic
      */
     record Strike(int atMs, int forMs, String pattern, String fault) {
@@ -94,22 +84,6 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
 
         private boolean takesData() {
             return fault.matches("(wipe|lose-unflushed|corrupt):.*");
-        }
-    }
-
-    /** A line of faults.txt; {@code workload} is empty if it suits all. */
-    private record FaultPattern(int weight, String workload, String text) {
-        static List<FaultPattern> all() {
-            try (InputStream in = Objects.requireNonNull(EpisodePlan.class.getResourceAsStream("faults.txt"))) {
-                return Pattern.compile("(?m)^(\\d+) ((?:txn |group )?)(.*)$")
-                        .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
-                        .results()
-                        .map(line -> new FaultPattern(
-                                Integer.parseInt(line.group(1)), line.group(2).strip(), line.group(3)))
-                        .toList();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
         }
     }
 
@@ -126,45 +100,24 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
         strikes = fitting.stream().sorted(Comparator.comparingInt(Strike::atMs)).toList();
     }
 
-    static EpisodePlan draw(RandomGenerator random) {
-        EpisodeLoad load = pick(List.of(EpisodeLoad.values()), random);
+    static EpisodePlan draw(FaultPatterns patterns, RandomGenerator random) {
+        EpisodeLoad load = FaultPatterns.pick(List.of(EpisodeLoad.values()), random);
         int count = 1 + Math.max(random.nextInt(MOST_STRIKES), random.nextInt(MOST_STRIKES));
         return new EpisodePlan(
-                load, Stream.generate(() -> strike(load, random)).limit(count).toList());
+                load, Stream.generate(() -> strike(load, patterns, random)).limit(count).toList());
     }
 
-    private static Strike strike(EpisodeLoad load, RandomGenerator random) {
-        String pattern = pick(
-                PATTERNS.stream()
-                        .filter(one -> one.workload.isEmpty() || one.workload.equals(load.workload))
-                        .flatMap(one -> Collections.nCopies(one.weight, one.text).stream())
-                        .toList(),
-                random);
+    private static Strike strike(EpisodeLoad load, FaultPatterns patterns, RandomGenerator random) {
+        String pattern = patterns.draw(load.workload, random);
         return new Strike(
                 Math.min(random.nextInt(LATEST_MS), random.nextInt(LATEST_MS)),
                 random.nextInt(300, 3_000),
                 pattern,
-                filled(pattern, random));
-    }
-
-    private static String filled(String pattern, RandomGenerator random) {
-        String order = pick(ORDERS, random);
-        return CHOICE.matcher(pattern)
-                .replaceAll(choice ->
-                        Matcher.quoteReplacement(pick(List.of(choice.group(1).split("\\|", -1)), random)))
-                .replace("$A", order.substring(0, 1))
-                .replace("$B", order.substring(1, 2))
-                .replace("$C", order.substring(2))
-                // Two of the partitions, so that operations on one partition meet.
-                .replace("$P", "$T-" + 3 * random.nextInt(2));
-    }
-
-    private static <T> T pick(List<T> all, RandomGenerator random) {
-        return all.get(random.nextInt(all.size()));
+                FaultPatterns.filled(pattern, random));
     }
 
     /** Other timing, another target, one fault more or less, another load, or spliced with a second plan. */
-    EpisodePlan mutated(EpisodePlan other, RandomGenerator random) {
+    EpisodePlan mutated(EpisodePlan other, FaultPatterns patterns, RandomGenerator random) {
         List<Strike> changed = new ArrayList<>(strikes);
         Strike one = changed.remove(random.nextInt(changed.size()));
         switch (random.nextInt(7)) {
@@ -174,26 +127,32 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
                         one.forMs + random.nextInt(-1_000, 1_000),
                         one.pattern,
                         one.fault));
-            case 1 -> changed.add(new Strike(one.atMs, one.forMs, one.pattern, filled(one.pattern, random)));
+            case 1 -> changed.add(new Strike(one.atMs, one.forMs, one.pattern, FaultPatterns.filled(one.pattern, random)));
             case 2 -> {
                 return changed.isEmpty() ? other : new EpisodePlan(load, changed);
             }
             case 3 -> {
-                return new EpisodePlan(pick(List.of(EpisodeLoad.values()), random), strikes);
+                return new EpisodePlan(FaultPatterns.pick(List.of(EpisodeLoad.values()), random), strikes);
             }
             case 4 -> {
                 changed.removeIf(strike -> strike.atMs > one.atMs);
                 changed.add(one);
                 changed.addAll(other.strikes.subList(random.nextInt(other.strikes.size()), other.strikes.size()));
             }
-            default -> changed.addAll(List.of(strike(load, random), one));
+            default -> changed.addAll(List.of(strike(load, patterns, random), one));
         }
         return new EpisodePlan(load, changed);
     }
 
-    /** As a scenario that {@code sunder run} takes, too: its faults wait for the load, however cold the cluster is.
+    /** Whether all its faults can be drawn from these. */
+    boolean isOf(FaultPatterns patterns) {
+        return strikes.stream().allMatch(strike -> patterns.has(strike.pattern));
+    }
+
+    /**
+     * As a scenario that {@code sunder run} takes, too: its faults wait for the load, however cold the cluster is.
      *
-     * @throws ScenarioException if the target can take none of them
+     * @throws ScenarioException if one of them is no fault, or the target can take none
      */
     Scenario scenario(String topic, String target, ClusterSettings cluster, long seed) {
         String faults = strikes.stream()
@@ -205,8 +164,8 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
                         SCENARIO.formatted(load.topic, load.workload, load.settings, load.consumer, faults)
                                 .replace("$T", topic),
                         standard -> cluster)
-                .withTarget(target)
-                .withSeed(seed);
+.withTarget(target)
+.withSeed(seed);
         return new TargetFit(forKafka).adapted(change -> {});
     }
 }

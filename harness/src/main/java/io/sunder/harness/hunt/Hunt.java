@@ -75,6 +75,7 @@ public final class Hunt {
     private final Console console;
     private final ResultFile results;
     private final RunFolders folders;
+    private final FaultPatterns patterns;
     private final Corpus corpus;
     private final Optional<Coverage> coverage;
     private final HuntState before;
@@ -108,6 +109,7 @@ public final class Hunt {
             throw new RunException(
                     settings.folder() + " has files that no hunt made; name another folder with --folder");
         }
+        patterns = new FaultPatterns(settings.faults());
         corpus = new Corpus(Files.createDirectories(settings.corpus()));
         Optional<JvmTarget> measured = Target.parse(settings.target()).jvm().filter(any -> settings.guided());
         coverage =
@@ -192,7 +194,7 @@ public final class Hunt {
         // Neighbouring streams of one seed are the same draws, shifted by one.
         RandomGenerator random = Clock.system()
                 .chance(Clock.system().chance(settings.seed(), episode).nextLong(), 0);
-        return settings.guided() ? corpus.next(random) : EpisodePlan.draw(random);
+        return settings.guided() ? corpus.next(patterns, random) : EpisodePlan.draw(patterns, random);
     }
 
     synchronized void learn(EpisodePlan plan, CheckedHistory checked, Path nodes) throws IOException {

@@ -1,18 +1,26 @@
 package io.sunder.harness.hunt;
 
+import io.sunder.harness.hunt.EpisodePlan.EpisodeLoad;
+import io.sunder.harness.hunt.EpisodePlan.Strike;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * What a hunt is asked to do.
  *
  * @param target as {@code --target} takes it
  * @param properties node properties, over the hunt's own
+ * @param faults patterns that are drawn beside the hunt's own, written as in {@code faults.txt}
  * @param budget after this time no episode begins
  * @param jobs how many clusters are up at a time
  * @param guided whether plans that reached something new are mutated; else all are drawn afresh, and coverage is not measured
@@ -22,6 +30,7 @@ import java.util.TreeMap;
 public record HuntSettings(
         String target,
         Map<String, String> properties,
+        List<String> faults,
         Duration budget,
         int jobs,
         long seed,
@@ -30,6 +39,26 @@ public record HuntSettings(
         boolean firstOnly,
         Path folder,
         Path corpus) {
+    /** A pattern is filled so often, so that a mistake in one of its choices shows at once. */
+    private static final int FILLINGS = 50;
+
+    /** @throws IllegalArgumentException with a message for a person if a pattern gives no fault, or one that the target can't take */
+    public void requireFaults() {
+        RandomGenerator random = Clock.system().chance(seed, 0);
+        for (String pattern : faults) {
+            Stream.generate(() -> FaultPatterns.filled(pattern, random)).limit(FILLINGS).distinct().forEach(fault -> {
+                try {
+                    new EpisodePlan(EpisodeLoad.TRANSACTIONS, List.of(new Strike(0, 1_000, pattern, fault)))
+                            .scenario("orders", target, cluster(true), seed);
+                } catch (ScenarioException e) {
+                    // The place in a scenario that the user never saw would not help.
+                    String problem = String.valueOf(e.getMessage()).replaceFirst("^\\S+ (scenario\\.faults\\[0]\\.)?", "");
+                    throw new IllegalArgumentException("--fault '" + fault + "': " + problem, e);
+                }
+            });
+        }
+    }
+
     /**
      * Three brokers in three racks that fail over within a second.
      *

@@ -57,6 +57,7 @@ final class Hunter implements AutoCloseable {
     private Optional<Scenario> last = Optional.empty();
     private boolean patient;
     private int played;
+    private int topics;
 
     Hunter(Hunt hunt, HuntSettings settings, OngoingRuns runs, List<String> jvmOptions, int job) {
         this.hunt = hunt;
@@ -159,7 +160,11 @@ final class Hunter implements AutoCloseable {
     }
 
     private CheckedHistory play(EpisodePlan plan, long seed, RunDirectory directory) throws InterruptedException {
-        Scenario scenario = plan.scenario("orders" + ++played, settings.target(), settings.cluster(patient), seed);
+        Scenario scenario = plan.scenario("orders" + ++topics, settings.target(), settings.cluster(patient), seed);
+        if (cluster != null && !cluster.suits(scenario)) {
+            close();
+        }
+        played++;
         if (cluster == null) {
             cluster = new StandingCluster(
                     new RunSettings(

@@ -1,7 +1,6 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.cluster.ClusterSpec;
-import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Scenario;
@@ -117,7 +116,7 @@ public record RunSettings(
                 .withProperties(scenario.cluster().properties())
                 .withReadyTimeout(readyTimeout)
                 .withJvmOptions(jvmOptions)
-                .withFaultSupport(faultSupport());
+                .withFaultSupport(scenario.faultSupport());
     }
 
     /**
@@ -139,13 +138,6 @@ public record RunSettings(
                                 + " in which the cluster has to get ready; shorten it, or raise --ready-timeout");
             }
         }
-    }
-
-    /** What the scenario's faults ask of the nodes. */
-    private FaultSupport faultSupport() {
-        return scenario.faults().stream()
-                .map(spec -> spec.fault().needs())
-                .reduce(FaultSupport.none(), FaultSupport::and);
     }
 
     /** The file of the scenario as it is run, which has to make the same run again: what the command line changed is in it, secrets are not. */

@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
@@ -26,7 +27,7 @@ public final class StandingCluster implements AutoCloseable {
     /**
      * Starts it.
      *
-     * @param settings of whose scenario only target and cluster count; its store takes the nodes' files
+     * @param settings of whose scenario only target, cluster and what its faults need count; its store takes the nodes' files
      * @param first the folder of its first run
      * @throws FailedStartException if it never gets ready; {@code first} has its nodes' files, a verdict and a page then
      * @throws RuntimeException as the start of a run does
@@ -63,6 +64,12 @@ public final class StandingCluster implements AutoCloseable {
     /** The folder of its nodes. */
     public Path nodes() {
         return home.nodes();
+    }
+
+    /** Whether it was made with what a scenario's faults need, such as small disks. One that was made for an upgrade serves once. */
+    public boolean suits(Scenario scenario) {
+        FaultSupport had = settings.scenario().faultSupport();
+        return had.furtherTargets().isEmpty() && had.and(scenario.faultSupport()).equals(had);
     }
 
     /**

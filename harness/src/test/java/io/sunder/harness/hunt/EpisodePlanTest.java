@@ -1,6 +1,7 @@
 package io.sunder.harness.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,18 +32,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EpisodePlanTest {
-    private static final HuntSettings SETTINGS =
-            new HuntSettings("kafka", Map.of(), Duration.ZERO, 1, 1, true, Set.of(), false, Path.of(""), Path.of(""));
+    private static final HuntSettings SETTINGS = with(List.of());
+
+    private static final FaultPatterns PATTERNS = new FaultPatterns(List.of());
 
     private final RandomGenerator random = new SplittableRandom(1);
 
     @Test
     void everyPlanIsAScenarioAndEveryKindOfFaultIsDrawn() {
-        // These need a cluster that was made for them, or a user's commands.
+        // These are drawn only if the user gives them.
         Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run"));
-        EpisodePlan plan = EpisodePlan.draw(random);
+        EpisodePlan plan = EpisodePlan.draw(PATTERNS, random);
         for (int i = 0; i < 1_500; i++) {
-            plan = EpisodePlan.draw(random).mutated(plan, random);
+            plan = EpisodePlan.draw(PATTERNS, random).mutated(plan, PATTERNS, random);
             Scenario scenario = plan.scenario("t", "kafka", SETTINGS.cluster(true), i);
             assertThat(scenario.faults())
                     .hasSizeBetween(1, 4)
@@ -56,12 +58,35 @@ class EpisodePlanTest {
     }
 
     @Test
+    void theFaultsThatNeedAClusterOfTheirOwnAreDrawnIfTheyAreGiven() {
+        List<String> own = List.of(
+                "disk-full: $A", "clock-skew: {nodes: $A, by: <-10m|2s>}", "upgrade: {nodes: [$A], to: 'kafka:4.3.1'}");
+        with(own).requireFaults();
+        FaultPatterns patterns = new FaultPatterns(own);
+        assertThat(Stream.generate(() -> EpisodePlan.draw(patterns, random))
+                        .limit(50)
+                        .flatMap(plan -> plan.scenario("t", "kafka", SETTINGS.cluster(true), 1).faults().stream())
+                        .map(fault -> fault.fault().word()))
+                .contains("disk-full", "clock-skew", "upgrade", "kill");
+    }
+
+    @Test
+    void aMistakeInOneChoiceOfAGivenFaultIsToldAtOnce() {
+        assertThatThrownBy(with(List.of("pause: <1|2|7>"))::requireFaults).hasMessageStartingWith("--fault 'pause: 7': ");
+    }
+
+    private static HuntSettings with(List<String> faults) {
+        return new HuntSettings(
+                "kafka", Map.of(), faults, Duration.ZERO, 1, 1, true, Set.of(), false, Path.of(""), Path.of(""));
+    }
+
+    @Test
     void aPlanThatReachedWhatIsRareIsMutatedMostAlsoOnTheNextDay(@TempDir Path folder) {
         Corpus first = new Corpus(folder);
         for (int i = 0; i < 20; i++) {
-            assertTrue(first.learn(EpisodePlan.draw(random), Set.of("election"), true));
+            assertTrue(first.learn(EpisodePlan.draw(PATTERNS, random), Set.of("election"), true));
         }
-        assertFalse(first.learn(EpisodePlan.draw(random), Set.of("election"), false));
+        assertFalse(first.learn(EpisodePlan.draw(PATTERNS, random), Set.of("election"), false));
         EpisodePlan rare = new EpisodePlan(
                 EpisodeLoad.LOG, List.of(new Strike(0, 500, "rare", "rare"), new Strike(9, 500, "rare", "rare")));
         assertTrue(first.learn(
@@ -69,11 +94,14 @@ class EpisodePlanTest {
         first.save();
         Corpus next = new Corpus(folder);
         assertThat(next.neverReached()).contains(Situation.TRUNCATION).doesNotContain(Situation.ELECTION);
-        assertThat(Stream.generate(() -> next.next(random))
+        assertThat(Stream.generate(() -> next.next(new FaultPatterns(List.of("rare")), random))
                         .limit(30)
-                        .filter(child -> child.toString().contains("rare"))
+                        .filter(child -> child.strikes().stream().anyMatch(strike -> strike.atMs() < 10 && strike.forMs() == 500))
                         .count())
                 .isBetween(7L, 27L);
+        assertThat(Stream.generate(() -> next.next(PATTERNS, random)).limit(100))
+                .as("a hunt that was not given that fault")
+                .noneMatch(child -> child.toString().contains("rare"));
     }
 
     @Test

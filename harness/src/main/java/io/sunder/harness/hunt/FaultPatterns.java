@@ -1,0 +1,72 @@
+package io.sunder.harness.hunt;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What an episode's faults are drawn from: the lines of {@code faults.txt}, which tells how they are written, and the user's own. */
+final class FaultPatterns {
+    /** That of the most frequent line, so that about every fourth episode has the fault. */
+    private static final int OWN_WEIGHT = 12;
+
+    private static final Pattern LINE = Pattern.compile("(?m)^(\\d+) ((?:txn |group )?)(.*)$");
+    private static final Pattern CHOICE = Pattern.compile("<([^<>]*)>");
+    private static final List<String> ORDERS = List.of("123", "132", "213", "231", "312", "321");
+
+    /** @param workload empty if it suits all */
+    private record WeightedPattern(int weight, String workload, String text) {}
+
+    private final List<WeightedPattern> all;
+
+    FaultPatterns(List<String> own) {
+        try (InputStream in = Objects.requireNonNull(FaultPatterns.class.getResourceAsStream("faults.txt"))) {
+            all = Stream.concat(
+                            LINE.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                                    .results()
+                                    .map(line -> new WeightedPattern(
+                                            Integer.parseInt(line.group(1)), line.group(2).strip(), line.group(3))),
+                            own.stream().map(text -> new WeightedPattern(OWN_WEIGHT, "", text)))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    boolean has(String pattern) {
+        return all.stream().anyMatch(one -> one.text.equals(pattern));
+    }
+
+    String draw(String workload, RandomGenerator random) {
+        return pick(
+                all.stream()
+                        .filter(one -> one.workload.isEmpty() || one.workload.equals(workload))
+                        .flatMap(one -> Collections.nCopies(one.weight, one.text).stream())
+                        .toList(),
+                random);
+    }
+
+    /** A fault as a scenario writes it, with {@code $T} for the topic. */
+    static String filled(String pattern, RandomGenerator random) {
+        String order = pick(ORDERS, random);
+        return CHOICE.matcher(pattern)
+                .replaceAll(choice ->
+                        Matcher.quoteReplacement(pick(List.of(choice.group(1).split("\\|", -1)), random)))
+                .replace("$A", order.substring(0, 1))
+                .replace("$B", order.substring(1, 2))
+                .replace("$C", order.substring(2))
+                // Two of the partitions, so that operations on one partition meet.
+                .replace("$P", "$T-" + 3 * random.nextInt(2));
+    }
+
+    static <T> T pick(List<T> all, RandomGenerator random) {
+        return all.get(random.nextInt(all.size()));
+    }
+}
