@@ -30,7 +30,7 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
             topics:
               - {name: $T, partitions: 6, replicas: [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]], config: {%s}}
             workload: {name: %s, producers: 2, in-flight: 100, rate: 60, record-size: 16, %s,
-                       producer: {request.timeout.ms: 1000, reconnect.backoff.max.ms: 100, retry.backoff.max.ms: 100},
+                       producer: {request.timeout.ms: 1000, reconnect.backoff.max.ms: 100, retry.backoff.max.ms: 100%s},
                        consumer: {reconnect.backoff.max.ms: 100, retry.backoff.max.ms: 100%s}}
             time-limit: 12s
             recovery-limit: 45s
@@ -54,18 +54,30 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
                 "min.insync.replicas: 2",
                 "txn",
                 "consumers: 1, transactors: 2, sends: 3, abort-percent: 30",
-                ", group.id: $T, heartbeat.interval.ms: 100");
+                ", group.id: $T, heartbeat.interval.ms: 100"),
+        /** Most faults outlast these, so that the coordinator aborts what the producer still tries to commit. */
+        SHORT_TRANSACTIONS(TRANSACTIONS, ", transaction.timeout.ms: 1000");
 
         private final String topic;
         private final String workload;
         private final String settings;
+        private final String producer;
         private final String consumer;
 
         EpisodeLoad(String topic, String workload, String settings, String consumer) {
             this.topic = topic;
             this.workload = workload;
             this.settings = settings;
+            this.producer = "";
             this.consumer = consumer;
+        }
+
+        EpisodeLoad(EpisodeLoad like, String producer) {
+            this.topic = like.topic;
+            this.workload = like.workload;
+            this.settings = like.settings;
+            this.producer = producer;
+            this.consumer = like.consumer;
         }
     }
 
@@ -161,7 +173,7 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
                 .collect(Collectors.joining(", "));
         Scenario forKafka = ScenarioFile.parse(
                         "episode",
-                        SCENARIO.formatted(load.topic, load.workload, load.settings, load.consumer, faults)
+                        SCENARIO.formatted(load.topic, load.workload, load.settings, load.producer, load.consumer, faults)
                                 .replace("$T", topic),
                         standard -> cluster)
 .withTarget(target)

@@ -87,6 +87,7 @@ public record HuntSettings(
                 "b",
                 "broker.rack@3",
                 "c"));
+        all.put("transaction.abort.timed.out.transaction.cleanup.interval.ms", "200");
         all.putAll(properties);
         return new ClusterSettings(3, 1, all, Map.of());
     }
