@@ -45,6 +45,7 @@ final class RunEnd {
     private final Console console;
     private final Interruption stop;
     private final Clock clock;
+    private BooleanSupplier groupWaits = () -> false;
 
     /** @param missing asks the cluster which of some partitions it does not have; one that nobody can tell of is none of them */
     RunEnd(
@@ -89,6 +90,7 @@ final class RunEnd {
         nemesis.close();
         awaitWhole(keys, limit).forEach(key -> problems.add("not whole again: " + describe(key)));
         if (problems.isEmpty()) {
+            groupWaits = workload.groupWaits();
             awaitGroup();
         }
         return problems;
@@ -96,9 +98,8 @@ final class RunEnd {
 
     /** The checker counts a group's silence from the last heal; after a slow restart the group has had no chance yet. */
     private void awaitGroup() throws InterruptedException {
-        BooleanSupplier waits = workload.groupWaits();
         long deadline = clock.nanoTime() + GROUP_LIMIT.toNanos();
-        while (waits.getAsBoolean() && !stop.isAsked() && clock.nanoTime() - deadline < 0) {
+        while (groupWaits.getAsBoolean() && !stop.isAsked() && clock.nanoTime() - deadline < 0) {
             clock.sleep(LOOK.toNanos());
         }
     }
@@ -173,6 +174,10 @@ final class RunEnd {
                 + (read.complete()
                         ? ""
                         : read.lastError().map(error -> " (" + error + ")").orElse("")));
+        if (read.complete()) {
+            // Without a controller nobody leaves the ISR, so the cluster may have looked whole long before it served.
+            awaitGroup();
+        }
     }
 
     private FinalReader.Extent read(Duration limit, Set<String> lost) {
