@@ -137,6 +137,20 @@ public final class Observer implements AutoCloseable {
                 .isPresent();
     }
 
+    /**
+     * The members of a partition's ISR that have answered in this run, but don't now. While the controller is away nobody leaves
+     * an ISR, so a partition can look whole although a replica is not back.
+     */
+    List<Integer> silentInSync(String key) {
+        long now = nanoTime.getAsLong();
+        return partition(key).filter(state -> whole == Target.Whole.ISR).stream()
+                .flatMap(state -> state.isr().stream())
+                .filter(id -> Optional.ofNullable(answers.get(id))
+                        .filter(answer -> now - answer.nanos() > FRESH_NANOS)
+                        .isPresent())
+                .toList();
+    }
+
     /** The end offset that a broker last told a client; only asked for where that is the target's measure. */
     OptionalLong servedEnd(String key) {
         return answers.values().stream()

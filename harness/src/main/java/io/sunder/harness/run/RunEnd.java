@@ -133,7 +133,7 @@ final class RunEnd {
             }
             Set<String> lost = gone.certain();
             List<String> broken = keys.stream()
-                    .filter(key -> !observer.isWhole(key) && !lost.contains(key))
+                    .filter(key -> !(observer.isWhole(key) && observer.silentInSync(key).isEmpty()) && !lost.contains(key))
                     .toList();
             hurrySince = stop.isAsked() ? hurrySince : now;
             if (broken.isEmpty() || now - begun >= limit.toNanos() || now - hurrySince >= HURRY.toNanos()) {
@@ -147,7 +147,8 @@ final class RunEnd {
         return observer.partition(key)
                 .map(state -> key + " (leader "
                         + (state.leader().isPresent() ? state.leader().getAsInt() : "none") + ", ISR " + state.isr()
-                        + " of " + state.replicas() + ")")
+                        + " of " + state.replicas()
+                        + observer.silentInSync(key).stream().map(id -> ", no answer from " + id).collect(Collectors.joining()) + ")")
                 .orElse(key + " (no broker describes it)");
     }
 
@@ -175,7 +176,7 @@ final class RunEnd {
                         ? ""
                         : read.lastError().map(error -> " (" + error + ")").orElse("")));
         if (read.complete()) {
-            // Without a controller nobody leaves the ISR, so the cluster may have looked whole long before it served.
+            // Only this proves that the cluster serves: it looks whole without its controller, too.
             awaitGroup();
         }
     }
