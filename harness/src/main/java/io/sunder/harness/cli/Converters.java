@@ -82,7 +82,8 @@ final class Converters {
 
     /** @throws IllegalArgumentException if there is none of that name */
     static AnomalyKind anomaly(String text) {
-        List<String> names = Arrays.stream(AnomalyKind.values()).map(AnomalyKind::json).toList();
+        List<String> names =
+                Arrays.stream(AnomalyKind.values()).map(AnomalyKind::json).toList();
         return AnomalyKind.named(text)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "'" + text + "' is not an anomaly; " + Suggestion.orAll(text, names)));

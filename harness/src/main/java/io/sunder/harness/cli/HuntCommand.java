@@ -148,7 +148,10 @@ final class HuntCommand implements Callable<Integer> {
                                 .build()
                                 .map(mark -> ", build " + mark)
                                 .orElse("") + ", " + new TreeMap<>(SecretSettings.masked(settings.properties()))
-                        + settings.known().stream().sorted().map(kind -> ", known " + kind.json()).collect(Collectors.joining()));
+                        + settings.known().stream()
+                                .sorted()
+                                .map(kind -> ", known " + kind.json())
+                                .collect(Collectors.joining()));
         FolderLock lock = FolderLock.take(folder)
                 .orElseThrow(
                         () -> wrong("another hunt is at work in " + folder + "; name another folder with --folder"));

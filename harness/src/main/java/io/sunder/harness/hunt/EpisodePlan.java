@@ -116,7 +116,10 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
         EpisodeLoad load = FaultPatterns.pick(List.of(EpisodeLoad.values()), random);
         int count = 1 + Math.max(random.nextInt(MOST_STRIKES), random.nextInt(MOST_STRIKES));
         return new EpisodePlan(
-                load, Stream.generate(() -> strike(load, patterns, random)).limit(count).toList());
+                load,
+                Stream.generate(() -> strike(load, patterns, random))
+                        .limit(count)
+                        .toList());
     }
 
     private static Strike strike(EpisodeLoad load, FaultPatterns patterns, RandomGenerator random) {
@@ -139,7 +142,8 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
                         one.forMs + random.nextInt(-1_000, 1_000),
                         one.pattern,
                         one.fault));
-            case 1 -> changed.add(new Strike(one.atMs, one.forMs, one.pattern, FaultPatterns.filled(one.pattern, random)));
+            case 1 ->
+                changed.add(new Strike(one.atMs, one.forMs, one.pattern, FaultPatterns.filled(one.pattern, random)));
             case 2 -> {
                 return changed.isEmpty() ? other : new EpisodePlan(load, changed);
             }
@@ -173,11 +177,12 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
                 .collect(Collectors.joining(", "));
         Scenario forKafka = ScenarioFile.parse(
                         "episode",
-                        SCENARIO.formatted(load.topic, load.workload, load.settings, load.producer, load.consumer, faults)
+                        SCENARIO.formatted(
+                                        load.topic, load.workload, load.settings, load.producer, load.consumer, faults)
                                 .replace("$T", topic),
                         standard -> cluster)
-.withTarget(target)
-.withSeed(seed);
+                .withTarget(target)
+                .withSeed(seed);
         return new TargetFit(forKafka).adapted(change -> {});
     }
 }

@@ -32,7 +32,9 @@ final class FaultPatterns {
                             LINE.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
                                     .results()
                                     .map(line -> new WeightedPattern(
-                                            Integer.parseInt(line.group(1)), line.group(2).strip(), line.group(3))),
+                                            Integer.parseInt(line.group(1)),
+                                            line.group(2).strip(),
+                                            line.group(3))),
                             own.stream().map(text -> new WeightedPattern(OWN_WEIGHT, "", text)))
                     .toList();
         } catch (IOException e) {

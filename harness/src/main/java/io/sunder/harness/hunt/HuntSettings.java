@@ -46,16 +46,20 @@ public record HuntSettings(
     public void requireFaults() {
         RandomGenerator random = Clock.system().chance(seed, 0);
         for (String pattern : faults) {
-            Stream.generate(() -> FaultPatterns.filled(pattern, random)).limit(FILLINGS).distinct().forEach(fault -> {
-                try {
-                    new EpisodePlan(EpisodeLoad.TRANSACTIONS, List.of(new Strike(0, 1_000, pattern, fault)))
-                            .scenario("orders", target, cluster(true), seed);
-                } catch (ScenarioException e) {
-                    // The place in a scenario that the user never saw would not help.
-                    String problem = String.valueOf(e.getMessage()).replaceFirst("^\\S+ (scenario\\.faults\\[0]\\.)?", "");
-                    throw new IllegalArgumentException("--fault '" + fault + "': " + problem, e);
-                }
-            });
+            Stream.generate(() -> FaultPatterns.filled(pattern, random))
+                    .limit(FILLINGS)
+                    .distinct()
+                    .forEach(fault -> {
+                        try {
+                            new EpisodePlan(EpisodeLoad.TRANSACTIONS, List.of(new Strike(0, 1_000, pattern, fault)))
+                                    .scenario("orders", target, cluster(true), seed);
+                        } catch (ScenarioException e) {
+                            // The place in a scenario that the user never saw would not help.
+                            String problem = String.valueOf(e.getMessage())
+                                    .replaceFirst("^\\S+ (scenario\\.faults\\[0]\\.)?", "");
+                            throw new IllegalArgumentException("--fault '" + fault + "': " + problem, e);
+                        }
+                    });
         }
     }
 

@@ -65,7 +65,17 @@ public final class HuntShards {
                         .flatMap(shard -> JsonFile.read(shard.resolve(Hunt.STATE), HuntState.class).stream())
                         .reduce(new HuntState(0, 0, 0, 0, Map.of()), HuntShards::sideBySide));
         HuntSettings settings = new HuntSettings(
-                merge.hunted().orElseThrow(), Map.of(), List.of(), Duration.ZERO, 1, 0, guided, Set.of(), false, folder, corpus);
+                merge.hunted().orElseThrow(),
+                Map.of(),
+                List.of(),
+                Duration.ZERO,
+                1,
+                0,
+                guided,
+                Set.of(),
+                false,
+                folder,
+                corpus);
         CampaignReport report = new Hunt(settings, new OngoingRuns(), console)
                 .report(merge.plan().settings());
         List<CampaignCase> cases = new ArrayList<>(report.plan().cases());

@@ -133,7 +133,9 @@ final class RunEnd {
             }
             Set<String> lost = gone.certain();
             List<String> broken = keys.stream()
-                    .filter(key -> !(observer.isWhole(key) && observer.silentInSync(key).isEmpty()) && !lost.contains(key))
+                    .filter(key -> !(observer.isWhole(key)
+                                    && observer.silentInSync(key).isEmpty())
+                            && !lost.contains(key))
                     .toList();
             hurrySince = stop.isAsked() ? hurrySince : now;
             if (broken.isEmpty() || now - begun >= limit.toNanos() || now - hurrySince >= HURRY.toNanos()) {
@@ -148,7 +150,10 @@ final class RunEnd {
                 .map(state -> key + " (leader "
                         + (state.leader().isPresent() ? state.leader().getAsInt() : "none") + ", ISR " + state.isr()
                         + " of " + state.replicas()
-                        + observer.silentInSync(key).stream().map(id -> ", no answer from " + id).collect(Collectors.joining()) + ")")
+                        + observer.silentInSync(key).stream()
+                                .map(id -> ", no answer from " + id)
+                                .collect(Collectors.joining())
+                        + ")")
                 .orElse(key + " (no broker describes it)");
     }
 

@@ -69,7 +69,8 @@ public final class StandingCluster implements AutoCloseable {
     /** Whether it was made with what a scenario's faults need, such as small disks. One that was made for an upgrade serves once. */
     public boolean suits(Scenario scenario) {
         FaultSupport had = settings.scenario().faultSupport();
-        return had.furtherTargets().isEmpty() && had.and(scenario.faultSupport()).equals(had);
+        return had.furtherTargets().isEmpty()
+                && had.and(scenario.faultSupport()).equals(had);
     }
 
     /**

@@ -72,7 +72,8 @@ class EpisodePlanTest {
 
     @Test
     void aMistakeInOneChoiceOfAGivenFaultIsToldAtOnce() {
-        assertThatThrownBy(with(List.of("pause: <1|2|7>"))::requireFaults).hasMessageStartingWith("--fault 'pause: 7': ");
+        assertThatThrownBy(with(List.of("pause: <1|2|7>"))::requireFaults)
+                .hasMessageStartingWith("--fault 'pause: 7': ");
     }
 
     private static HuntSettings with(List<String> faults) {
@@ -96,7 +97,8 @@ class EpisodePlanTest {
         assertThat(next.neverReached()).contains(Situation.TRUNCATION).doesNotContain(Situation.ELECTION);
         assertThat(Stream.generate(() -> next.next(new FaultPatterns(List.of("rare")), random))
                         .limit(30)
-                        .filter(child -> child.strikes().stream().anyMatch(strike -> strike.atMs() < 10 && strike.forMs() == 500))
+                        .filter(child -> child.strikes().stream()
+                                .anyMatch(strike -> strike.atMs() < 10 && strike.forMs() == 500))
                         .count())
                 .isBetween(7L, 27L);
         assertThat(Stream.generate(() -> next.next(PATTERNS, random)).limit(100))

@@ -41,10 +41,12 @@ class SilentReplicaIT {
                         live.cluster().pause(101);
                         live.cluster().pause(3);
                         await().atMost(Duration.ofSeconds(30))
-                                .untilAsserted(() -> assertThat(observer.silentInSync("orders-0")).containsExactly(3));
+                                .untilAsserted(() -> assertThat(observer.silentInSync("orders-0"))
+                                        .containsExactly(3));
                         live.cluster().resume(3);
                         await().atMost(Duration.ofSeconds(30))
-                                .until(() -> observer.silentInSync("orders-0").isEmpty() && observer.isWhole("orders-0"));
+                                .until(() ->
+                                        observer.silentInSync("orders-0").isEmpty() && observer.isWhole("orders-0"));
                     }
 
                     @Override

@@ -209,7 +209,8 @@ final class SimulatedCluster {
         logs.values().forEach(log -> log.replicate(log.end()));
         observe();
         journal.nemesis(
-                "recovery", sorted(Map.of("id", "recovery", "phase", "note", "targets", List.of(), "problems", List.of())));
+                "recovery",
+                sorted(Map.of("id", "recovery", "phase", "note", "targets", List.of(), "problems", List.of())));
     }
 
     /** A client of a simulated run. */

@@ -159,7 +159,18 @@ public record Verdict(
         List<Findings> left =
                 findings.stream().filter(f -> !kinds.contains(f.kind())).toList();
         return new Verdict(
-                Outcome.of(left, unknown), history, events, operations, contract, claim, left, unknown, faults, availability, unavailableLimitMs, warnings);
+                Outcome.of(left, unknown),
+                history,
+                events,
+                operations,
+                contract,
+                claim,
+                left,
+                unknown,
+                faults,
+                availability,
+                unavailableLimitMs,
+                warnings);
     }
 
     /** The verdict as one line of JSON, format {@code sunder-verdict/1}. */

@@ -65,7 +65,8 @@ class PlainEdnTest {
     void mapsAndSetsKeepTheOrderOfTheFile() throws IOException {
         assertEquals(
                 "[{\"index\":0,\"value\":{\"d\":1,\"a\":2,\"c\":3,\"b\":4},\"nodes\":[\"n3\",\"n1\",\"n4\",\"n2\"]}]",
-                rows(bytes("{:value {:d 1 :a 2 :c 3 :b 4} :nodes #{:n3 :n1 :n4 :n2}}")).toString());
+                rows(bytes("{:value {:d 1 :a 2 :c 3 :b 4} :nodes #{:n3 :n1 :n4 :n2}}"))
+                        .toString());
     }
 
     @ParameterizedTest

@@ -93,7 +93,7 @@ class RunningWorkloadTest {
         MockConsumer<byte[], byte[]> member = new MockConsumer<>("earliest");
         consumers = () -> member;
         try (RunningWorkload workload = workload(WorkloadSettings.of(new GroupWorkload())
-.with(Workload.RECORD_SIZE, 16)
+                .with(Workload.RECORD_SIZE, 16)
                 .with(Workload.CONSUMERS, 1)
                 .with(Workload.END_OFFSET_READERS, 0)
                 .with(GroupWorkload.STAY, Duration.ZERO))) {
@@ -118,7 +118,8 @@ class RunningWorkloadTest {
     void consumersThatAssignAreNoGroup() {
         try (RunningWorkload workload = workload(settings())) {
             workload.start();
-            await().until(() -> workload.stats().acknowledged() > 10 && workload.stats().poll().ok() > 0);
+            await().until(() -> workload.stats().acknowledged() > 10
+                    && workload.stats().poll().ok() > 0);
             assertFalse(workload.groupWaits().getAsBoolean());
         }
     }
