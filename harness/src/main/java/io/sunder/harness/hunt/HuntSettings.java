@@ -42,7 +42,11 @@ public record HuntSettings(
     /** A pattern is filled so often, so that a mistake in one of its choices shows at once. */
     private static final int FILLINGS = 50;
 
-    /** @throws IllegalArgumentException with a message for a person if a pattern gives no fault, or one that the target can't take */
+    /**
+     * Tries the patterns that were given, before anything is started.
+     *
+     * @throws IllegalArgumentException with a message for a person if one gives no fault, or a fault that the target can't take
+     */
     public void requireFaults() {
         RandomGenerator random = Clock.system().chance(seed, 0);
         for (String pattern : faults) {

@@ -1,6 +1,7 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Scenario;
@@ -116,7 +117,7 @@ public record RunSettings(
                 .withProperties(scenario.cluster().properties())
                 .withReadyTimeout(readyTimeout)
                 .withJvmOptions(jvmOptions)
-                .withFaultSupport(scenario.faultSupport());
+                .withFaultSupport(faultSupport(scenario));
     }
 
     /**
@@ -138,6 +139,13 @@ public record RunSettings(
                                 + " in which the cluster has to get ready; shorten it, or raise --ready-timeout");
             }
         }
+    }
+
+    /** What a scenario's faults ask of the nodes. */
+    static FaultSupport faultSupport(Scenario scenario) {
+        return scenario.faults().stream()
+                .map(spec -> spec.fault().needs())
+                .reduce(FaultSupport.none(), FaultSupport::and);
     }
 
     /** The file of the scenario as it is run, which has to make the same run again: what the command line changed is in it, secrets are not. */

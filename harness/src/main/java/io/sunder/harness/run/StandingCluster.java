@@ -68,9 +68,9 @@ public final class StandingCluster implements AutoCloseable {
 
     /** Whether it was made with what a scenario's faults need, such as small disks. One that was made for an upgrade serves once. */
     public boolean suits(Scenario scenario) {
-        FaultSupport had = settings.scenario().faultSupport();
+        FaultSupport had = RunSettings.faultSupport(settings.scenario());
         return had.furtherTargets().isEmpty()
-                && had.and(scenario.faultSupport()).equals(had);
+                && had.and(RunSettings.faultSupport(scenario)).equals(had);
     }
 
     /**

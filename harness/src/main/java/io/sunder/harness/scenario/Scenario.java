@@ -1,6 +1,5 @@
 package io.sunder.harness.scenario;
 
-import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.ConfigFault;
 import io.sunder.harness.nemesis.FaultSpec;
@@ -160,11 +159,6 @@ public record Scenario(
                     "a run's files don't keep secrets, so these have to be given anew in place of " + Password.HIDDEN
                             + ": " + String.join(", ", missing));
         }
-    }
-
-    /** What its faults ask of the nodes. */
-    public FaultSupport faultSupport() {
-        return faults.stream().map(spec -> spec.fault().needs()).reduce(FaultSupport.none(), FaultSupport::and);
     }
 
     public Scenario withTarget(String newTarget) {
