@@ -9,13 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
- * Reads and writes {@code .snapshot} files: version 1, CRC-32C of what follows it, and per producer its epoch and its last
+ * Reads and writes {@code .snapshot} files: version 1, CRC-32C of what follows it, and entries of a producer, its epoch and a
  * batch. The offset in the name is the first one that the snapshot does not cover.
+ *
+ * <p>Kafka writes only a producer's last batch, so after a restart it takes the retry of an earlier one for out of order, and the
+ * producer writes it again (KAFKA-12207). Here each remembered batch has an entry, the oldest first.
  */
 final class ProducerSnapshot {
 
@@ -23,25 +28,32 @@ final class ProducerSnapshot {
     private static final int HEADER_BYTES = 10;
     private static final int CHECKED_FROM = 6;
     private static final int ENTRY_BYTES = 46;
+    private static final ProducerBatch NO_BATCH =
+            new ProducerBatch(RecordBatch.NO_SEQUENCE, RecordBatch.NO_SEQUENCE, -1, 0, RecordBatch.NO_TIMESTAMP);
 
     private ProducerSnapshot() {}
 
     static void write(Path path, Collection<ProducerState> producers) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + producers.size() * ENTRY_BYTES);
-        bytes.putShort(VERSION).putInt(0).putInt(producers.size());
-        producers.forEach(producer -> put(bytes, producer));
+        int entries = producers.stream()
+                .mapToInt(producer -> entries(producer).size())
+                .sum();
+        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + entries * ENTRY_BYTES);
+        bytes.putShort(VERSION).putInt(0).putInt(entries);
+        producers.forEach(producer -> entries(producer).forEach(batch -> put(bytes, producer, batch)));
         bytes.putInt(2, (int) checksum(bytes.array()));
         LogFiles.replace(path, bytes.array());
     }
 
-    private static void put(ByteBuffer bytes, ProducerState producer) {
-        List<ProducerBatch> batches = producer.batches();
-        int delta = batches.isEmpty() ? 0 : batches.get(batches.size() - 1).offsetDelta();
+    private static List<ProducerBatch> entries(ProducerState producer) {
+        return producer.batches().isEmpty() ? List.of(NO_BATCH) : producer.batches();
+    }
+
+    private static void put(ByteBuffer bytes, ProducerState producer, ProducerBatch batch) {
         bytes.putLong(producer.producerId())
                 .putShort(producer.epoch())
-                .putInt(producer.lastSequence())
-                .putLong(producer.lastOffset())
-                .putInt(delta)
+                .putInt(batch.lastSequence())
+                .putLong(batch.lastOffset())
+                .putInt(batch.offsetDelta())
                 .putLong(producer.lastTimestampMs())
                 .putInt(producer.coordinatorEpoch())
                 .putLong(producer.transactionStart());
@@ -57,19 +69,21 @@ final class ProducerSnapshot {
             int count = bytes.getInt();
             if (version != VERSION || checksum != checksum(content) || count < 0) {
                 throw new IOException("corrupt snapshot " + path + ": version " + version + ", checksum " + checksum
-                        + ", " + count + " producers");
+                        + ", " + count + " entries");
             }
-            List<ProducerState> producers = new ArrayList<>();
+            Map<Long, ProducerState> producers = new LinkedHashMap<>();
             for (int i = 0; i < count; i++) {
-                producers.add(get(bytes));
+                ProducerState next = get(bytes, producers);
+                producers.put(next.producerId(), next);
             }
-            return producers;
+            return List.copyOf(producers.values());
         } catch (BufferUnderflowException e) {
             throw new IOException("corrupt snapshot " + path + ": " + content.length + " bytes are too few", e);
         }
     }
 
-    private static ProducerState get(ByteBuffer bytes) {
+    /** A producer as of its next entry. */
+    private static ProducerState get(ByteBuffer bytes, Map<Long, ProducerState> before) {
         long producerId = bytes.getLong();
         short epoch = bytes.getShort();
         int lastSequence = bytes.getInt();
@@ -78,10 +92,12 @@ final class ProducerSnapshot {
         long timestampMs = bytes.getLong();
         int coordinatorEpoch = bytes.getInt();
         long transactionStart = bytes.getLong();
-        List<ProducerBatch> batches = lastSequence == RecordBatch.NO_SEQUENCE
-                ? List.of()
-                : List.of(new ProducerBatch(
-                        sequenceBefore(lastSequence, offsetDelta), lastSequence, lastOffset, offsetDelta, timestampMs));
+        List<ProducerBatch> batches = new ArrayList<>(before.getOrDefault(producerId, ProducerState.unknown(producerId))
+                .batches());
+        if (lastSequence != RecordBatch.NO_SEQUENCE) {
+            batches.add(new ProducerBatch(
+                    sequenceBefore(lastSequence, offsetDelta), lastSequence, lastOffset, offsetDelta, timestampMs));
+        }
         return new ProducerState(producerId, epoch, batches, coordinatorEpoch, timestampMs, transactionStart, -1);
     }
 

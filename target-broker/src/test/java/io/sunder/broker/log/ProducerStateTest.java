@@ -76,6 +76,7 @@ class ProducerStateTest {
             assertTrue(broker.files(".snapshot").size() > 2);
             broker.restart();
             assertTrue(send(broker, 0, 19, "value 19").duplicate());
+            assertEquals(15, send(broker, 0, 15, "value 15").baseOffset(), "five may be in flight: KAFKA-12207");
             broker.restartAfterCrash();
             assertTrue(send(broker, 0, 19, "value 19").duplicate());
             for (Path snapshot : broker.files(".snapshot")) {
