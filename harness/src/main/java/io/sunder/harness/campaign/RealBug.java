@@ -28,8 +28,9 @@ public record RealBug(String id, String unaffected, List<String> anomalies) {
             new RealBug("KAFKA-18991", "kafka:3.9.1", List.of("lost-write", "vanished-read", "committed-truncation")),
             new RealBug("KAFKA-17754", "kafka:4.4.0", WRONG_END),
             new RealBug("KAFKA-19012", "java:4.1.2", List.of("phantom")),
-            // No release has the fix yet; the target broker has its rule.
-            new RealBug("KAFKA-15591", "target-broker", List.of("duplicate")));
+            // No release has a fix for these yet; the target broker has.
+            new RealBug("KAFKA-15591", "target-broker", List.of("duplicate")),
+            new RealBug("KAFKA-12207", "target-broker", List.of("duplicate")));
 
     public RealBug {
         anomalies = List.copyOf(anomalies);
