@@ -9,9 +9,15 @@ import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryHeader;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the contract allows in a key: which anomaly, by which clause, and what must have been observed for that. A clause that
@@ -24,6 +30,7 @@ final class Allowances {
     private final KeyCheck key;
     private final Contract contract;
     private final ClusterContext cluster;
+    private @Nullable Map<Long, NavigableSet<Integer>> givenUp;
 
     Allowances(KeyCheck key) {
         this.key = key;
@@ -55,11 +62,11 @@ final class Allowances {
         if (acks == Acks.LEADER) {
             Optional<String> clause = cluster.succession(key.name(), invoked, shown)
                     .filter(found -> !committed(offset, invoked, found.change().time()))
-                    .filter(found -> !outlived(offset, found.change().time()))
+                    .filter(found -> !outlived(offset, invoked, found.change().time()))
                     .map(found -> "acks=1: " + found.phrase() + relation(found, acked))
                     .or(() -> cluster.leaderLostDisk(key.name(), acked, shown)
                             .filter(fault -> !committed(offset, invoked, fault.beginTime()))
-                            .filter(fault -> !outlived(offset, fault.beginTime()))
+                            .filter(fault -> !outlived(offset, invoked, fault.beginTime()))
                             .map(fault -> "acks=1: fault " + fault.words() + " took the leader's disk"));
             if (clause.isPresent()) {
                 return clause;
@@ -86,9 +93,11 @@ final class Allowances {
     /**
      * Whether a later record, which was there before a time, is still there. Elections, truncation and lost disks take
      * the end of a log and never its middle, for followers copy and truncate in order (KIP-101, KIP-279).
+     * One that was there before this record was sent proves nothing: it is of another leader's log, and that leader may be elected again.
      */
-    private boolean outlived(long offset, long time) {
-        return offset != Event.UNKNOWN_OFFSET && cluster.wellBefore(key.log().outlivedSince(offset), time);
+    private boolean outlived(long offset, long sent, long time) {
+        long since = offset == Event.UNKNOWN_OFFSET ? Long.MAX_VALUE : key.log().outlivedSince(offset);
+        return since > sent && cluster.wellBefore(since, time);
     }
 
     /**
@@ -105,7 +114,7 @@ final class Allowances {
      * @param known index of an event at which the record was on all replicas in sync
      */
     Optional<String> lossOfCommitted(long offset, long invoked, long known, long shown) {
-        return lossOfCommitted(key.name(), time -> outlived(offset, time), invoked, known, shown);
+        return lossOfCommitted(key.name(), time -> outlived(offset, invoked, time), invoked, known, shown);
     }
 
     /** What allows that a group no longer has what it committed: its own topic lost it, if the observer watched that one. */
@@ -172,8 +181,51 @@ final class Allowances {
                 : Optional.empty();
     }
 
-    Optional<String> duplicate() {
-        return retried("a retry may write a record twice");
+    /**
+     * What allows that a record is there twice. Idempotence ends where a producer gives up on a record (javadoc of KafkaProducer): it
+     * raises its epoch, and sends what was in flight behind that record as if it were new (KAFKA-14034).
+     *
+     * @param shown index of the event that shows the second copy
+     */
+    Optional<String> duplicate(int row, long shown) {
+        return retried("a retry may write a record twice")
+                .or(() -> givenUpBefore(row, shown)
+                        .map(earlier -> "its producer gave up on value " + key.value(earlier) + " ("
+                                + key.at(key.records().completed(earlier))
+                                + "), and may send again what was in flight behind it (KAFKA-14034)"));
+    }
+
+    /** An earlier record of the same producer that ended with an error while this one was in flight. */
+    private Optional<Integer> givenUpBefore(int row, long shown) {
+        Records records = key.records();
+        long until = records.completed(row) == Records.NONE ? shown : Math.min(shown, records.completed(row));
+        // A producer answers for the records of one partition in their order, so the search can end at the first that
+        // is too old.
+        return givenUp()
+                .getOrDefault(key.index().notes().producer(row), Collections.emptyNavigableSet())
+                .headSet(row, false)
+                .descendingSet()
+                .stream()
+                .takeWhile(earlier -> records.completed(earlier) > records.invoked(row))
+                .filter(earlier -> records.completed(earlier) < until)
+                .findFirst();
+    }
+
+    /** By producer, the rows of the sends that ended with an error. Most keys have no duplicate, and never ask. */
+    private Map<Long, NavigableSet<Integer>> givenUp() {
+        if (givenUp == null) {
+            Records records = key.records();
+            givenUp = new HashMap<>();
+            for (int row = 0; row < records.size(); row++) {
+                long producer = key.index().notes().producer(row);
+                if (producer != Event.UNKNOWN_PRODUCER
+                        && !records.acked(row)
+                        && records.completed(row) != Records.NONE) {
+                    givenUp.computeIfAbsent(producer, none -> new TreeSet<>()).add(row);
+                }
+            }
+        }
+        return givenUp;
     }
 
     /** What allows that of two sends in flight at once the later one got the smaller offset. */
@@ -215,7 +267,7 @@ final class Allowances {
         long last = records.offset(before) - 1; // the record itself counts, too
         if (key.acks(before) != Acks.ALL) {
             Optional<Succession> change = cluster.succession(key.name(), from, shown)
-                    .filter(found -> !outlived(last, found.change().time()));
+                    .filter(found -> !outlived(last, from, found.change().time()));
             if (change.isPresent()) {
                 return change.map(found -> "acks=" + key.acks(before).json() + ": " + found.phrase());
             }

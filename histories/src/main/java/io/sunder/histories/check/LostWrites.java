@@ -162,11 +162,14 @@ final class LostWrites {
                 + key.at(read.answeredAt()) + ")";
     }
 
-    /** The leader alone acknowledged it, and still leads: then its followers may yet copy it, and readers wait for that. */
+    /** The leader alone acknowledged it, and still leads with its disk: then its followers may yet copy it, and readers wait for that. */
     private Optional<String> notReplicatedYet(int row, KeyFinalRead read) {
         boolean waits = key.acks(row) == Acks.LEADER
                 && key.cluster()
                         .succession(key.name(), records.invoked(row), read.answeredAt())
+                        .isEmpty()
+                && key.cluster()
+                        .leaderLostDisk(key.name(), records.completed(row), read.answeredAt())
                         .isEmpty();
         return waits
                 ? Optional.of("acks=1: the acknowledgement does not wait for the followers, and readers do")

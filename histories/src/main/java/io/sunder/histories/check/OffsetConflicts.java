@@ -97,7 +97,7 @@ final class OffsetConflicts {
         int row = second.row();
         long first = records.firstSeen(row);
         Optional<String> clause = key.allowances()
-                .duplicate()
+                .duplicate(row, second.event())
                 .or(() -> key.allowances().lossOfCommitted(Math.min(first, second.event()), second.event()));
         found.judged(
                 AnomalyKind.DUPLICATE,
@@ -124,7 +124,10 @@ final class OffsetConflicts {
                     Optional.of("a group may hand out a record again after a rebalance"),
                     () -> evidence(twice));
         } else {
-            found.judged(AnomalyKind.DUPLICATE, key.allowances().duplicate(), () -> evidence(twice));
+            found.judged(
+                    AnomalyKind.DUPLICATE,
+                    key.allowances().duplicate(twice.row(), twice.event()),
+                    () -> evidence(twice));
         }
     }
 

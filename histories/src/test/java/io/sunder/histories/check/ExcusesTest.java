@@ -90,8 +90,47 @@ class ExcusesTest extends HistoryCases {
                 drawn(
                         "a later record of the old leader is still there",
                         LOST,
-                        BY_LEADER_ALONE.formatted("1: send a 13 @ 2", 3, 4, "2=13 3=12")));
+                        BY_LEADER_ALONE.formatted("1: send a 13 @ 2", 3, 4, "2=13 3=12")),
+                drawn("the leader before it is elected again, with its longer log", "valid legal-loss/allowed*1", """
+                        header acks=1 idempotence=false
+                        observer: a 2 epoch=4 isr=2,3
+                        1: send a 10 @ 0
+                        1: send a 11 @ 1
+                        1: send a 12 @ 2
+                        @10s
+                        observer: a 3 epoch=5 isr=2,3
+                        2: send a 13 @ 1
+                        @12s
+                        observer: a 2 epoch=6 isr=2,3
+                        @30s
+                        3: end a=3
+                        4: assign-beginning a
+                        4: read a 0=10 1=11 2=12
+                        """),
+                drawn(
+                        "the log ends before it, and its leader has lost its disk",
+                        "valid legal-loss/allowed*1",
+                        AT_THE_END.formatted("lose-unflushed", 2)),
+                drawn(
+                        "the log ends before it, and its leader may still have it",
+                        "unknown unseen/note*1",
+                        AT_THE_END.formatted("lose-unflushed", 3)));
     }
+
+    private static final String AT_THE_END = """
+            header acks=1 idempotence=false
+            observer: a 2 epoch=4 isr=2,3
+            1: send a 10 @ 0
+            1: send a 11 @ 1
+            @12s
+            nemesis: %1$s f1 begin %2$s
+            nemesis: %1$s f1 witness seen
+            nemesis: %1$s f1 end %2$s
+            @30s
+            3: end a=1
+            4: assign-beginning a
+            4: read a 0=10
+            """;
 
     @TestFactory
     Stream<DynamicTest> anUncleanElection() {

@@ -84,6 +84,24 @@ class RulesOnSendsTest extends RuleTest {
     }
 
     @Test
+    void rule08IdempotenceEndsForWhatIsInFlightBehindARecordThatWasGivenUp() {
+        String read = """
+                3: end a=3
+                3: assign-beginning a
+                3: read a 0=10 1=11 2=11
+                """;
+        String violation = "invalid duplicate/violation*1";
+        String both = "1: send a 10 by 7\n2: send a 11 by 7\n";
+        expect("valid duplicate/allowed*1", both + "1: info\n2: ok 2\n" + read);
+        expect(violation, both + "1: ok 0\n2: ok 2\n" + read);
+        expect(violation, both + "2: ok 2\n1: info\n" + read);
+        expect(violation, "1: send a 10 by 7\n1: info\n2: send a 11 by 7 @ 2\n" + read);
+        expect(violation, "1: send a 10 by 6\n2: send a 11 by 7\n1: info\n2: ok 2\n" + read);
+        expect(violation, "2: send a 11 by 7\n1: send a 10 by 7\n1: info\n2: ok 2\n" + read);
+        expect(violation, "1: send a 10\n2: send a 11\n1: info\n2: ok 2\n" + read);
+    }
+
+    @Test
     void rule09ASuccessWithoutOffsetIsNeitherOffset0NorAnOrder() {
         expect("valid", """
                 1: send a 10 @ 0
