@@ -6,6 +6,7 @@ import io.sunder.harness.nemesis.FaultScheduler;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
+import io.sunder.histories.check.HistoryCheck;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.workload.FinalReader;
 import io.sunder.workloads.workload.RunningWorkload;
@@ -31,9 +32,6 @@ final class RunEnd {
     private static final Duration HURRY = Duration.ofSeconds(3);
 
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(25);
-
-    /** As long as the checker lets a group take to come together again. */
-    private static final Duration GROUP_LIMIT = Duration.ofSeconds(10);
 
     private static final Duration LOOK = Duration.ofMillis(50);
 
@@ -98,7 +96,7 @@ final class RunEnd {
 
     /** The checker counts a group's silence from the last heal; after a slow restart the group has had no chance yet. */
     private void awaitGroup() throws InterruptedException {
-        long deadline = clock.nanoTime() + GROUP_LIMIT.toNanos();
+        long deadline = clock.nanoTime() + HistoryCheck.GROUP_RECOVERY.toNanos();
         while (groupWaits.getAsBoolean() && !stop.isAsked() && clock.nanoTime() - deadline < 0) {
             clock.sleep(LOOK.toNanos());
         }

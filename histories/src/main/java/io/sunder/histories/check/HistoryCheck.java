@@ -12,6 +12,7 @@ import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Availability;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,9 @@ import java.util.stream.IntStream;
  * from the file alone; no clock, network or cluster is asked.
  */
 public final class HistoryCheck {
+    /** How long a group may need to come together again after the last fault. If it is not served for longer, the verdict is unknown. */
+    public static final Duration GROUP_RECOVERY = Duration.ofSeconds(10);
+
     /**
      * A check that looked out for certain findings.
      *

@@ -180,9 +180,7 @@ final class UnknownReasons {
      * @param to when a member polled for the last time
      */
     record SilentGroup(ObservedGroup group, long from, long to) {
-        /** A group may need so long to come together again. */
-        private static final long SILENCE_NANOS = 10_000_000_000L;
-
+        private static final long SILENCE_NANOS = HistoryCheck.GROUP_RECOVERY.toNanos();
         private static final long NANOS_PER_MS = 1_000_000;
 
         static List<SilentGroup> of(HistoryIndex history) {
