@@ -36,6 +36,14 @@ public interface Administrator {
     void electPreferred(String key);
 
     /**
+     * Gives partitions their replicas in another order, and has the first of each elected; all at once, and within a few seconds. One that
+     * is being moved is left alone.
+     *
+     * @return how many the controller says it has elected; what it refuses, or doesn't answer in time, is not counted
+     */
+    int electFirst(Map<String, List<Integer>> replicas);
+
+    /**
      * Has any living replica of a partition without leader elected, in the ISR or not.
      *
      * @throws AdminException if none was, also when somebody leads

@@ -19,7 +19,8 @@ public final class FaultKinds {
                     List.of(KillFault.KIND, StopFault.KIND, CorruptFault.KIND, RollingFault.RESTART),
                     List.of(DiskFullFault.KIND, ClockSkewFault.KIND, RollingFault.UPGRADE),
                     DataLossFault.KINDS,
-                    List.of(ElectFault.KIND, ReassignFault.KIND, ThrottleReplicationFault.KIND, ConfigFault.KIND),
+                    List.of(ElectFault.KIND, ShuffleLeadersFault.KIND),
+                    List.of(ReassignFault.KIND, ThrottleReplicationFault.KIND, ConfigFault.KIND),
                     List.of(PauseFault.KIND, CommandFault.KIND))
             .flatMap(List::stream)
             .toList();

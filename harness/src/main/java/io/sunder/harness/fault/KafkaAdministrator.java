@@ -16,12 +16,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
+import org.apache.kafka.clients.admin.ElectLeadersOptions;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
-import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.clients.admin.ListPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
@@ -37,7 +39,7 @@ public final class KafkaAdministrator implements Administrator {
     private static final String METADATA_VERSION = "metadata.version";
     private static final Duration DEADLINE = Duration.ofSeconds(15);
     private static final Duration QUESTION = Duration.ofSeconds(2);
-    private static final Duration SIZES = Duration.ofSeconds(1);
+    private static final Duration MOMENT = Duration.ofSeconds(1);
 
     private final Admin admin;
     private final List<Integer> ownIds;
@@ -103,6 +105,36 @@ public final class KafkaAdministrator implements Administrator {
     }
 
     @Override
+    public int electFirst(Map<String, List<Integer>> replicas) {
+        Map<TopicPartition, Optional<NewPartitionReassignment>> orders = new HashMap<>();
+        replicas.forEach(
+                (key, order) -> orders.put(partition(key), Optional.of(new NewPartitionReassignment(own(order)))));
+        // The client gives up, too: else it would send them when the cluster is healed.
+        int limitMs = (int) MOMENT.toMillis();
+        // Brokers name the old replicas beside the new ones during a move, and all of them would stay for good.
+        orders.keySet()
+                .removeAll(soon(admin.listPartitionReassignments(
+                                        Set.copyOf(orders.keySet()),
+                                        new ListPartitionReassignmentsOptions().timeoutMs(limitMs))
+                                .reassignments())
+                        .map(Map::keySet)
+                        .orElse(Set.copyOf(orders.keySet())));
+        if (orders.isEmpty()) {
+            return 0;
+        }
+        Optional<Boolean> ordered = soon(
+                admin.alterPartitionReassignments(orders, new AlterPartitionReassignmentsOptions().timeoutMs(limitMs))
+                        .all()
+                        .thenApply(none -> true));
+        return ordered.flatMap(all -> soon(admin.electLeaders(
+                                ElectionType.PREFERRED, orders.keySet(), new ElectLeadersOptions().timeoutMs(limitMs))
+                        .partitions()))
+                .map(errors ->
+                        (int) errors.values().stream().filter(Optional::isEmpty).count())
+                .orElse(0);
+    }
+
+    @Override
     public void electUnclean(String key) {
         elect(ElectionType.UNCLEAN, key, key + " can't have an unclean election");
     }
@@ -163,11 +195,11 @@ public final class KafkaAdministrator implements Administrator {
     @Override
     public ReplicaSizes sizes(String key, List<Integer> brokers) {
         TopicPartition partition = partition(key);
-        DescribeLogDirsOptions options = new DescribeLogDirsOptions().timeoutMs((int) SIZES.toMillis());
+        DescribeLogDirsOptions options = new DescribeLogDirsOptions().timeoutMs((int) MOMENT.toMillis());
         Map<Integer, Long> bytes = new HashMap<>();
         admin.describeLogDirs(own(brokers), options)
                 .descriptions()
-                .forEach((broker, answer) -> directories(answer)
+                .forEach((broker, answer) -> soon(answer)
                         .ifPresent(found -> found.values().stream()
                                 .map(directory -> directory.replicaInfos().get(partition))
                                 .filter(replica -> replica != null && !replica.isFuture())
@@ -175,10 +207,10 @@ public final class KafkaAdministrator implements Administrator {
         return new ReplicaSizes(nanoTime.getAsLong(), bytes);
     }
 
-    private static Optional<Map<String, LogDirDescription>> directories(
-            KafkaFuture<Map<String, LogDirDescription>> answer) {
+    /** The answer to a request that was given a moment; empty if it is an error. */
+    private static <T> Optional<T> soon(KafkaFuture<T> answer) {
         try {
-            return Optional.of(answer.get(SIZES.toMillis() * 2, TimeUnit.MILLISECONDS));
+            return Optional.of(answer.get(MOMENT.toMillis() * 2, TimeUnit.MILLISECONDS));
         } catch (ExecutionException | TimeoutException e) {
             return Optional.empty();
         } catch (InterruptedException e) {

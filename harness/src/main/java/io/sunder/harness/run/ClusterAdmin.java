@@ -49,6 +49,8 @@ final class ClusterAdmin implements AutoCloseable {
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, "5000");
         properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, Long.toString(DEADLINE.toMillis()));
         properties.put(AdminClientConfig.RETRY_BACKOFF_MS_CONFIG, "50");
+        // Orders go to the one broker that the metadata names, which a fault may have cut off from the controller.
+        properties.put(AdminClientConfig.METADATA_MAX_AGE_CONFIG, "1000");
         properties.put(AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, "false");
         admin = Admin.create(properties);
     }

@@ -1,16 +1,19 @@
 package io.sunder.harness.fault;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.fault.Administrator.SettingsOwner;
 import io.sunder.harness.link.LinkMesh;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +22,7 @@ class AdminFaultsTest {
     private static final SettingsOwner ORDERS = new SettingsOwner.Topic("orders");
     private static final SettingsOwner BROKERS = new SettingsOwner.AllBrokers();
     private static final Fault ROTATION = new ReassignFault("orders-0", ReassignFault.Move.ROTATE);
+    private static final Fault SHUFFLE = new ShuffleLeadersFault("orders", Duration.ofMillis(10));
     private static final Fault FLUSHING = ConfigFault.ofTopic("orders", Map.of("flush.messages", "1", "flush.ms", "9"));
     private static final Fault THROTTLE = new ThrottleReplicationFault("orders-0", 1000);
 
@@ -99,6 +103,33 @@ class AdminFaultsTest {
         assertEquals(List.of(2, 1, 3), administrator.replicas);
         build(ROTATION).begin();
         assertEquals(List.of(3, 2, 1), administrator.replicas, "an election holds nothing once it is over");
+    }
+
+    @Test
+    void aShuffleElectsOnlyFollowersInSyncAndNobodyAfterItsHeal() {
+        roles.isr = List.of(1, 3);
+        Injection shuffle = build(SHUFFLE);
+        shuffle.begin();
+        await().until(() -> administrator.rounds.size() >= 3);
+        assertThrows(FaultException.class, build(ROTATION)::begin);
+        shuffle.heal();
+        shuffle.heal();
+
+        int rounds = administrator.rounds.size();
+        assertEquals(Set.of(Map.of("orders-0", List.of(3, 1, 2))), Set.copyOf(administrator.rounds));
+        await().during(Duration.ofMillis(150)).until(() -> administrator.rounds.size() == rounds);
+        assertEquals(Optional.of("the controller held " + rounds + " elections"), shuffle.witness());
+        build(ROTATION).begin();
+    }
+
+    @Test
+    void aShuffleWhoseElectionsAreRefusedGoesOnButHasNoWitness() {
+        administrator.trouble = Optional.of(new IllegalStateException("refused"));
+        Injection shuffle = build(SHUFFLE);
+        shuffle.begin();
+        await().until(() -> administrator.rounds.size() >= 3);
+        shuffle.heal();
+        assertEquals(Optional.empty(), shuffle.witness());
     }
 
     /** Brokers name the old replicas beside the new ones then, and four in place of three would stay for good. */

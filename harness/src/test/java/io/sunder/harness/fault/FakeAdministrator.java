@@ -7,10 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** One partition and settings, in memory. What a test puts into {@code trouble} is what every order fails with, once taken. */
 public class FakeAdministrator implements Administrator {
     final List<String> elections = new ArrayList<>();
+    final List<Map<String, List<Integer>>> rounds = new CopyOnWriteArrayList<>();
     final Map<SettingsOwner, Map<String, String>> settings = new HashMap<>();
     List<Integer> replicas = List.of(1, 2, 3);
     boolean reassigning;
@@ -43,6 +45,12 @@ public class FakeAdministrator implements Administrator {
     public void electPreferred(String key) {
         elections.add("preferred " + key);
         fail();
+    }
+
+    @Override
+    public int electFirst(Map<String, List<Integer>> orders) {
+        rounds.add(orders);
+        return trouble.isPresent() ? 0 : orders.size();
     }
 
     @Override

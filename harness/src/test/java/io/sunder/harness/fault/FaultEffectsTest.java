@@ -60,6 +60,7 @@ class FaultEffectsTest {
             disk-full: {nodes: 2, megabytes: 32}                      | {"shuts-down":[2]}
             clock-skew: {nodes: 2, by: 5s}                            | {}
             elect: {partition: orders-0, leader: 2}                   | {"elects":["orders-0"]}
+            shuffle-leaders: {topic: orders}                          | {"elects":["orders-0"]}
             elect: {partition: orders-0, type: preferred}             | {"elects":["orders-0"]}
             elect: {partition: orders-0, type: unclean}               | {"elects-unclean":["orders-0"]}
             reassign: {partition: orders-0, to: rotate}               | {"moves":["orders-0"]}
