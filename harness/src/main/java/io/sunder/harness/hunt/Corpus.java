@@ -50,8 +50,7 @@ final class Corpus {
         KeptPlan parent = plans.get(chosen);
         plans.set(chosen, new KeptPlan(parent.plan, parent.reached, parent.tries + 1));
         EpisodePlan child = parent.plan.mutated(plans.get(choose(random)).plan, patterns, random);
-        EpisodePlan next = random.nextBoolean() ? child : child.mutated(parent.plan, patterns, random);
-        return next.isOf(patterns) ? next : EpisodePlan.draw(patterns, random);
+        return random.nextBoolean() ? child : child.mutated(parent.plan, patterns, random);
     }
 
     private int choose(RandomGenerator random) {

@@ -21,65 +21,28 @@ import java.util.stream.Stream;
 record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
     static final int MOST_STRIKES = 4;
 
-    private static final int LATEST_MS = 2_500;
     private static final int SHORTEST_MS = 100;
-    private static final int END_MS = 4_000;
+
+    /** Within this time the faults of most plans begin. */
+    private static final int SPREAD_MS = 2_500;
+
+    /** One plan in {@link #LONG_ONE_IN} is this much slower, so that a fault can meet a node that was restarted. */
+    private static final int SLOWER = 2;
+
+    private static final int LONG_ONE_IN = 5;
+    private static final int LATEST_MS = SLOWER * SPREAD_MS;
+    private static final int END_MS = 8_000;
 
     private static final String SCENARIO = """
             name: hunt
             topics:
               - {name: $T, partitions: 6, replicas: [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]], config: {%s}}
-            workload: {name: %s, producers: 2, in-flight: 100, rate: 60, record-size: 16, %s,
-                       producer: {request.timeout.ms: 1000, reconnect.backoff.max.ms: 100, retry.backoff.max.ms: 100%s},
-                       consumer: {reconnect.backoff.max.ms: 100, retry.backoff.max.ms: 100%s}}
-            time-limit: 12s
+            workload: {name: %s, %s, producer: {%s}, consumer: {%s}}
+            time-limit: 18s
             recovery-limit: 45s
             min-acknowledged: 10
             faults: [%s]
             """;
-
-    /** What the clients do. Each episode's group has a name of its own. */
-    enum EpisodeLoad {
-        LOG("min.insync.replicas: 2", "log", "consumers: 1", ""),
-        SHORT_SEGMENTS("min.insync.replicas: 2, segment.ms: 400", "log", "consumers: 1", ""),
-        SMALL_ISR("min.insync.replicas: 1", "log", "consumers: 1", ""),
-        MIXED_ACKS("min.insync.replicas: 2", "log", "consumers: 1, producer-acks: [all, 1]", ""),
-        FOLLOWER_READS("min.insync.replicas: 2", "follower-read", "consumers: 3", ""),
-        GROUP(
-                "min.insync.replicas: 2",
-                "group",
-                "consumers: 2, stay: 3s",
-                ", group.id: $T, heartbeat.interval.ms: 100"),
-        TRANSACTIONS(
-                "min.insync.replicas: 2",
-                "txn",
-                "consumers: 1, transactors: 2, sends: 3, abort-percent: 30",
-                ", group.id: $T, heartbeat.interval.ms: 100"),
-        /** Most faults outlast these, so that the coordinator aborts what the producer still tries to commit. */
-        SHORT_TRANSACTIONS(TRANSACTIONS, ", transaction.timeout.ms: 1000");
-
-        private final String topic;
-        private final String workload;
-        private final String settings;
-        private final String producer;
-        private final String consumer;
-
-        EpisodeLoad(String topic, String workload, String settings, String consumer) {
-            this.topic = topic;
-            this.workload = workload;
-            this.settings = settings;
-            this.producer = "";
-            this.consumer = consumer;
-        }
-
-        EpisodeLoad(EpisodeLoad like, String producer) {
-            this.topic = like.topic;
-            this.workload = like.workload;
-            this.settings = like.settings;
-            this.producer = producer;
-            this.consumer = like.consumer;
-        }
-    }
 
     /**
      * One fault.
@@ -97,15 +60,25 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
         private boolean takesData() {
             return fault.matches("(wipe|lose-unflushed|corrupt):.*");
         }
+
+        private boolean crashesBroker() {
+            return takesData() || (fault.startsWith("kill:") && !fault.equals("kill: 101"));
+        }
+
+        private boolean goesWith(Strike other) {
+            return !(crashesBroker() && other.crashesBroker() && (takesData() || other.takesData()));
+        }
     }
 
-    /** One disk at most is damaged: after two, nothing is promised any more. */
+    /**
+     * Where a disk is damaged, no broker crashes besides. A controller trusts no replica that has crashed, so with none left it elects the
+     * last leader, whatever that one has lost (KIP-966): every hunt would find that.
+     */
     EpisodePlan {
         Objects.requireNonNull(load, "load");
         List<Strike> fitting = new ArrayList<>();
         for (Strike strike : strikes) {
-            if (fitting.size() < MOST_STRIKES
-                    && !(strike.takesData() && fitting.stream().anyMatch(Strike::takesData))) {
+            if (fitting.size() < MOST_STRIKES && fitting.stream().allMatch(strike::goesWith)) {
                 fitting.add(strike);
             }
         }
@@ -113,26 +86,32 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
     }
 
     static EpisodePlan draw(FaultPatterns patterns, RandomGenerator random) {
-        EpisodeLoad load = FaultPatterns.pick(List.of(EpisodeLoad.values()), random);
+        EpisodeLoad load = EpisodeLoad.draw(random);
+        int pace = random.nextInt(LONG_ONE_IN) == 0 ? SLOWER : 1;
         int count = 1 + Math.max(random.nextInt(MOST_STRIKES), random.nextInt(MOST_STRIKES));
         return new EpisodePlan(
                 load,
-                Stream.generate(() -> strike(load, patterns, random))
+                Stream.generate(() -> strike(load, pace, patterns, random))
                         .limit(count)
                         .toList());
     }
 
-    private static Strike strike(EpisodeLoad load, FaultPatterns patterns, RandomGenerator random) {
-        String pattern = patterns.draw(load.workload, random);
+    private static Strike strike(EpisodeLoad load, int pace, FaultPatterns patterns, RandomGenerator random) {
+        String pattern = patterns.draw(load.workload(), random);
+        int atMs = Math.min(random.nextInt(SPREAD_MS), random.nextInt(SPREAD_MS));
         return new Strike(
-                Math.min(random.nextInt(LATEST_MS), random.nextInt(LATEST_MS)),
-                random.nextInt(300, 3_000),
+                pace * atMs,
+                pace * Math.min(random.nextInt(300, 3_000), END_MS / SLOWER - atMs),
                 pattern,
                 FaultPatterns.filled(pattern, random));
     }
 
     /** Other timing, another target, one fault more or less, another load, or spliced with a second plan. */
     EpisodePlan mutated(EpisodePlan other, FaultPatterns patterns, RandomGenerator random) {
+        return changed(other, patterns, random).fitted(patterns, random);
+    }
+
+    private EpisodePlan changed(EpisodePlan other, FaultPatterns patterns, RandomGenerator random) {
         List<Strike> changed = new ArrayList<>(strikes);
         Strike one = changed.remove(random.nextInt(changed.size()));
         switch (random.nextInt(7)) {
@@ -148,21 +127,26 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
                 return changed.isEmpty() ? other : new EpisodePlan(load, changed);
             }
             case 3 -> {
-                return new EpisodePlan(FaultPatterns.pick(List.of(EpisodeLoad.values()), random), strikes);
+                return new EpisodePlan(load.mutated(random), strikes);
             }
             case 4 -> {
                 changed.removeIf(strike -> strike.atMs > one.atMs);
                 changed.add(one);
                 changed.addAll(other.strikes.subList(random.nextInt(other.strikes.size()), other.strikes.size()));
             }
-            default -> changed.addAll(List.of(strike(load, patterns, random), one));
+            default -> changed.addAll(List.of(strike(load, one.atMs > SPREAD_MS ? SLOWER : 1, patterns, random), one));
         }
         return new EpisodePlan(load, changed);
     }
 
-    /** Whether all its faults can be drawn from these. */
-    boolean isOf(FaultPatterns patterns) {
-        return strikes.stream().allMatch(strike -> patterns.has(strike.pattern));
+    /** With new faults in place of those that the patterns don't have for its load: it may stem from another load, or another hunt. */
+    private EpisodePlan fitted(FaultPatterns patterns, RandomGenerator random) {
+        return new EpisodePlan(
+                load,
+                strikes.stream()
+                        .map(one ->
+                                patterns.has(one.pattern, load.workload()) ? one : strike(load, 1, patterns, random))
+                        .toList());
     }
 
     /**
@@ -178,7 +162,12 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
         Scenario forKafka = ScenarioFile.parse(
                         "episode",
                         SCENARIO.formatted(
-                                        load.topic, load.workload, load.settings, load.producer, load.consumer, faults)
+                                        load.settings("topic"),
+                                        load.workload(),
+                                        load.settings("workload"),
+                                        load.settings("producer"),
+                                        load.settings("consumer"),
+                                        faults)
                                 .replace("$T", topic),
                         standard -> cluster)
                 .withTarget(target)

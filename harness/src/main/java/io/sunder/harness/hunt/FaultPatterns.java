@@ -14,15 +14,19 @@ import java.util.stream.Stream;
 
 /** What an episode's faults are drawn from: the lines of {@code faults.txt}, which tells how they are written, and the user's own. */
 final class FaultPatterns {
-    /** That of the most frequent line, so that about every fourth episode has the fault. */
-    private static final int OWN_WEIGHT = 12;
+    /** So that about every fourth episode has the fault. */
+    private static final int OWN_WEIGHT = 18;
 
     private static final Pattern LINE = Pattern.compile("(?m)^(\\d+) ((?:txn |group )?)(.*)$");
     private static final Pattern CHOICE = Pattern.compile("<([^<>]*)>");
     private static final List<String> ORDERS = List.of("123", "132", "213", "231", "312", "321");
 
     /** @param workload empty if it suits all */
-    private record WeightedPattern(int weight, String workload, String text) {}
+    private record WeightedPattern(int weight, String workload, String text) {
+        boolean suits(String other) {
+            return workload.isEmpty() || workload.equals(other);
+        }
+    }
 
     private final List<WeightedPattern> all;
 
@@ -42,14 +46,15 @@ final class FaultPatterns {
         }
     }
 
-    boolean has(String pattern) {
-        return all.stream().anyMatch(one -> one.text.equals(pattern));
+    /** Whether it is one of those that are drawn for this workload. */
+    boolean has(String pattern, String workload) {
+        return all.stream().anyMatch(one -> one.text.equals(pattern) && one.suits(workload));
     }
 
     String draw(String workload, RandomGenerator random) {
         return pick(
                 all.stream()
-                        .filter(one -> one.workload.isEmpty() || one.workload.equals(workload))
+                        .filter(one -> one.suits(workload))
                         .flatMap(one -> Collections.nCopies(one.weight, one.text).stream())
                         .toList(),
                 random);

@@ -1,6 +1,6 @@
 package io.sunder.harness.hunt;
 
-import io.sunder.harness.hunt.EpisodePlan.EpisodeLoad;
+import io.sunder.harness.hunt.EpisodeLoad.Clients;
 import io.sunder.harness.hunt.EpisodePlan.Strike;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.yaml.ScenarioException;
@@ -55,7 +55,9 @@ public record HuntSettings(
                     .distinct()
                     .forEach(fault -> {
                         try {
-                            new EpisodePlan(EpisodeLoad.TRANSACTIONS, List.of(new Strike(0, 1_000, pattern, fault)))
+                            new EpisodePlan(
+                                            new EpisodeLoad(Clients.TRANSACTIONS, Set.of()),
+                                            List.of(new Strike(0, 1_000, pattern, fault)))
                                     .scenario("orders", target, cluster(true), seed);
                         } catch (ScenarioException e) {
                             // The place in a scenario that the user never saw would not help.

@@ -5,18 +5,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
-import io.sunder.harness.hunt.EpisodePlan.EpisodeLoad;
+import io.sunder.harness.hunt.EpisodeLoad.Clients;
+import io.sunder.harness.hunt.EpisodeLoad.Variation;
 import io.sunder.harness.hunt.EpisodePlan.Strike;
+import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.check.HistoryIndex;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryRecorder;
+import io.sunder.workloads.client.ClientDefaults;
+import io.sunder.workloads.workload.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +35,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,15 +55,49 @@ class EpisodePlanTest {
         for (int i = 0; i < 1_500; i++) {
             plan = EpisodePlan.draw(PATTERNS, random).mutated(plan, PATTERNS, random);
             Scenario scenario = plan.scenario("t", "kafka", SETTINGS.cluster(true), i);
-            assertThat(scenario.faults())
-                    .hasSizeBetween(1, 4)
-                    .filteredOn(fault -> fault.fault().word().matches("wipe|corrupt|lose-unflushed"))
-                    .hasSizeLessThan(2);
+            assertThat(scenario.faults()).hasSizeBetween(1, 4);
+            List<String> crashes = scenario.faults().stream()
+                    .map(FaultSpec::fault)
+                    .filter(fault -> fault.word().matches("wipe|corrupt|lose-unflushed|kill")
+                            && !fault.named().get(0).isController())
+                    .map(Fault::word)
+                    .toList();
+            assertTrue(crashes.size() < 2 || crashes.stream().allMatch("kill"::equals), crashes::toString);
             scenario.faults().forEach(fault -> kinds.add(fault.fault().word()));
         }
         assertThat(kinds)
                 .containsExactlyInAnyOrderElementsOf(
                         FaultKinds.ALL.stream().map(FaultKind::word).toList());
+    }
+
+    @Test
+    void everyTwoVariationsMeetAndKafkasClientsTakeEveryLoad() {
+        Set<List<Variation>> pairs = new HashSet<>();
+        EpisodeLoad load = EpisodeLoad.draw(random);
+        for (int i = 0; i < 300; i++) {
+            load = i % 2 == 0 ? EpisodeLoad.draw(random) : load.mutated(random);
+            Set<Variation> all = load.variations();
+            all.forEach(one -> all.forEach(other -> pairs.add(List.of(one, other))));
+            Map<String, String> producer = new EpisodePlan(load, List.of(new Strike(0, 500, "", "kill: 1")))
+                    .scenario("t", "kafka", SETTINGS.cluster(true), i)
+                    .workload()
+                    .get(Workload.PRODUCER);
+            Map<String, Object> properties = new HashMap<>(
+                    load.clients() == Clients.TRANSACTIONS
+                            ? ClientDefaults.transactional("localhost:1", "a", "a", producer)
+                            : ClientDefaults.producer("localhost:1", "a", producer, Optional.empty()));
+            properties.put("key.serializer", ByteArraySerializer.class);
+            properties.put("value.serializer", ByteArraySerializer.class);
+            ProducerConfig config = new ProducerConfig(properties);
+            assertThat(config.getInt("delivery.timeout.ms"))
+                    .as("%s", load)
+                    .isGreaterThan(config.getInt("request.timeout.ms")
+                            + config.getLong("linger.ms").intValue());
+        }
+        int variations = Variation.values().length;
+        assertThat(pairs)
+                .as("but for short transactions with the three that suit no transactions")
+                .hasSize(variations * variations - 2 * 3);
     }
 
     @Test
@@ -89,7 +132,8 @@ class EpisodePlanTest {
         }
         assertFalse(first.learn(EpisodePlan.draw(PATTERNS, random), Set.of("election"), false));
         EpisodePlan rare = new EpisodePlan(
-                EpisodeLoad.LOG, List.of(new Strike(0, 500, "rare", "rare"), new Strike(9, 500, "rare", "rare")));
+                new EpisodeLoad(Clients.LOG, Set.of(Variation.SMALL_ISR)),
+                List.of(new Strike(0, 500, "rare", "rare"), new Strike(9, 500, "rare", "rare")));
         assertTrue(first.learn(
                 rare, IntStream.range(0, 200).mapToObj(String::valueOf).collect(Collectors.toSet()), false));
         first.save();
