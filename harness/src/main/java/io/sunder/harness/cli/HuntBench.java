@@ -52,6 +52,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Measures the time to the first violation for each planted bug: guided, unguided, and by single runs with random faults.",
+            "The row 'none' has no bug: nothing should be found there.",
             "All get the same processor time and jobs, in turns. With the defaults it takes many hours."
         })
 final class HuntBench implements Callable<Integer> {
@@ -110,30 +111,39 @@ final class HuntBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
-        List<PlantedDefect> defects = defects();
+        // The first row has none: what a search finds there, it may take for any of the defects.
+        List<List<String>> rows = Stream.concat(
+                        Stream.of(List.<String>of()), defects().stream().map(defect -> List.of(defect.id())))
+                .toList();
         Map<Search, List<Optional<SearchCost>>> medians = new LinkedHashMap<>();
         System.out.println(
                 "Medians to the first violation: seconds of processor time, seconds on the clock, tries that found it");
         System.out.println(row("defect", searches.stream().map(YamlValue::word)));
         try (OrderlyEnd end = new OrderlyEnd()) {
-            for (PlantedDefect defect : defects) {
+            for (List<String> planted : rows) {
                 Map<Search, List<Optional<SearchCost>>> costs = new LinkedHashMap<>();
                 for (long seed : seeds.values()) {
                     for (Search search : searches) {
                         costs.computeIfAbsent(search, none -> new ArrayList<>())
-                                .add(measure(defect, search, seed, end.runs()).filter(cost -> !isUsedUp(cost)));
+                                .add(measure(planted, search, seed, end.runs()).filter(cost -> !isUsedUp(cost)));
                         if (end.runs().isStopped()) {
                             return ExitCode.UNKNOWN;
                         }
                     }
                 }
-                System.out.println(row(defect.id(), costs.values().stream().map(HuntBench::cell)));
-                costs.forEach((search, tries) -> medians.computeIfAbsent(search, none -> new ArrayList<>())
-                        .add(median(tries)));
+                System.out.println(row(name(planted), costs.values().stream().map(HuntBench::cell)));
+                if (!planted.isEmpty()) {
+                    costs.forEach((search, tries) -> medians.computeIfAbsent(search, none -> new ArrayList<>())
+                            .add(median(tries)));
+                }
             }
         }
         System.out.println(row("of the defects", medians.values().stream().map(HuntBench::cell)));
         return ExitCode.VALID;
+    }
+
+    private static String name(List<String> planted) {
+        return planted.isEmpty() ? "none" : planted.get(0);
     }
 
     private boolean isUsedUp(SearchCost cost) {
@@ -188,13 +198,13 @@ final class HuntBench implements Callable<Integer> {
                 tries.size());
     }
 
-    private Optional<SearchCost> measure(PlantedDefect defect, Search search, long seed, OngoingRuns runs)
+    private Optional<SearchCost> measure(List<String> planted, Search search, long seed, OngoingRuns runs)
             throws IOException, InterruptedException, ExecutionException {
         Path own = Files.createTempDirectory(
-                Files.createDirectories(folder), defect.id() + "-" + YamlValue.word(search) + "-" + seed + "-");
+                Files.createDirectories(folder), name(planted) + "-" + YamlValue.word(search) + "-" + seed + "-");
         HuntSettings settings = new HuntSettings(
                 OwnBroker.NAME,
-                HuntCommand.planted(Map.of(), List.of(defect.id())),
+                HuntCommand.planted(Map.of(), planted),
                 List.of(),
                 longest(),
                 jobs,
