@@ -151,6 +151,11 @@ final class HuntCommand implements Callable<Integer> {
                         + settings.known().stream()
                                 .sorted()
                                 .map(kind -> ", known " + kind.json())
+                                .collect(Collectors.joining())
+                        + faults.stream()
+                                // The rest of a fault may have secrets.
+                                .map(fault -> ", fault " + fault.replaceFirst("(?s):.*", ""))
+                                .sorted()
                                 .collect(Collectors.joining()));
         FolderLock lock = FolderLock.take(folder)
                 .orElseThrow(
