@@ -142,7 +142,8 @@ final class ClusterContext {
         if (struck.stream().anyMatch(fault -> ended(fault, change, time))) {
             return Optional.empty();
         }
-        if (change.index() < index && time - change.time() <= NEWS_NANOS) {
+        // The observer may see it only after the event.
+        if (change.time() - time <= OBSERVER_LAG_NANOS && time - change.time() <= NEWS_NANOS) {
             return Optional.of(", a moment before");
         }
         for (RecordedFault fault : struck) {

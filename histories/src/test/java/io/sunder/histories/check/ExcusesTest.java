@@ -51,6 +51,25 @@ class ExcusesTest extends HistoryCases {
                 deposed("it was dead", "kill", "2", "", STALE));
     }
 
+    @TestFactory
+    Stream<DynamicTest> anElectionThatTheObserverSeesAfterTheQuestion() {
+        String seenAt = """
+                observer: a 2 epoch=4 isr=2,3
+                1: send a 10 @ 0
+                @12s
+                1: send a 11 @ 1
+                5: end a=1
+                %s
+                observer: a 3 epoch=5 isr=3
+                @30s
+                4: assign-beginning a
+                4: read a 0=10 1=11
+                """;
+        return Stream.of(
+                drawn("at once, so that it may have been held before", ALLOWED, seenAt.formatted("")),
+                drawn("seconds later", STALE, seenAt.formatted("@14s")));
+    }
+
     /** Value 11 is acknowledged by acks=1 and lost; at 12 s the leader changes. */
     private static final String BY_LEADER_ALONE = """
             header acks=1 idempotence=false
