@@ -138,7 +138,7 @@ public final class PartitionLog implements ReplicaLog {
     /**
      * Appends the batch of a producer. Offsets, leader epoch and, with {@code LogAppendTime}, the timestamp are written
      * into the given buffer. Sequences of idempotent producers are checked; a batch that is one of the producer's last
-     * five is not appended again.
+     * ones is not appended again.
      *
      * @param sent exactly one batch of magic 2; its bytes are changed
      * @throws org.apache.kafka.common.errors.ApiException in all cases of {@link BatchValidation#fromProducer} and {@link

@@ -58,7 +58,7 @@ public final class ProducerStates {
         return producers.getOrDefault(producerId, ProducerState.unknown(producerId));
     }
 
-    /** The batch as stored before, if it is one of the last five of its producer. */
+    /** The batch as stored before, if it is one of the last of its producer. */
     Optional<ProducerBatch> duplicateOf(RecordBatch batch) {
         return batch.hasProducerId() && !behaviour.has(Defect.RP_3039)
                 ? stateOf(batch).duplicateOf(batch)
@@ -211,7 +211,7 @@ public final class ProducerStates {
     }
 
     /**
-     * An idempotent producer as a log knows it: its epoch and its last batches, oldest first, at most five of them.
+     * An idempotent producer as a log knows it: its epoch and its last batches, oldest first.
      *
      * @param producerId the producer's id
      * @param epoch the producer's epoch, -1 if the log knows none
@@ -230,8 +230,12 @@ public final class ProducerStates {
             long transactionStart,
             long lastMarker) {
 
-        /** So many requests may be in flight with idempotence on, so a retry is at most so many batches old. */
-        static final int REMEMBERED_BATCHES = 5;
+        /**
+         * Five requests may be in flight on a connection, and after elections a producer has one to each former leader. Kafka remembers
+         * five batches; it takes an older retry for a gap, and all are written again (KAFKA-9199). These are enough for five replicas.
+         * A retry can be older still if a later batch was acknowledged, but then the producer writes nothing anew.
+         */
+        static final int REMEMBERED_BATCHES = 25;
 
         public ProducerState {
             batches = List.copyOf(batches);

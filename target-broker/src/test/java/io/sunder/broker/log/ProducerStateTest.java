@@ -26,18 +26,18 @@ class ProducerStateTest {
     }
 
     @Test
-    void aRetryOfOneOfTheLastFiveBatchesIsNotStoredAgain() {
+    void aRetryOfOneOfTheLast25BatchesIsNotStoredAgain() {
         try (Broker broker = new Broker(path, Map.of())) {
-            for (int i = 0; i < 6; i++) {
+            for (int i = 0; i < 26; i++) {
                 assertEquals(2L * i, send(broker, 0, 2 * i, "a", "b").baseOffset());
             }
             Appended retry = send(broker, 0, 2, "a", "b");
             assertEquals(new Appended(2, 3, -1, true), retry);
-            assertEquals(12, broker.log.endOffset());
+            assertEquals(52, broker.log.endOffset());
             assertThrows(OutOfOrderSequenceException.class, () -> send(broker, 0, 0, "a", "b"), "too long ago");
-            assertThrows(OutOfOrderSequenceException.class, () -> send(broker, 0, 13, "c"), "a gap");
+            assertThrows(OutOfOrderSequenceException.class, () -> send(broker, 0, 53, "c"), "a gap");
             assertThrows(OutOfOrderSequenceException.class, () -> send(broker, 0, 2, "a"), "another size");
-            assertFalse(send(broker, 0, 12, "c").duplicate());
+            assertFalse(send(broker, 0, 52, "c").duplicate());
         }
     }
 
