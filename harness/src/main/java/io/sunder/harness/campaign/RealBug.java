@@ -30,7 +30,8 @@ public record RealBug(String id, String unaffected, List<String> anomalies) {
             new RealBug("KAFKA-19012", "java:4.1.2", List.of("phantom")),
             // No release has a fix for these yet; the target broker has.
             new RealBug("KAFKA-15591", "target-broker", List.of("duplicate")),
-            new RealBug("KAFKA-12207", "target-broker", List.of("duplicate")));
+            new RealBug("KAFKA-12207", "target-broker", List.of("duplicate")),
+            new RealBug("KAFKA-9199", "target-broker", List.of("duplicate")));
 
     public RealBug {
         anomalies = List.copyOf(anomalies);

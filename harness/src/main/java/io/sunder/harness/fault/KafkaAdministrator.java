@@ -5,6 +5,7 @@ import io.sunder.harness.fault.Administrator.SettingsOwner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ public final class KafkaAdministrator implements Administrator {
     private static final String METADATA_VERSION = "metadata.version";
     private static final Duration DEADLINE = Duration.ofSeconds(15);
     private static final Duration QUESTION = Duration.ofSeconds(2);
-    private static final Duration MOMENT = Duration.ofSeconds(1);
+    private static final Duration SIZES = Duration.ofSeconds(1);
 
     private final Admin admin;
     private final List<Integer> ownIds;
@@ -109,28 +110,23 @@ public final class KafkaAdministrator implements Administrator {
         Map<TopicPartition, Optional<NewPartitionReassignment>> orders = new HashMap<>();
         replicas.forEach(
                 (key, order) -> orders.put(partition(key), Optional.of(new NewPartitionReassignment(own(order)))));
-        // The client gives up, too: else it would send them when the cluster is healed.
-        int limitMs = (int) MOMENT.toMillis();
+        // The client gives up, too: else it would send its requests when the cluster is healed.
+        int limitMs = (int) QUESTION.toMillis();
+        var listing = new ListPartitionReassignmentsOptions().timeoutMs(limitMs);
+        var ordering = new AlterPartitionReassignmentsOptions().timeoutMs(limitMs);
+        var electing = new ElectLeadersOptions().timeoutMs(limitMs);
+
         // Brokers name the old replicas beside the new ones during a move, and all of them would stay for good.
-        orders.keySet()
-                .removeAll(soon(admin.listPartitionReassignments(
-                                        Set.copyOf(orders.keySet()),
-                                        new ListPartitionReassignmentsOptions().timeoutMs(limitMs))
-                                .reassignments())
-                        .map(Map::keySet)
-                        .orElse(Set.copyOf(orders.keySet())));
+        var moves = soon(admin.listPartitionReassignments(Set.copyOf(orders.keySet()), listing)
+                .reassignments());
+        orders.keySet().removeIf(one -> moves.isEmpty() || moves.get().containsKey(one));
         if (orders.isEmpty()) {
             return 0;
         }
-        Optional<Boolean> ordered = soon(
-                admin.alterPartitionReassignments(orders, new AlterPartitionReassignmentsOptions().timeoutMs(limitMs))
-                        .all()
-                        .thenApply(none -> true));
-        return ordered.flatMap(all -> soon(admin.electLeaders(
-                                ElectionType.PREFERRED, orders.keySet(), new ElectLeadersOptions().timeoutMs(limitMs))
+        return soon(admin.alterPartitionReassignments(orders, ordering).all().thenApply(done -> orders.keySet()))
+                .flatMap(ordered -> soon(admin.electLeaders(ElectionType.PREFERRED, ordered, electing)
                         .partitions()))
-                .map(errors ->
-                        (int) errors.values().stream().filter(Optional::isEmpty).count())
+                .map(errors -> Collections.frequency(errors.values(), Optional.empty()))
                 .orElse(0);
     }
 
@@ -195,7 +191,7 @@ public final class KafkaAdministrator implements Administrator {
     @Override
     public ReplicaSizes sizes(String key, List<Integer> brokers) {
         TopicPartition partition = partition(key);
-        DescribeLogDirsOptions options = new DescribeLogDirsOptions().timeoutMs((int) MOMENT.toMillis());
+        DescribeLogDirsOptions options = new DescribeLogDirsOptions().timeoutMs((int) SIZES.toMillis());
         Map<Integer, Long> bytes = new HashMap<>();
         admin.describeLogDirs(own(brokers), options)
                 .descriptions()
@@ -207,10 +203,10 @@ public final class KafkaAdministrator implements Administrator {
         return new ReplicaSizes(nanoTime.getAsLong(), bytes);
     }
 
-    /** The answer to a request that was given a moment; empty if it is an error. */
+    /** Empty if it is an error, or doesn't come in time. */
     private static <T> Optional<T> soon(KafkaFuture<T> answer) {
         try {
-            return Optional.of(answer.get(MOMENT.toMillis() * 2, TimeUnit.MILLISECONDS));
+            return Optional.of(answer.get(QUESTION.toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException | TimeoutException e) {
             return Optional.empty();
         } catch (InterruptedException e) {

@@ -55,6 +55,15 @@ class AdminFaultsIT {
                 witnesses.keySet().stream().sorted().toList());
     }
 
+    @Test
+    void shuffledLeadersLoseNothing() throws IOException, InterruptedException {
+        Ended ended = SunderProcess.run(
+                folder, LIMIT, "run", "leader-shuffle", SunderProcess.LIGHT, "--target", "target-broker");
+
+        assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
+        assertTrue(witnesses(ended).get("shuffled").matches("the controller held \\d+ elections"), ended.output());
+    }
+
     private Map<String, String> witnesses(Ended ended) throws IOException {
         assertTrue(ended.exitCode() < ExitCode.USAGE, ended.output());
         Map<String, String> witnesses = new HashMap<>();
