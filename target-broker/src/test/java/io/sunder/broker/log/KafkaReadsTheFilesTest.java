@@ -105,7 +105,7 @@ class KafkaReadsTheFilesTest {
             broker.restart();
             Path last = broker.files(".snapshot").get(broker.files(".snapshot").size() - 1);
             List<ProducerStateEntry> entries = ProducerStateManager.readSnapshot(last.toFile());
-            assertEquals(2 * 5, entries.size(), "each producer's last batches");
+            assertEquals(2 * 25, entries.size(), "each producer's last batches");
             ProducerStateEntry entry = entries.stream()
                     .filter(e -> e.producerId() == 8)
                     .reduce((earlier, later) -> later) // as Kafka's loader, which keeps a producer's last entry
