@@ -58,8 +58,8 @@ public final class RecordedClients {
             return new KafkaClients() {
                 @Override
                 public ProducerClient producer(Map<String, Object> properties) {
-                    return ProducerClient.of(
-                            new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer()));
+                    return ProducerClient.of(SenderBrake.fitted(
+                            new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())));
                 }
 
                 @Override

@@ -8,13 +8,7 @@ import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.ReplicaConnection.BatchEpoch;
 import io.sunder.workloads.client.ReplicaConnection.LogPart;
 import io.sunder.workloads.client.ReplicaConnection.Message;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -29,16 +23,12 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
-import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,14 +42,11 @@ class ReplicaConnectionTest {
     private final BlockingQueue<FetchRequest> asked = new LinkedBlockingQueue<>();
     private volatile Optional<FetchResponseData.PartitionData> answer = Optional.empty();
     private volatile short newestFetch = 17;
-    private ServerSocket server;
+    private FakeBroker server;
 
     @BeforeEach
     void open() throws IOException {
-        server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        Thread thread = new Thread(this::serve, "fake-broker");
-        thread.setDaemon(true);
-        thread.start();
+        server = new FakeBroker(this::serve);
     }
 
     @AfterEach
@@ -141,10 +128,7 @@ class ReplicaConnectionTest {
     }
 
     private ReplicaConnection connection() {
-        return new ReplicaConnection(
-                BrokerEndpoint.plain(new InetSocketAddress(server.getInetAddress(), server.getLocalPort())),
-                "rack-b",
-                Duration.ofSeconds(5));
+        return new ReplicaConnection(BrokerEndpoint.plain(server.address()), "rack-b", Duration.ofSeconds(5));
     }
 
     private static FetchResponseData.PartitionData data(Errors error) {
@@ -155,49 +139,22 @@ class ReplicaConnectionTest {
                 .setRecords(MemoryRecords.EMPTY);
     }
 
-    /** Answers each request with {@link #answer}; hangs up where there is none. */
-    private void serve() {
-        while (!server.isClosed()) {
-            try (Socket socket = server.accept()) {
-                boolean more = true;
-                while (more) {
-                    more = answerOne(socket);
-                }
-            } catch (IOException e) {
-                // The client or the test has hung up.
-            }
-        }
-    }
-
-    private boolean answerOne(Socket socket) throws IOException {
-        DataInputStream in = new DataInputStream(socket.getInputStream());
-        ByteBuffer frame = ByteBuffer.wrap(in.readNBytes(in.readInt()));
-        RequestHeader header = RequestHeader.parse(frame);
-        if (header.apiKey() == ApiKeys.API_VERSIONS) {
+    /** Answers each fetch with {@link #answer}; hangs up where there is none. */
+    private void serve(FakeBroker.Call call) throws IOException {
+        if (!(call.request() instanceof FetchRequest fetch)) {
             var versions = new ApiVersionsResponseData();
             versions.apiKeys()
                     .add(ApiVersionsResponse.toApiVersion(ApiKeys.FETCH).setMaxVersion(newestFetch));
-            return send(socket, header, new ApiVersionsResponse(versions));
+            call.answer(new ApiVersionsResponse(versions));
+            return;
         }
-        asked.add(FetchRequest.parse(new ByteBufferAccessor(frame), header.apiVersion()));
+        asked.add(fetch);
         if (answer.isEmpty()) {
-            return false;
+            call.socket().close();
+            return;
         }
         LinkedHashMap<TopicIdPartition, FetchResponseData.PartitionData> partitions = new LinkedHashMap<>();
         partitions.put(new TopicIdPartition(Uuid.ZERO_UUID, ORDERS), answer.get());
-        return send(socket, header, FetchResponse.of(Errors.NONE, 0, 0, partitions, List.of()));
-    }
-
-    private static boolean send(Socket socket, RequestHeader header, AbstractResponse response) throws IOException {
-        ByteBuffer bytes = RequestUtils.serialize(
-                header.toResponseHeader().data(),
-                header.toResponseHeader().headerVersion(),
-                response.data(),
-                header.apiVersion());
-        DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-        out.writeInt(bytes.remaining());
-        out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
-        out.flush();
-        return true;
+        call.answer(FetchResponse.of(Errors.NONE, 0, 0, partitions, List.of()));
     }
 }
