@@ -55,6 +55,10 @@ public final class ObservedLeaders {
     private static final class Partition {
         private int leader = NOBODY;
         private int epoch = -1;
+
+        /** Since the last row with a leader: another may have led in it. */
+        private boolean missedEpoch;
+
         private List<Integer> isr = List.of();
         private List<Integer> eligible = List.of();
         private String topicId = "";
@@ -118,12 +122,13 @@ public final class ObservedLeaders {
         }
         int leader = integer(row.path("leader"), NOBODY);
         List<Integer> isr = integers(row.path("isr"));
+        known.missedEpoch |= known.epoch >= 0 && epoch - known.epoch > 1;
         if (leader >= 0) {
-            boolean hidden = known.epoch >= 0 && epoch - known.epoch > 1;
-            if (known.leader >= 0 && (leader != known.leader || hidden)) {
+            if (known.leader >= 0 && (leader != known.leader || known.missedEpoch)) {
                 known.changes.add(change(known, leader, event));
             }
             known.leader = leader;
+            known.missedEpoch = false;
         }
         known.epoch = epoch;
         if (!isr.isEmpty()) {

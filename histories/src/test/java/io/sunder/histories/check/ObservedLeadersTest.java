@@ -63,6 +63,16 @@ class ObservedLeadersTest {
     }
 
     @Test
+    void soMayOneBeforeATimeWithoutALeader() {
+        assertEquals(1, changes("""
+                observer: a 1 epoch=3 isr=1,2
+                observer: a -1 epoch=5 isr=1
+                observer: a 1 epoch=6 isr=1
+                observer: a 1 epoch=6 isr=1,2
+                """).size());
+    }
+
+    @Test
     void anOlderEpochComesFromABrokerThatIsBehind() {
         assertEquals(1, changes("""
                 observer: a 1 epoch=3 isr=1,2
