@@ -56,8 +56,8 @@ public final class Hunt {
     static final String STATE = "hunt.json";
     private static final int MOST_KEPT_ERRORS = 5;
 
-    /** Two bugs can have one symptom, which only their evidence tells apart. */
-    private static final int MOST_KEPT_OF_A_SYMPTOM = 10;
+    /** Two bugs can have one symptom, which only their evidence tells apart. An episode of Kafka takes about 7 MB. */
+    private static final int MOST_KEPT_OF_A_SYMPTOM = 50;
 
     /**
      * How far all calls have come.
