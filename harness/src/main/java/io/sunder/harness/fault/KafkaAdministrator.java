@@ -203,8 +203,8 @@ public final class KafkaAdministrator implements Administrator {
         return new ReplicaSizes(nanoTime.getAsLong(), bytes);
     }
 
-    /** Empty if it is an error, or doesn't come in time. */
-    private static <T> Optional<T> soon(KafkaFuture<T> answer) {
+    /** The answer to a question; empty if it is refused, or takes more than two seconds. */
+    public static <T> Optional<T> soon(KafkaFuture<T> answer) {
         try {
             return Optional.of(answer.get(QUESTION.toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException | TimeoutException e) {

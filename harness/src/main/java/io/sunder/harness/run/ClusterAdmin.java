@@ -32,7 +32,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /** What a run asks of the cluster as an administrator, each with a deadline. */
 final class ClusterAdmin implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(15);
-    private static final Duration MOMENT = Duration.ofSeconds(2);
 
     private static final String ELIGIBLE_LEADERS = "eligible.leader.replicas.version";
 
@@ -98,7 +97,7 @@ final class ClusterAdmin implements AutoCloseable {
     List<String> ignored(Collection<String> given, int broker) {
         ConfigResource resource =
                 new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(brokers.ownId(broker)));
-        return soon(admin.describeConfigs(List.of(resource)).all())
+        return KafkaAdministrator.soon(admin.describeConfigs(List.of(resource)).all())
                 .map(all -> ignored(given, all.get(resource).entries()))
                 .orElse(List.of());
     }
@@ -139,19 +138,7 @@ final class ClusterAdmin implements AutoCloseable {
     }
 
     private Optional<QuorumInfo> quorum() {
-        return soon(admin.describeMetadataQuorum().quorumInfo());
-    }
-
-    /** An answer that can be done without; empty if there is none within a moment. */
-    private static <T> Optional<T> soon(KafkaFuture<T> answer) {
-        try {
-            return Optional.of(answer.get(MOMENT.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (ExecutionException | TimeoutException e) {
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
+        return KafkaAdministrator.soon(admin.describeMetadataQuorum().quorumInfo());
     }
 
     /**
