@@ -3,8 +3,10 @@ package io.sunder.harness.cli;
 import io.sunder.harness.campaign.CaseResult;
 import io.sunder.harness.campaign.DefectCatalogue;
 import io.sunder.harness.campaign.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.campaign.JsonFile;
 import io.sunder.harness.campaign.SavedRun;
 import io.sunder.harness.cli.CampaignSources.Seeds;
+import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.hunt.Hunt;
 import io.sunder.harness.hunt.HuntSettings;
 import io.sunder.harness.hunt.SearchCost;
@@ -53,7 +55,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Measures the time to the first violation for each planted bug: guided, unguided, and by single runs with random faults.",
             "The row 'none' has no bug: nothing should be found there.",
-            "All get the same processor time and jobs, in turns. With the defaults it takes many hours."
+            "All get the same processor time and jobs, in turns. With the defaults it takes many hours.",
+            "Tries that its folder has already are not repeated, so it can run in parts and on several machines."
         })
 final class HuntBench implements Callable<Integer> {
     enum Search {
@@ -62,6 +65,11 @@ final class HuntBench implements Callable<Integer> {
         NEMESIS
     }
 
+    record EndedTry(Optional<SearchCost> found) {}
+
+    /** The row without a bug: what a search finds there, it may take for any of the defects. */
+    private static final String NONE = "none";
+
     @Spec
     private CommandSpec command = CommandSpec.create();
 
@@ -69,7 +77,8 @@ final class HuntBench implements Callable<Integer> {
             names = "--only",
             paramLabel = "DEFECT",
             split = ",",
-            description = "Only these defects (default: all that have a scenario and break a guarantee).")
+            description =
+                    "Only these defects, or 'none' (default: 'none', and all that have a scenario and break a guarantee).")
     private List<String> only = new ArrayList<>();
 
     @Option(
@@ -106,44 +115,40 @@ final class HuntBench implements Callable<Integer> {
             names = "--folder",
             paramLabel = "DIR",
             defaultValue = "store/bench-hunt",
-            description = "Keeps what was found, to be looked into (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Keeps each try, and what it found; take a new one for a new build (default: ${DEFAULT-VALUE}).")
     private Path folder = Path.of("");
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
-        // The first row has none: what a search finds there, it may take for any of the defects.
-        List<List<String>> rows = Stream.concat(
-                        Stream.of(List.<String>of()), defects().stream().map(defect -> List.of(defect.id())))
-                .toList();
+        List<String> rows = rows();
         Map<Search, List<Optional<SearchCost>>> medians = new LinkedHashMap<>();
         System.out.println(
                 "Medians to the first violation: seconds of processor time, seconds on the clock, tries that found it");
         System.out.println(row("defect", searches.stream().map(YamlValue::word)));
         try (OrderlyEnd end = new OrderlyEnd()) {
-            for (List<String> planted : rows) {
+            for (String planted : rows) {
                 Map<Search, List<Optional<SearchCost>>> costs = new LinkedHashMap<>();
                 for (long seed : seeds.values()) {
                     for (Search search : searches) {
                         costs.computeIfAbsent(search, none -> new ArrayList<>())
-                                .add(measure(planted, search, seed, end.runs()).filter(cost -> !isUsedUp(cost)));
+                                .add(cost(planted, search, seed, end.runs()));
                         if (end.runs().isStopped()) {
                             return ExitCode.UNKNOWN;
                         }
                     }
                 }
-                System.out.println(row(name(planted), costs.values().stream().map(HuntBench::cell)));
-                if (!planted.isEmpty()) {
+                System.out.println(row(planted, costs.values().stream().map(HuntBench::cell)));
+                if (!planted.equals(NONE)) {
                     costs.forEach((search, tries) -> medians.computeIfAbsent(search, none -> new ArrayList<>())
                             .add(median(tries)));
                 }
             }
         }
-        System.out.println(row("of the defects", medians.values().stream().map(HuntBench::cell)));
+        if (!medians.isEmpty()) {
+            System.out.println(row("of the defects", medians.values().stream().map(HuntBench::cell)));
+        }
         return ExitCode.VALID;
-    }
-
-    private static String name(List<String> planted) {
-        return planted.isEmpty() ? "none" : planted.get(0);
     }
 
     private boolean isUsedUp(SearchCost cost) {
@@ -155,18 +160,23 @@ final class HuntBench implements Callable<Integer> {
         return budget.multipliedBy(3);
     }
 
-    private List<PlantedDefect> defects() {
+    private List<String> rows() {
         DefectCatalogue catalogue = DefectCatalogue.ofTargetBroker();
         if (jobs < 1) {
             throw new ParameterException(command.commandLine(), "--jobs must be at least 1, not " + jobs);
         }
         try {
+            Stream<String> all = catalogue.defects().stream()
+                    .filter(defect -> defect.scenarioText().isPresent()
+                            && !defect.anomaly().equals(PlantedDefect.UNAVAILABLE))
+                    .map(PlantedDefect::id);
             return only.isEmpty()
-                    ? catalogue.defects().stream()
-                            .filter(defect -> defect.scenarioText().isPresent()
-                                    && !defect.anomaly().equals(PlantedDefect.UNAVAILABLE))
-                            .toList()
-                    : only.stream().map(catalogue::find).toList();
+                    ? Stream.concat(Stream.of(NONE), all).toList()
+                    : only.stream()
+                            .map(name -> name.equals(NONE)
+                                    ? NONE
+                                    : catalogue.find(name).id())
+                            .toList();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(command.commandLine(), e.getMessage(), e);
         }
@@ -188,7 +198,7 @@ final class HuntBench implements Callable<Integer> {
                 .findFirst();
     }
 
-    static String cell(List<Optional<SearchCost>> tries) {
+    private static String cell(List<Optional<SearchCost>> tries) {
         return String.format(
                 Locale.ROOT,
                 "%4s %4s  %d of %d",
@@ -198,13 +208,30 @@ final class HuntBench implements Callable<Integer> {
                 tries.size());
     }
 
-    private Optional<SearchCost> measure(List<String> planted, Search search, long seed, OngoingRuns runs)
+    /** What a try took to its first violation, as its folder tells, or else as it is measured now; empty if it found none. */
+    private Optional<SearchCost> cost(String planted, Search search, long seed, OngoingRuns runs)
             throws IOException, InterruptedException, ExecutionException {
-        Path own = Files.createTempDirectory(
-                Files.createDirectories(folder), name(planted) + "-" + YamlValue.word(search) + "-" + seed + "-");
+        Path own = folder.resolve(planted + "-" + YamlValue.word(search) + "-seed" + seed + "-jobs" + jobs + "-"
+                + budget.toSeconds() + "s");
+        Path file = own.resolve("try.json");
+        Optional<EndedTry> before = JsonFile.read(file, EndedTry.class);
+        if (before.isPresent()) {
+            return before.get().found();
+        }
+        DirectoryTree.delete(own);
+        Optional<SearchCost> found = measure(planted, search, seed, Files.createDirectories(own), runs)
+                .filter(cost -> !isUsedUp(cost));
+        if (!runs.isStopped()) {
+            JsonFile.write(file, new EndedTry(found));
+        }
+        return found;
+    }
+
+    private Optional<SearchCost> measure(String planted, Search search, long seed, Path own, OngoingRuns runs)
+            throws IOException, InterruptedException, ExecutionException {
         HuntSettings settings = new HuntSettings(
                 OwnBroker.NAME,
-                HuntCommand.planted(Map.of(), planted),
+                HuntCommand.planted(Map.of(), planted.equals(NONE) ? List.of() : List.of(planted)),
                 List.of(),
                 longest(),
                 jobs,
