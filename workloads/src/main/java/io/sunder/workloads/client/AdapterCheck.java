@@ -45,6 +45,9 @@ public final class AdapterCheck implements AutoCloseable {
     private static final int RECORDS = 6;
     private static final int MOST_BYTES = 2000;
 
+    /** A workload sends again after a short wait; here a program that starts slowly on a busy machine would be blamed. */
+    private static final String BLOCK_MS = "15000";
+
     /** What a step does; it throws what is wrong. */
     public interface Action {
         void run() throws IOException, InterruptedException, ExecutionException;
@@ -158,8 +161,8 @@ public final class AdapterCheck implements AutoCloseable {
 
     private void sends() throws InterruptedException, ExecutionException {
         makeTopics();
-        ProducerClient producer =
-                programs.producer(ClientDefaults.producer(cluster.get(), "producer", Map.of(), Optional.empty()));
+        ProducerClient producer = programs.producer(
+                ClientDefaults.producer(cluster.get(), "producer", Map.of("max.block.ms", BLOCK_MS), Optional.empty()));
         List<Future<RecordMetadata>> answers = IntStream.range(0, RECORDS)
                 .mapToObj(n -> producer.send(message(input, n), (answer, error) -> {}))
                 .toList();
@@ -227,7 +230,7 @@ public final class AdapterCheck implements AutoCloseable {
                         cluster.get(),
                         "transactor",
                         topic,
-                        Map.of("max.block.ms", "15000", "transaction.timeout.ms", "60000")),
+                        Map.of("max.block.ms", BLOCK_MS, "transaction.timeout.ms", "60000")),
                 member("transactor", group));
         pair.producer().initTransactions();
         pair.consumer().subscribe(List.of(topic), new Holdings());
