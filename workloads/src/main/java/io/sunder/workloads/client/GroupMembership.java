@@ -43,6 +43,7 @@ final class GroupMembership implements ConsumerRebalanceListener {
     private int commits;
     private int pollsToJoin = POLLS_TO_JOIN;
     private String group = "";
+    private boolean joined;
     private boolean over;
 
     /**
@@ -63,6 +64,11 @@ final class GroupMembership implements ConsumerRebalanceListener {
     /** The group's name; empty before the consumer subscribed. */
     String group() {
         return group;
+    }
+
+    /** Whether the group has ever told it what it gets, be it nothing. */
+    boolean hasJoined() {
+        return joined;
     }
 
     /** The member itself, for a producer that commits for it. */
@@ -161,6 +167,7 @@ final class GroupMembership implements ConsumerRebalanceListener {
 
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+        joined = true;
         pollsToJoin = 0;
         if (makes(Mistake.FORGET_COMMIT)) {
             consumer.seekToBeginning(partitions);

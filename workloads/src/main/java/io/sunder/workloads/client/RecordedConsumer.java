@@ -82,6 +82,11 @@ public final class RecordedConsumer extends RecordedReader {
         subscribe(consumer.group(), () -> membership.subscribe(records.topics(), mistake));
     }
 
+    /** Whether its group has ever told it what it gets, be it nothing. */
+    public boolean hasJoined() {
+        return membership.hasJoined();
+    }
+
     /** What it has of its group. */
     GroupMembership membership() {
         return membership;

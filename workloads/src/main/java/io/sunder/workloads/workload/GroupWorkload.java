@@ -79,7 +79,8 @@ final class GroupWorkload extends Workload {
     abstract static class Visitor<R extends RecordedReader> extends ReaderWorker.Polling<R> {
         private final Duration stay;
         private final Clock clock;
-        private long leaveAt;
+        private long stayNanos;
+        private long since;
         final RandomGenerator chance;
 
         /** @param stay on average; zero: until the end */
@@ -92,12 +93,17 @@ final class GroupWorkload extends Workload {
 
         @Override
         public void begin(R consumer) {
-            leaveAt = clock.nanoTime() + (long) (stay.toNanos() * (0.5 + chance.nextDouble()));
+            stayNanos = (long) (stay.toNanos() * (0.5 + chance.nextDouble()));
+            countFromNow();
+        }
+
+        final void countFromNow() {
+            since = clock.nanoTime();
         }
 
         @Override
         public final boolean over() {
-            return !stay.isZero() && clock.nanoTime() - leaveAt >= 0;
+            return !stay.isZero() && clock.nanoTime() - since >= stayNanos;
         }
     }
 
@@ -122,6 +128,11 @@ final class GroupWorkload extends Workload {
 
         @Override
         void polled(RecordedConsumer consumer, int records) {
+            // The group waits a session for one that left while it was joining. If the next ones left meanwhile too, it
+            // would never settle.
+            if (!consumer.hasJoined()) {
+                countFromNow();
+            }
             if (records > 0) {
                 uncommittedPolls++;
             }

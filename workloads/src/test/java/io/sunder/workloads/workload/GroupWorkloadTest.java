@@ -206,6 +206,21 @@ class GroupWorkloadTest {
         assertFalse(staying.over());
     }
 
+    @Test
+    void theTimeThatAMemberWaitsForItsGroupIsNoPartOfItsStay() {
+        Member member = new Member();
+        RecordedConsumer consumer = consumer(member);
+        GroupWorkload.Member waiting = reading(Duration.ofSeconds(2));
+        waiting.begin(consumer);
+        clock.advance(Duration.ofSeconds(10).toNanos());
+        waiting.read(consumer);
+        assertFalse(waiting.over());
+        member.rebalance(List.of());
+        clock.advance(Duration.ofSeconds(3).toNanos());
+        waiting.read(consumer);
+        assertTrue(waiting.over());
+    }
+
     /** Gives the partition to a member that has subscribed, and a record to each of its polls. */
     private final class Joining implements ReaderWorker.Reading<RecordedConsumer> {
         private final ReaderWorker.Reading<RecordedConsumer> reading;
