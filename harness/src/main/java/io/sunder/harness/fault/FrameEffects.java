@@ -27,7 +27,7 @@ final class FrameEffects {
     static final List<FaultKind> KINDS = List.of(
             LinkFault.kind(
                             "hold",
-                            "holds chosen requests or responses: api, message, nth, count, client-id, transactional-id, partition",
+                            "holds chosen requests or responses: api, message, nth, count, percent, client-id, transactional-id, partition",
                             "{from: leader(orders-0), to: controller, api: AlterPartition, message: request}")
                     .notAtRandom(NOT_AT_RANDOM),
             LinkFault.kind(
@@ -58,6 +58,7 @@ final class FrameEffects {
             "message",
             "nth",
             "count",
+            "percent",
             "client-id",
             "partition",
             "transactional-id");
@@ -85,7 +86,7 @@ final class FrameEffects {
     static LinkEffect read(String kind, Entries entries, ClusterNames names) {
         Set<String> known = new TreeSet<>(SETTINGS);
         if (kind.equals("delay")) {
-            known.add("latency");
+            known.addAll(List.of("latency", "jitter"));
         } else if (kind.equals(ANSWER)) {
             known.add("code");
             known.remove("message");
@@ -105,12 +106,14 @@ final class FrameEffects {
                 entries.find("partition").map(key -> partition(key, api, names)).orElse(""),
                 entries.find("transactional-id")
                         .map(id -> transactionalId(id, api, direction(kind, entries)))
-                        .orElse(""));
+                        .orElse(""),
+                entries.find("percent").map(percent -> percent.integer(1, 100)).orElse(100));
         if (kind.equals(ANSWER)) {
             return answer(choice, entries.required("code"));
         }
-        Duration latency = kind.equals("delay") ? entries.required("latency").duration() : Duration.ZERO;
-        return new OnFrames(OnFrames.Action.valueOf(kind.toUpperCase(Locale.ROOT)), choice, latency);
+        return kind.equals("delay")
+                ? OnFrames.delay(choice, LinkEffects.delay(entries.required("latency"), entries.find("jitter")))
+                : new OnFrames(OnFrames.Action.valueOf(kind.toUpperCase(Locale.ROOT)), choice, Duration.ZERO);
     }
 
     private static LinkEffect answer(OnFrames.Choice choice, YamlValue code) {
@@ -156,6 +159,9 @@ final class FrameEffects {
         settings.put("api", choice.api());
         settings.put("nth", choice.nth());
         settings.put("count", choice.count() == 0 ? "all" : choice.count());
+        if (choice.percent() < 100) {
+            settings.put("percent", choice.percent());
+        }
         if (!choice.clientId().isEmpty()) {
             settings.put("client-id", choice.clientId());
         }
@@ -167,6 +173,9 @@ final class FrameEffects {
         }
         if (onFrames.action() == OnFrames.Action.DELAY) {
             settings.put("latency", DurationText.format(onFrames.latency()));
+            if (!onFrames.jitter().isZero()) {
+                settings.put("jitter", DurationText.format(onFrames.jitter()));
+            }
         } else if (onFrames.action() == OnFrames.Action.ERROR) {
             settings.put("code", onFrames.error());
         }

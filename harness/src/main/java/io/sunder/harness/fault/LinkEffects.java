@@ -63,7 +63,7 @@ final class LinkEffects {
                             "{link: 2>1, latency: 80ms, jitter: 40ms}"),
                     Delay.class,
                     Set.of("latency", "jitter"),
-                    LinkEffects::delay,
+                    given -> delay(given.required("latency"), given.find("jitter")),
                     delay -> ordered("latency", text(delay.latency()), "jitter", text(delay.jitter()))),
             new Type<>(
                     LinkFault.kind(
@@ -173,13 +173,15 @@ final class LinkEffects {
         return type.reader().apply(new Settings(word, owner, settings));
     }
 
-    private static Delay delay(Settings given) {
-        Duration latency = given.required("latency").duration();
-        Duration jitter = given.find("jitter").map(YamlValue::duration).orElse(Duration.ZERO);
-        if (jitter.compareTo(latency) > 0) {
-            throw given.required("jitter").error("more than the latency");
+    static Delay delay(YamlValue latency, Optional<YamlValue> jitter) {
+        if (latency.duration().toMillis() < 1) {
+            throw latency.error("at least 1ms was expected");
         }
-        return new Delay(latency, jitter);
+        Duration spread = jitter.map(YamlValue::duration).orElse(Duration.ZERO);
+        if (spread.compareTo(latency.duration()) > 0) {
+            throw jitter.orElseThrow().error("more than the latency");
+        }
+        return new Delay(latency.duration(), spread);
     }
 
     private static SmallSegments slice(Settings given) {

@@ -15,10 +15,11 @@ import java.util.Optional;
  * @param action what is done with them
  * @param choice which they are
  * @param latency how late they come, for {@link Action#DELAY}; zero else
+ * @param jitter the latency varies evenly by up to this much in either direction; at most the latency
  * @param error what they are answered with, for {@link Action#ERROR}, such as {@code NOT_LEADER_OR_FOLLOWER}; empty else
  * @param topicId the id of the partition's topic, by which newer frames name it; empty where it is not known
  */
-public record OnFrames(Action action, Choice choice, Duration latency, String error, String topicId)
+public record OnFrames(Action action, Choice choice, Duration latency, Duration jitter, String error, String topicId)
         implements LinkEffect {
 
     /** What is done with a frame. */
@@ -50,11 +51,13 @@ public record OnFrames(Action action, Choice choice, Duration latency, String er
      * @param clientId those of this client only; empty for all
      * @param partition those that name this partition, such as {@code orders-0}; empty for all
      * @param transactionalId requests that name it; empty for all
+     * @param percent the chance, from 1 to 100, that such a frame counts; the others pass
      */
-    public record Choice(String api, long nth, long count, String clientId, String partition, String transactionalId) {
-        /** Frames of any transactional id, or of none. */
+    public record Choice(
+            String api, long nth, long count, String clientId, String partition, String transactionalId, int percent) {
+        /** Frames of any transactional id, or of none, and nothing left to chance. */
         public Choice(String api, long nth, long count, String clientId, String partition) {
-            this(api, nth, count, clientId, partition, "");
+            this(api, nth, count, clientId, partition, "", 100);
         }
 
         public Choice {
@@ -67,12 +70,19 @@ public record OnFrames(Action action, Choice choice, Duration latency, String er
             if (count < 0) {
                 throw new IllegalArgumentException("a count is not negative: " + count);
             }
+            if (percent < 1 || percent > 100) {
+                throw new IllegalArgumentException("a chance is from 1 to 100 percent, not " + percent);
+            }
         }
     }
 
     public OnFrames {
         if (latency.isNegative()) {
             throw new IllegalArgumentException("a latency is not negative: " + latency);
+        }
+        if (jitter.isNegative() || jitter.compareTo(latency) > 0) {
+            throw new IllegalArgumentException(
+                    "a jitter is between 0 and the latency of " + latency + ", not " + jitter);
         }
         if (action == Action.ERROR) {
             error = ErrorAnswer.parse(ApiNames.api(choice.api()).orElseThrow(), error)
@@ -81,9 +91,9 @@ public record OnFrames(Action action, Choice choice, Duration latency, String er
         }
     }
 
-    /** An action other than {@link Action#ERROR}, on a topic whose id is not known. */
+    /** An action other than {@link Action#ERROR}, without jitter, on a topic whose id is not known. */
     public OnFrames(Action action, Choice choice, Duration latency) {
-        this(action, choice, latency, "", "");
+        this(action, choice, latency, Duration.ZERO, "", "");
     }
 
     /**
@@ -92,12 +102,17 @@ public record OnFrames(Action action, Choice choice, Duration latency, String er
      * @throws IllegalArgumentException with a message for a person if Kafka has no such error, or none for such requests
      */
     public static OnFrames answer(Choice choice, String error) {
-        return new OnFrames(Action.ERROR, choice, Duration.ZERO, error, "");
+        return new OnFrames(Action.ERROR, choice, Duration.ZERO, Duration.ZERO, error, "");
+    }
+
+    /** Delays them as {@link Delay} does with bytes. */
+    public static OnFrames delay(Choice choice, Delay delay) {
+        return new OnFrames(Action.DELAY, choice, delay.latency(), delay.jitter(), "", "");
     }
 
     /** The same with the id of the partition's topic. */
     OnFrames withTopicId(String id) {
-        return new OnFrames(action, choice, latency, error, id);
+        return new OnFrames(action, choice, latency, jitter, error, id);
     }
 
     @Override
@@ -123,12 +138,15 @@ public record OnFrames(Action action, Choice choice, Duration latency, String er
                 choice.partition(),
                 "topic_id",
                 topicId,
+                "percent",
+                choice.percent(),
                 "nth",
                 choice.nth(),
                 "count",
                 choice.count()));
         if (action == Action.DELAY) {
             attributes.put("latency", latency.toMillis());
+            attributes.put("jitter", jitter.toMillis());
         } else if (action == Action.ERROR) {
             attributes.put("error", error);
         }

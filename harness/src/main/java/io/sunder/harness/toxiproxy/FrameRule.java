@@ -5,9 +5,10 @@ import io.sunder.harness.toxiproxy.Conversation.RequestHead;
 import io.sunder.harness.toxiproxy.FrameContents.Partition;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,8 @@ record FrameRule(
      * @param topicId the id of the partition's topic, by which newer frames name it
      * @param error a name such as {@code NOT_LEADER_OR_FOLLOWER}; there for {@link Action#ERROR} only
      * @param latency milliseconds; there for {@link Action#DELAY} only
+     * @param jitter the latency varies by up to this many milliseconds in either direction; there for {@link Action#DELAY} only
+     * @param percent the chance that a frame counts at all
      * @param nth the number of the first frame that it acts on; 0 is 1
      * @param count how many in a row it acts on; 0 for all that follow
      */
@@ -60,13 +63,15 @@ record FrameRule(
             String topicId,
             @Nullable String error,
             @Nullable Long latency,
+            @Nullable Long jitter,
+            long percent,
             long nth,
             long count)
             implements Toxic.Attributes {
         static Attributes of(Action action) {
             String error = action == Action.ERROR ? "" : null;
             Long latency = action == Action.DELAY ? 0L : null;
-            return new Attributes("", "", "", "", "", error, latency, 0, 0);
+            return new Attributes("", "", "", "", "", error, latency, latency, 100, 0, 0);
         }
 
         /** It acts before all other toxics, in the flow's {@link FrameStage}. */
@@ -141,14 +146,19 @@ record FrameRule(
     }
 
     /** Counts one more of the frames that it is about; says whether it acts on this one. */
-    boolean takesNext() {
+    boolean takesNext(RandomGenerator random) {
+        if (random.nextInt(100) >= attributes.percent()) {
+            return false;
+        }
         long number = meter().nextFrame();
         long first = Math.max(1, attributes.nth());
         return number >= first && (attributes.count() <= 0 || number - first < attributes.count());
     }
 
-    long latencyNanos() {
-        Long latency = attributes.latency();
-        return latency == null ? 0 : TimeUnit.MILLISECONDS.toNanos(Math.max(0, latency));
+    long latencyNanos(RandomGenerator random) {
+        return new LatencyToxic(
+                        Objects.requireNonNullElse(attributes.latency(), 0L),
+                        Objects.requireNonNullElse(attributes.jitter(), 0L))
+                .drawNanos(random);
     }
 }

@@ -173,7 +173,7 @@ final class FrameStage extends FlowStage {
             Optional<ByteBuffer> answer =
                     rule.answer().filter(error -> whole).flatMap(error -> read(error::to, Optional.empty()));
             // A request that wants no answer, or none that could carry the error, passes.
-            if (rule.answer().isPresent() == answer.isPresent() && rule.takesNext()) {
+            if (rule.answer().isPresent() == answer.isPresent() && rule.takesNext(flow.random())) {
                 answer.ifPresent(frame -> answer(rule, frame));
                 strike(rule);
                 return;
@@ -211,7 +211,7 @@ final class FrameStage extends FlowStage {
         rule.meter().struckFrame();
         switch (rule.action()) {
             case HOLD -> gate = Optional.of(new Gate(flow, rule, Gate.NEVER));
-            case DELAY -> gate = Optional.of(new Gate(flow, rule, rule.latencyNanos()));
+            case DELAY -> gate = Optional.of(new Gate(flow, rule, rule.latencyNanos(flow.random())));
             case DROP -> {
                 swallow(rule);
                 swallowing = Optional.of(rule);

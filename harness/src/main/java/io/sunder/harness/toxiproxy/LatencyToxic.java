@@ -2,6 +2,7 @@ package io.sunder.harness.toxiproxy;
 
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 
 /**
  * Hands each chunk of bytes on late, in order.
@@ -20,6 +21,13 @@ record LatencyToxic(long latency, long jitter) implements Toxic.Attributes {
         return new Delaying(flow, meter);
     }
 
+    /** One delay; never negative. */
+    long drawNanos(RandomGenerator random) {
+        long spread = Math.min(jitter, LONGEST_MS);
+        long delayMs = Math.min(latency, LONGEST_MS) + (spread > 0 ? random.nextLong(-spread, spread) : 0);
+        return TimeUnit.MILLISECONDS.toNanos(Math.max(0, delayMs));
+    }
+
     private final class Delaying extends HoldingStage {
         private long lastDueNanos;
 
@@ -30,13 +38,8 @@ record LatencyToxic(long latency, long jitter) implements Toxic.Attributes {
 
         @Override
         long dueNanos(long arrivedNanos) {
-            long delayMs = Math.min(latency, LONGEST_MS);
-            if (jitter > 0) {
-                long spread = Math.min(jitter, LONGEST_MS);
-                delayMs += flow().random().nextLong(-spread, spread);
-            }
             // A chunk never overtakes the one before it, whatever the jitter.
-            lastDueNanos = Math.max(lastDueNanos, arrivedNanos + TimeUnit.MILLISECONDS.toNanos(delayMs));
+            lastDueNanos = Math.max(lastDueNanos, arrivedNanos + drawNanos(flow().random()));
             return lastDueNanos;
         }
 

@@ -251,7 +251,7 @@ class ScenarioFileTest {
                 name: x
                 faults:
                   - {at: 1s, hold: {from: 2, to: controller, api: alterpartition, message: request, nth: 2, count: all}}
-                  - {at: 1s, delay: {link: 2>1, api: Fetch, message: response, latency: 2s, client-id: c, partition: orders-0}}
+                  - {at: 1s, delay: {link: 2>1, api: Fetch, message: response, latency: 2s, jitter: 1s, percent: 5, client-id: c, partition: orders-0}}
                 """);
 
         LinkFault hold = (LinkFault) scenario.faults().get(0).fault();
@@ -262,11 +262,11 @@ class ScenarioFileTest {
         LinkFault delay = (LinkFault) scenario.faults().get(1).fault();
         assertEquals(Direction.RESPONSE, delay.direction());
         assertEquals(
-                new OnFrames(
-                        OnFrames.Action.DELAY,
-                        new OnFrames.Choice("Fetch", 1, 1, "c", "orders-0"),
-                        Duration.ofSeconds(2)),
+                OnFrames.delay(
+                        new OnFrames.Choice("Fetch", 1, 1, "c", "orders-0", "", 5),
+                        new Delay(Duration.ofSeconds(2), Duration.ofSeconds(1))),
                 delay.effect());
+        assertEquals(scenario.faults(), parse(ScenarioWriter.text(scenario)).faults());
     }
 
     private static Fault fault(String fault) {

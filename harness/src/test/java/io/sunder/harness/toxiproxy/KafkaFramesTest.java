@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -246,6 +247,28 @@ class KafkaFramesTest {
     }
 
     @Test
+    void strikesAsManyFramesAsItsChanceSaysAndKeepsTheirOrder() throws IOException {
+        add("kafka_delay", "upstream", "'api':'Metadata','latency':1,'percent':25");
+        byte[][] frames =
+                IntStream.rangeClosed(1, 400).mapToObj(n -> metadata(n, "c")).toArray(byte[][]::new);
+        send(client, frames);
+        assertArrives(server, frames);
+        // Six standard deviations.
+        assertTrue(Math.abs(counter("frames_struck_total") - 100) < 52);
+    }
+
+    @Test
+    void aJitterDelaysSomeFramesLongerThanTheLatency() throws IOException {
+        add("kafka_delay", "upstream", "'api':'Metadata','latency':300,'jitter':300");
+        byte[][] frames =
+                IntStream.rangeClosed(1, 100).mapToObj(n -> metadata(n, "c")).toArray(byte[][]::new);
+        long start = System.nanoTime();
+        send(client, frames);
+        assertArrives(server, frames);
+        assertTrue(System.nanoTime() - start >= 500_000_000L);
+    }
+
+    @Test
     void dropsTheFrameWithAllThatFollowsAndClosesTheConnectionAtTheEnd() throws IOException {
         add("kafka_drop", "downstream", "'api':'Metadata'");
         send(client, fetch(1, 0), metadata(2, "c"), fetch(3, 0));
@@ -416,7 +439,7 @@ class KafkaFramesTest {
     @Test
     void theApiShowsItsSettings() throws IOException {
         assertEquals(
-                "200 {\"attributes\":{\"api\":\"Fetch\",\"client_id\":\"\",\"transactional_id\":\"\",\"partition\":\"o-1\",\"topic_id\":\"\",\"nth\":3,"
+                "200 {\"attributes\":{\"api\":\"Fetch\",\"client_id\":\"\",\"transactional_id\":\"\",\"partition\":\"o-1\",\"topic_id\":\"\",\"percent\":100,\"nth\":3,"
                         + "\"count\":0},\"name\":\"kafka_drop_upstream\",\"type\":\"kafka_drop\",\"stream\":\"upstream\",\"toxicity\":1}",
                 fixture.answer(
                         "POST",
