@@ -16,9 +16,6 @@ import java.util.TreeMap;
 /** The partitions' states put together from the answers of several brokers, with who said so. */
 public final class ClusterView {
 
-    /** Nothing known. */
-    public static final ClusterView EMPTY = new ClusterView(new TreeMap<>());
-
     /**
      * One partition as a broker describes it.
      *
@@ -61,6 +58,14 @@ public final class ClusterView {
         SortedMap<String, Said> merged = new TreeMap<>();
         byKey.forEach((key, said) -> merged.put(key, choose(said)));
         return new ClusterView(merged);
+    }
+
+    /** The same for one partition, at the cost of one; empty where no broker described it. */
+    static Optional<PartitionView> merge(Map<Integer, Map<String, PartitionView>> answers, String key) {
+        List<Map.Entry<Integer, PartitionView>> said = new ArrayList<>();
+        answers.forEach((broker, states) ->
+                Optional.ofNullable(states.get(key)).ifPresent(state -> said.add(Map.entry(broker, state))));
+        return said.isEmpty() ? Optional.empty() : Optional.of(choose(said).state());
     }
 
     private static Said choose(List<Map.Entry<Integer, PartitionView>> said) {

@@ -45,7 +45,6 @@ public final class Observer implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final Brokers brokers;
     private final Target.Whole whole;
-    private volatile ClusterView view = ClusterView.EMPTY;
 
     /**
      * @param whole when a partition counts as recovered
@@ -79,7 +78,7 @@ public final class Observer implements AutoCloseable {
 
     /** Starts handing a view to {@code recorder} every {@link #INTERVAL}, the empty view too. */
     public void start(Consumer<ClusterView> recorder) {
-        repeat(INTERVAL, () -> recorder.accept(refresh()));
+        repeat(INTERVAL, () -> recorder.accept(view()));
     }
 
     /** Starts asking each broker for the log end offsets and high watermarks of its replicas, and hands on what has changed. */
@@ -115,12 +114,12 @@ public final class Observer implements AutoCloseable {
 
     /** The newest view. */
     public ClusterView view() {
-        return view;
+        return ClusterView.merge(fresh());
     }
 
     /** The newest state of a partition that any broker described lately. */
     public Optional<PartitionView> partition(String key) {
-        return refresh().partition(key);
+        return ClusterView.merge(fresh(), key);
     }
 
     /** Whether a partition is known to have recovered, by the target's measure. */
@@ -159,7 +158,7 @@ public final class Observer implements AutoCloseable {
                 .max();
     }
 
-    private ClusterView refresh() {
+    private Map<Integer, Map<String, PartitionView>> fresh() {
         long now = nanoTime.getAsLong();
         Map<Integer, Map<String, PartitionView>> fresh = new HashMap<>();
         answers.forEach((id, answer) -> {
@@ -167,9 +166,7 @@ public final class Observer implements AutoCloseable {
                 fresh.put(id, answer.states());
             }
         });
-        ClusterView merged = ClusterView.merge(fresh);
-        view = merged;
-        return merged;
+        return fresh;
     }
 
     /** Runs a task again and again until this is closed. */

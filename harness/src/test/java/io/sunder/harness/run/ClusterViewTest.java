@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.harness.run.ClusterView.PartitionView;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
@@ -55,7 +56,8 @@ class ClusterViewTest {
 
     @Test
     void knowsNothingWithoutAnswers() {
-        assertEquals(ClusterView.EMPTY, ClusterView.merge(Map.of()));
+        assertEquals(Map.of(), ClusterView.merge(Map.of()).partitions());
+        assertEquals(Optional.empty(), ClusterView.merge(Map.of(1, says(1, 4, 1)), "other-0"));
     }
 
     @Test
