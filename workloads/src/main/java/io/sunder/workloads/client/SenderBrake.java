@@ -21,7 +21,10 @@ final class SenderBrake {
     /** So many polls in a row without a wait and without a byte are spinning. */
     static final int IDLE_POLLS = 20;
 
-    private static final long PAUSE_NANOS = Duration.ofMillis(1).toNanos();
+    private static final long WAIT_NANOS = Duration.ofMillis(1).toNanos();
+
+    /** As long as a batch lingers by default. */
+    private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
 
     private int idlePolls;
 
@@ -56,7 +59,7 @@ final class SenderBrake {
         polls.add(metrics.metricName("pauses-total", "sunder"), new CumulativeSum() {
             @Override
             public void record(MetricConfig config, double waitedNanos, long now) {
-                idlePolls = waitedNanos >= PAUSE_NANOS ? 0 : Math.min(IDLE_POLLS, idlePolls + 1);
+                idlePolls = waitedNanos >= WAIT_NANOS ? 0 : Math.min(IDLE_POLLS, idlePolls + 1);
                 if (idlePolls == IDLE_POLLS) {
                     super.record(config, 1, now);
                     LockSupport.parkNanos(PAUSE_NANOS);
