@@ -40,7 +40,7 @@ record Outage(String key, double from, double to, String length, String span, St
                 .filter(fault -> fault.witness().isPresent()
                         && fault.beginNanos() <= to
                         && fault.endNanos().orElse(to) >= from)
-                .forEach(fault -> reasons.add(fault.kind() + " " + String.join(", ", fault.targets())));
+                .forEach(fault -> reasons.add(fault.what()));
 
         for (int i = 0; i < terms.size(); i++) {
             Term term = terms.get(i);

@@ -210,7 +210,7 @@ public final class RunPage {
                 "id",
                 fault.id(),
                 "what",
-                fault.kind() + " " + String.join(", ", fault.targets()),
+                fault.what(),
                 "witness",
                 fault.witness().orElse("no effect was measured"),
                 "from",

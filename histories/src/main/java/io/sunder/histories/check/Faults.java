@@ -59,7 +59,7 @@ public final class Faults {
 
         /** Its id, kind and targets: {@code f1 (kill broker-2)}. */
         public String words() {
-            return id + " (" + kind + (targets.isEmpty() ? "" : " " + String.join(", ", targets)) + ")";
+            return id + " (" + FaultSummary.what(kind, targets) + ")";
         }
 
         RecordedFault withWitness(String proof, long time) {

@@ -75,8 +75,7 @@ final class RecordStory {
         Sample sample = new Sample(FIRST, LAST, "begins and ends of faults");
         for (RecordedFault fault : scan.faults().all()) {
             if (fault.activeBetween(from, to)) {
-                String name =
-                        "fault " + fault.id() + " (" + fault.kind() + " " + String.join(", ", fault.targets()) + ")";
+                String name = "fault " + fault.words();
                 String witness =
                         fault.witness().map(words -> "; witness: " + words).orElse("; no witness");
                 String over = fault.endTime().isPresent() ? "" : "; it never ends";

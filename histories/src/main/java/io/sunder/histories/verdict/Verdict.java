@@ -106,8 +106,25 @@ public record Verdict(
             OptionalLong endNanos,
             boolean optional,
             Optional<String> witness) {
+        private static final int MOST_NAMED = 12;
+        private static final int NAMED_OF_MANY = 3;
+
         public FaultSummary {
             targets = List.copyOf(targets);
+        }
+
+        /** Its kind and targets, for people: {@code kill broker-2}. */
+        public String what() {
+            return what(kind, targets);
+        }
+
+        /** The same for any fault. Of many targets it names the first, and counts the others. */
+        public static String what(String kind, List<String> targets) {
+            String named = targets.size() <= MOST_NAMED
+                    ? String.join(", ", targets)
+                    : String.join(", ", targets.subList(0, NAMED_OF_MANY)) + " and " + (targets.size() - NAMED_OF_MANY)
+                            + " more";
+            return (kind + " " + named).strip();
         }
     }
 

@@ -192,19 +192,15 @@ public final class VerdictText {
         }
         line("Faults");
         int idWidth = width(faults, FaultSummary::id);
-        int targetWidth = width(faults, VerdictText::hit);
+        int targetWidth = width(faults, FaultSummary::what);
         for (FaultSummary fault : faults) {
             String end = fault.endNanos().isPresent() ? seconds(fault.endNanos().getAsLong()) : "never healed";
-            line("  " + pad(fault.id(), idWidth) + pad(hit(fault), targetWidth) + seconds(fault.beginNanos()) + " - "
+            line("  " + pad(fault.id(), idWidth) + pad(fault.what(), targetWidth) + seconds(fault.beginNanos()) + " - "
                     + end);
             String missing = fault.optional() ? "no witness (the run could do without)" : paint.bad("no witness");
             painted("      "
                     + fault.witness().map(w -> "witness: " + Printable.line(w)).orElse(missing));
         }
-    }
-
-    private static String hit(FaultSummary fault) {
-        return (fault.kind() + " " + String.join(", ", fault.targets())).strip();
     }
 
     private static int width(List<FaultSummary> faults, Function<FaultSummary, String> column) {
