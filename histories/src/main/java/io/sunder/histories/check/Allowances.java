@@ -139,12 +139,27 @@ final class Allowances {
                                 ? "unclean-leader-election=true: "
                                 : "an unclean election was ordered: ")
                         + ClusterContext.phrase(change));
-        return unclean.or(() -> cluster.allCopiesLost(name, invoked, shown, contract)
+        return unclean.or(() -> lostDisks(name, outlived, invoked, shown));
+    }
+
+    /**
+     * What allows that a record is gone which a replica showed only after all who count had lost their disks: one that was out of the ISR,
+     * and had not heard of that yet, as after a pause.
+     */
+    Optional<String> lostDisks(int row, long offset, long shown) {
+        long invoked = key.records().invoked(row);
+        return invoked == Records.NONE
+                ? Optional.empty()
+                : lostDisks(key.name(), time -> outlived(offset, invoked, time), invoked, shown);
+    }
+
+    private Optional<String> lostDisks(String name, LongPredicate outlived, long invoked, long shown) {
+        return cluster.allCopiesLost(name, invoked, shown, contract)
                 .filter(loss -> !outlived.test(loss.time()))
                 .map(loss -> (loss.nodes().size() < contract.minInsyncReplicas()
                                 ? "eligible-leader-replicas=false, so that the last one in sync alone keeps the records (KIP-966): "
                                 : "min-insync-replicas=" + contract.minInsyncReplicas() + ": ")
-                        + loss.words()));
+                        + loss.words());
     }
 
     /**

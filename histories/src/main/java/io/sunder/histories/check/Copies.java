@@ -76,7 +76,9 @@ final class Copies {
     private boolean noneLeft(String key, long time, Set<Integer> away) {
         return !elections.watched(key)
                 || elections.inSyncBetween(key, time, time + ISR_LAG_NANOS).stream()
-                        .anyMatch(away::containsAll);
+                        .anyMatch(away::containsAll)
+                || elections.lastStandingUnseen(key, time + ISR_LAG_NANOS).stream()
+                        .anyMatch(away::contains);
     }
 
     /** Whether a node lacked at an event, at that time, what it had had since another one. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -79,8 +80,12 @@ public final class ObservedLeaders {
         }
     }
 
-    /** Leader and ISR as they were seen first at one time and last at another, nanoseconds since start. */
-    private record InSync(long since, long lastSeen, int leader, List<Integer> replicas) {
+    /**
+     * Leader and ISR as they were seen first at one time and last at another, nanoseconds since start.
+     *
+     * @param afterMissedEpoch whether nobody saw the epoch before
+     */
+    private record InSync(long since, long lastSeen, int leader, List<Integer> replicas, boolean afterMissedEpoch) {
         boolean isLike(int otherLeader, List<Integer> others) {
             return leader == otherLeader && replicas.equals(others);
         }
@@ -123,6 +128,7 @@ public final class ObservedLeaders {
         int leader = integer(row.path("leader"), NOBODY);
         List<Integer> isr = integers(row.path("isr"));
         known.missedEpoch |= known.epoch >= 0 && epoch - known.epoch > 1;
+        inSync(known, event.time(), leader, isr);
         if (leader >= 0) {
             if (known.leader >= 0 && (leader != known.leader || known.missedEpoch)) {
                 known.changes.add(change(known, leader, event));
@@ -134,7 +140,6 @@ public final class ObservedLeaders {
         if (!isr.isEmpty()) {
             known.isr = isr;
         }
-        inSync(known, event.time(), leader, isr);
         known.goneSince = leader >= 0 ? Records.NONE : known.goneSince;
         known.eligible = integers(row.path("elr"));
     }
@@ -142,9 +147,10 @@ public final class ObservedLeaders {
     private static void inSync(Partition known, long time, int leader, List<Integer> isr) {
         int last = known.inSync.size() - 1;
         if (last >= 0 && known.inSync.get(last).isLike(leader, isr)) {
-            known.inSync.set(last, new InSync(known.inSync.get(last).since, time, leader, isr));
+            InSync same = known.inSync.get(last);
+            known.inSync.set(last, new InSync(same.since, time, leader, isr, same.afterMissedEpoch));
         } else {
-            known.inSync.add(new InSync(time, time, leader, isr));
+            known.inSync.add(new InSync(time, time, leader, isr, known.missedEpoch));
         }
     }
 
@@ -245,6 +251,30 @@ public final class ObservedLeaders {
             }
         }
         return found;
+    }
+
+    /**
+     * The node to which the ISR that was seen last by a time has shrunk unseen, as it does while no broker hears the controller. It shows
+     * afterwards: that member leads after the ISR was empty, or is alone in it without a leader or after epochs that nobody saw.
+     */
+    public OptionalInt lastStandingUnseen(String key, long time) {
+        List<Integer> before = List.of();
+        boolean emptied = false;
+        for (InSync seen : seen(key)) {
+            if (seen.replicas.isEmpty()) {
+                emptied = true;
+            } else if (seen.since <= time || (seen.replicas.equals(before) && !emptied)) {
+                before = seen.replicas;
+                emptied = false;
+            } else {
+                boolean alone = seen.replicas.size() == 1;
+                int node = alone ? seen.replicas.get(0) : seen.leader;
+                return before.contains(node) && (emptied || (alone && (seen.afterMissedEpoch || seen.leader == NOBODY)))
+                        ? OptionalInt.of(node)
+                        : OptionalInt.empty();
+            }
+        }
+        return OptionalInt.empty();
     }
 
     /** Who led at a time, as the observer had last seen it; -1 if nobody had been seen. */

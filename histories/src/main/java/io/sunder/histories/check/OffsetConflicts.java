@@ -49,8 +49,10 @@ final class OffsetConflicts {
         int a = conflict.row();
         int b = conflict.otherRow();
         if (records.wasReadAt(a, conflict.offset()) && records.wasReadAt(b, conflict.offset())) {
+            int older = records.firstSeen(a) <= records.firstSeen(b) ? a : b;
             return key.allowances()
-                    .lossOfCommitted(Math.min(records.firstSeen(a), records.firstSeen(b)), conflict.event());
+                    .lossOfCommitted(records.firstSeen(older), conflict.event())
+                    .or(() -> key.allowances().lostDisks(older, conflict.offset(), conflict.event()));
         }
         int unread = records.wasReadAt(a, conflict.offset()) ? b : a;
         long shown = Math.max(told(a), told(b));

@@ -93,7 +93,9 @@ final class ReplicaRegressions {
 
     /** What allows a truncation. */
     static Optional<String> allowed(KeyCheck key, Truncation truncation) {
-        Optional<String> loss = key.allowances().lossOfCommitted(truncation.shownBy(), truncation.event());
+        Optional<String> loss = key.allowances()
+                .lossOfCommitted(truncation.shownBy(), truncation.event())
+                .or(() -> lostDisks(key, truncation));
         if (loss.isPresent() || truncation.replaced()) {
             return loss;
         }
@@ -101,6 +103,18 @@ final class ReplicaRegressions {
                 .tookDisk(truncation.replica(), truncation.shownBy(), truncation.event())
                 .map(fault -> "fault " + fault.id() + " (" + fault.kind()
                         + ") took it from the replica's disk, and the others have it");
+    }
+
+    /** Only if that holds for each of its records. */
+    private static Optional<String> lostDisks(KeyCheck key, Truncation truncation) {
+        Optional<String> clause = Optional.empty();
+        for (int i = 0; i < truncation.count() && (i == 0 || clause.isPresent()); i++) {
+            int row = key.records().rowOf(truncation.values().getLong(i));
+            clause = row == Records.NONE
+                    ? Optional.empty()
+                    : key.allowances().lostDisks(row, truncation.offsets().getLong(i), truncation.event());
+        }
+        return clause;
     }
 
     private static KeyFindings.AnomalyEvidence evidence(KeyFindings found, Truncation truncation, int first) {

@@ -77,6 +77,56 @@ class DiskLossesTest extends LossCases {
                         LOST));
     }
 
+    /** As when the others are paused: the controller fences one after the other, and nobody tells the observer. */
+    @TestFactory
+    Stream<DynamicTest> theIsrShrinksWhileNoBrokerAnswers() {
+        String one = "min-insync-replicas=1";
+        String wiped = lost("wipe", "f1", 3) + "@17s\n";
+        String empty = "observer: a -1 epoch=6 isr=\n@18s\n";
+        String leads = "observer: a 3 epoch=7 isr=3\n";
+        return Stream.of(
+                loss("the wiped one was the last, and leads", one, wiped + empty + leads, LEGAL),
+                loss("nobody saw the empty ISR either", one, wiped + leads, LEGAL),
+                loss(
+                        "it is left in the ISR, as before Kafka 4.1",
+                        one,
+                        wiped + "observer: a -1 epoch=5 isr=3\n" + leads,
+                        LEGAL),
+                loss(
+                        "a broker that wakes up tells old news first",
+                        one,
+                        wiped + "observer: a 3 epoch=5 isr=2,3\n" + empty + leads,
+                        LEGAL),
+                loss("another was still eligible", "min-insync-replicas=2", wiped + empty + leads, LOST),
+                loss("another was seen to be the last", one, wiped + ALONE + empty + leads, LOST),
+                loss("the same, before the disk went", one, ALONE + wiped + empty + leads, LOST),
+                loss("one that has its disk leads", one, wiped + empty + "observer: a 2 epoch=7 isr=2\n", LOST),
+                loss("it stayed in the ISR, and is elected", one, wiped + "observer: a 3 epoch=7 isr=2,3\n", LOST),
+                loss("it stayed until the other went", one, wiped + "observer: a 3 epoch=5 isr=3\n", LOST));
+    }
+
+    /** Broker 3 is out of the ISR. It shows its old log once more, and then follows the wiped leader. */
+    @TestFactory
+    Stream<DynamicTest> aReplicaHearsOfTheLossLate() {
+        String history = """
+                header min-insync-replicas=1
+                observer: a 2 epoch=4 isr=2
+                %s
+                5: replica 3 a start=0 hw=1 0=10
+                9: read a 0=10
+                1: send a 11 @ 0
+                5: replica 3 a start=0 hw=1 0=11
+                8: end a=1
+                7: assign-beginning a
+                7: read a 0=11
+                """;
+        String sent = "1: send a 10 @ 0\n";
+        String wiped = "@10s\n" + lost("wipe", "f1", 2) + "@20s\n";
+        return Stream.of(
+                drawn("of a record from before", "valid vanished-read/allowed*1 committed-truncation/allowed*1", history.formatted(sent + wiped)),
+                drawn("of one from afterwards", "invalid vanished-read/violation*1 committed-truncation/violation*1", history.formatted(wiped + sent)));
+    }
+
     @TestFactory
     Stream<DynamicTest> twoDisksOneAfterTheOther() {
         return Stream.of(
