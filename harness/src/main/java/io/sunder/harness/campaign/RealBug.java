@@ -14,9 +14,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A known bug of a released Kafka. Its scenario in the library names an affected version.
+ * A bug of a released Kafka. Its scenario in the library names an affected version.
  *
- * @param id in Kafka's tracker
+ * @param id in Kafka's tracker, or else the name of its scenario
  * @param unaffected a target without it; a client, where the scenario names one
  * @param anomalies a violation of any of these kinds shows it
  */
@@ -28,6 +28,7 @@ public record RealBug(String id, String unaffected, List<String> anomalies) {
             new RealBug("KAFKA-18991", "kafka:3.9.1", List.of("lost-write", "vanished-read", "committed-truncation")),
             new RealBug("KAFKA-17754", "kafka:4.4.0", WRONG_END),
             new RealBug("KAFKA-19012", "java:4.1.2", List.of("phantom")),
+            new RealBug("kafka-rebootstrap", "java:3.9.1", List.of("duplicate", "end-offset-regression")),
             // No release has a fix for these yet; the target broker has.
             new RealBug("KAFKA-15591", "target-broker", List.of("duplicate")),
             new RealBug("KAFKA-12207", "target-broker", List.of("duplicate")),
