@@ -5,8 +5,12 @@ import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import java.io.IOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -56,6 +60,36 @@ public final class NodeData {
                 }
             }
         }
+    }
+
+    /**
+     * Copies what {@link #condense} and a person need of nodes that still run: what they printed, and their logs in Kafka's format.
+     * What they delete meanwhile is left out.
+     *
+     * @param from a folder that has {@code nodes}
+     * @param run the folder that gets them
+     */
+    public static void copy(Path from, Path run) throws IOException {
+        Files.walkFileTree(from.resolve("nodes"), new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                if (file.getFileName().toString().matches("(server|\\d{20})\\.log|leader-epoch-checkpoint")) {
+                    Path copy = run.resolve(from.relativize(file));
+                    Files.createDirectories(copy.getParent());
+                    try {
+                        Files.copy(file, copy);
+                    } catch (NoSuchFileException e) {
+                        return visitFileFailed(file, e);
+                    }
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                return e instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, e);
+            }
+        });
     }
 
     /** A broker builds them again. Returns the bytes of what is left. */

@@ -60,6 +60,12 @@ public final class ServerLogs {
             this.folder = folder;
             this.nodes = nodes;
         }
+
+        /** Returns what brings them back to where they are now, so that the lines in between are read once more. */
+        public Runnable mark() {
+            Map<Node, Long> marked = Map.copyOf(read);
+            return () -> nodes.forEach(node -> read.put(node, marked.getOrDefault(node, 0L)));
+        }
     }
 
     private final Path run;

@@ -138,7 +138,7 @@ public final class Hunt {
         ExecutorService threads = Executors.newFixedThreadPool(settings.jobs());
         List<Future<Void>> jobs = IntStream.range(0, settings.jobs())
                 .mapToObj(job -> threads.<Void>submit(() -> {
-                    try (Hunter hunter = new Hunter(this, settings, runs, jvmOptions, job)) {
+                    try (Hunter hunter = new Hunter(this, settings, runs, jvmOptions)) {
                         hunter.work();
                         return null;
                     } catch (RuntimeException | IOException e) {
@@ -291,12 +291,14 @@ public final class Hunt {
     /** The episodes of all calls as a campaign's report, whose remarks say how thorough the hunt was. Writes JaCoCo's report. */
     public synchronized CampaignReport report(Map<String, String> words) throws IOException {
         List<String> account = new ArrayList<>();
+        // Not all that have a number: the last of each job may have got no further than its topic.
+        int played = results.last().size() + vacuous;
         account.add(String.format(
                 Locale.ROOT,
                 "%d episodes in %.1f min, %.1f a minute, not counting tries of findings; %d of them without a verdict, since their faults missed",
-                episodes,
+                played,
                 seconds() / 60,
-                60 * episodes / seconds(),
+                60 * played / seconds(),
                 vacuous));
         account.add(
                 corpus.words() + String.format(Locale.ROOT, "; the last new thing came after %.1f min", lastNew / 60));

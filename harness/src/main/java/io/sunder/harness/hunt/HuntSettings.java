@@ -58,7 +58,7 @@ public record HuntSettings(
                             new EpisodePlan(
                                             new EpisodeLoad(Clients.TRANSACTIONS, Set.of()),
                                             List.of(new Strike(0, 1_000, pattern, fault)))
-                                    .scenario("orders", target, cluster(true), seed);
+                                    .scenario("orders", target, cluster(), seed);
                         } catch (ScenarioException e) {
                             // The place in a scenario that the user never saw would not help.
                             String problem = String.valueOf(e.getMessage())
@@ -69,22 +69,17 @@ public record HuntSettings(
         }
     }
 
-    /**
-     * Three brokers in three racks that fail over within a second.
-     *
-     * @param patient whether a silent follower stays in the ISR longer than a silent broker keeps its session, as by Kafka's defaults;
-     *     else it is the other way round. Clusters take turns.
-     */
-    public ClusterSettings cluster(boolean patient) {
+    /** Three brokers in three racks that fail over within a second. Of each timeout, some faults are shorter and some longer. */
+    public ClusterSettings cluster() {
         Map<String, String> all = new TreeMap<>(Map.of(
                 "broker.session.timeout.ms",
                 "900",
                 "broker.heartbeat.interval.ms",
                 "100",
                 "replica.lag.time.max.ms",
-                patient ? "5000" : "500",
+                "1000",
                 "replica.socket.timeout.ms",
-                patient ? "5000" : "1000",
+                "2000",
                 "log.segment.delete.delay.ms",
                 "1000",
                 "replica.fetch.wait.max.ms",

@@ -54,17 +54,17 @@ final class Hunter implements AutoCloseable {
     private final OngoingRuns runs;
     private final List<String> jvmOptions;
     private @Nullable StandingCluster cluster;
-    private Optional<Scenario> last = Optional.empty();
-    private boolean patient;
+    private Optional<Episode> next = Optional.empty();
     private int played;
     private int topics;
 
-    Hunter(Hunt hunt, HuntSettings settings, OngoingRuns runs, List<String> jvmOptions, int job) {
+    private record Episode(int number, EpisodePlan plan, String topic) {}
+
+    Hunter(Hunt hunt, HuntSettings settings, OngoingRuns runs, List<String> jvmOptions) {
         this.hunt = hunt;
         this.settings = settings;
         this.runs = runs;
         this.jvmOptions = jvmOptions;
-        this.patient = job % 2 == 0;
     }
 
     /** Until the hunt is over. */
@@ -74,12 +74,12 @@ final class Hunter implements AutoCloseable {
         while (!hunt.isOver()) {
             if (played >= EPISODES_A_CLUSTER) {
                 close();
-                patient = !patient;
             }
-            int number = hunt.nextEpisode();
+            Episode episode = next.orElseGet(this::draw);
+            next = Optional.empty();
             RunDirectory directory = directory();
             try {
-                episode(number, directory);
+                episode(episode, directory);
                 errors = 0;
                 unfit = 0;
             } catch (ScenarioException e) { // the target lacks what this plan needs
@@ -95,7 +95,7 @@ final class Hunter implements AutoCloseable {
                     cluster.endInto(directory, Optional.empty());
                 }
                 close();
-                hunt.brokeOff(number, e, directory);
+                hunt.brokeOff(episode.number, e, directory);
                 if (++errors == MOST_ERRORS_IN_A_ROW) {
                     throw e;
                 }
@@ -107,12 +107,40 @@ final class Hunter implements AutoCloseable {
         return RunDirectory.create(settings.folder().resolve("runs"), Hunt.NAME, Instant.now());
     }
 
-    private void episode(int number, RunDirectory directory) throws InterruptedException, IOException {
+    private Episode draw() {
+        int number = hunt.nextEpisode();
+        return new Episode(number, hunt.plan(number), newTopic());
+    }
+
+    private String newTopic() {
+        return "orders" + ++topics;
+    }
+
+    private Scenario scenario(Episode episode) {
+        return episode.plan.scenario(episode.topic, settings.target(), settings.cluster(), episode.number);
+    }
+
+    /** While an episode is read and checked, the next one gets its topic. Its faults must wait: they would disturb the read. */
+    private void beginNext() {
+        if (hunt.isOver() || played >= EPISODES_A_CLUSTER) {
+            return;
+        }
+        next = Optional.of(draw());
+        try {
+            Objects.requireNonNull(cluster).prepare(scenario(next.get()));
+        } catch (ScenarioException e) {
+            // The target lacks what this plan needs, which is nothing against the episode that ends.
+            next = Optional.empty();
+        }
+    }
+
+    private void episode(Episode episode, RunDirectory directory) throws InterruptedException, IOException {
         long begun = System.nanoTime();
-        EpisodePlan plan = hunt.plan(number);
+        int number = episode.number;
+        EpisodePlan plan = episode.plan;
         CheckedHistory checked;
         try {
-            checked = play(plan, number, directory);
+            checked = play(episode, directory, this::beginNext);
         } catch (FailedStartException e) {
             neverReady(number, directory, begun);
             return;
@@ -127,15 +155,19 @@ final class Hunter implements AutoCloseable {
                 begun);
         Optional<String> symptom =
                 diagnosis.symptom().filter(found -> !runs.isStopped() || !found.equals(Diagnosis.NO_RECOVERY));
-        if (hunt.ended(result, symptom)) {
-            used.endInto(directory, Optional.of(checked));
-            close();
-            if (!settings.firstOnly() && !diagnosis.known() && hunt.first(result.key()) == number) {
-                lookInto(plan, result, directory);
-            }
-        } else {
+        boolean kept = hunt.ended(result, symptom);
+        boolean isNew = kept && !diagnosis.known() && hunt.first(result.key()) == number;
+        if (!kept) {
             directory.delete();
             replaceIfBroken(checked.verdict());
+        } else if (isNew || Diagnosis.isBroken(checked.verdict())) {
+            used.endInto(directory, Optional.of(checked));
+            close();
+        } else { // a new cluster for each episode of a frequent bug would take most of the hunt
+            used.copyInto(directory, checked);
+        }
+        if (isNew && !settings.firstOnly()) {
+            lookInto(plan, result, directory);
         }
     }
 
@@ -159,8 +191,9 @@ final class Hunter implements AutoCloseable {
         }
     }
 
-    private CheckedHistory play(EpisodePlan plan, long seed, RunDirectory directory) throws InterruptedException {
-        Scenario scenario = plan.scenario("orders" + ++topics, settings.target(), settings.cluster(patient), seed);
+    private CheckedHistory play(Episode episode, RunDirectory directory, Runnable whenHealed)
+            throws InterruptedException {
+        Scenario scenario = scenario(episode);
         if (cluster != null && !cluster.suits(scenario)) {
             close();
         }
@@ -178,16 +211,22 @@ final class Hunter implements AutoCloseable {
                     runs,
                     directory);
         }
-        if (last.isPresent()) {
-            cluster.forget(last.get());
-        }
-        last = Optional.of(scenario);
-        return cluster.play(scenario, directory, new UntilHealed());
+        return cluster.play(scenario, directory, new UntilHealed(whenHealed));
     }
 
     /** Ends the load a moment after the last fault. */
     private static final class UntilHealed implements Script {
+        private final Runnable whenHealed;
         private Optional<LiveRun> live = Optional.empty();
+
+        UntilHealed(Runnable whenHealed) {
+            this.whenHealed = whenHealed;
+        }
+
+        @Override
+        public void healed() {
+            whenHealed.run();
+        }
 
         @Override
         public boolean sendsWhileRecovering() {
@@ -227,7 +266,7 @@ final class Hunter implements AutoCloseable {
                                 fewer -> rate(new EpisodePlan(plan.load(), fewer), found, 1)
                                                 .hits()
                                         > 0,
-                                2 * EpisodePlan.MOST_STRIKES));
+                                2 * plan.strikes().size()));
         String words = again.tries() == 0
                 ? "the hunt ended before it was tried again"
                 : "on a fresh cluster it showed again in " + again;
@@ -244,11 +283,7 @@ final class Hunter implements AutoCloseable {
         RunDirectory.write(
                 directory.path().resolve(Hunt.SHRUNK),
                 "# " + found.message() + "\n# " + words + "\n"
-                        + ScenarioWriter.text(smallest.scenario(
-                                "orders",
-                                settings.target(),
-                                settings.cluster(patient),
-                                found.key().seed())));
+                        + ScenarioWriter.text(scenario(new Episode(number(found), smallest, "orders"))));
         hunt.lookedInto(found, words);
     }
 
@@ -259,7 +294,8 @@ final class Hunter implements AutoCloseable {
         for (int attempt = 0; attempt < TRIES && hits < enoughHits && !hunt.isOver(); attempt++) {
             RunDirectory directory = directory();
             try {
-                Verdict verdict = play(plan, found.key().seed(), directory).verdict();
+                Verdict verdict = play(new Episode(number(found), plan, newTopic()), directory, () -> {})
+                        .verdict();
                 if (!runs.isStopped()) {
                     tries++;
                     hits += shows(verdict, found) ? 1 : 0;
@@ -272,6 +308,10 @@ final class Hunter implements AutoCloseable {
             }
         }
         return new Proportion(hits, tries);
+    }
+
+    private static int number(CaseResult found) {
+        return Math.toIntExact(found.key().seed());
     }
 
     private static boolean shows(Verdict verdict, CaseResult found) {
@@ -287,7 +327,6 @@ final class Hunter implements AutoCloseable {
     public void close() {
         StandingCluster ending = cluster;
         cluster = null;
-        last = Optional.empty();
         played = 0;
         if (ending != null) {
             ending.close();

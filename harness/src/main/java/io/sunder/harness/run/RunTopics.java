@@ -104,7 +104,7 @@ final class RunTopics {
     }
 
     /**
-     * Makes those that are not given, and returns the ids of all by name. It never takes over a topic that is there.
+     * Makes those that are not given, and returns the ids of all by name. It never takes over a topic that another has made.
      *
      * @param shared whether others may create topics in this cluster, too
      */
@@ -114,7 +114,8 @@ final class RunTopics {
             String name = "the topic " + topic.name();
             boolean there =
                     !isUnknown(insist(name + " can't be described", broker -> describe(broker, topic.name(), false)));
-            if (there != topic.given()) {
+            boolean own = made.contains(topic.name());
+            if (!own && there != topic.given()) {
                 throw new RunException(
                         there
                                 ? "the cluster has " + name
@@ -122,7 +123,7 @@ final class RunTopics {
                                         + " or 'given: true' if the run may write to it"
                                 : name + " is 'given', but the cluster doesn't have it");
             }
-            if (!there) {
+            if (!own && !there) {
                 create(topic, shared);
             }
             ids.put(topic.name(), insist(name + " can't be described", broker -> {
@@ -156,6 +157,13 @@ final class RunTopics {
                     .data()
                     .topics()) {
                 unanswered.set(mayBeOurs || result.errorCode() == Errors.REQUEST_TIMED_OUT.code());
+                if (!shared && result.errorCode() == Errors.INVALID_REPLICA_ASSIGNMENT.code()) {
+                    // The brokers are ours and exist. But all may be fenced for a moment, as after their controller's
+                    // restart.
+                    throw new IOException(Errors.INVALID_REPLICA_ASSIGNMENT
+                            .exception(result.errorMessage())
+                            .getMessage());
+                }
                 if (!mayBeOurs || result.errorCode() != Errors.TOPIC_ALREADY_EXISTS.code()) {
                     require(result.errorCode(), result.errorMessage());
                 }

@@ -117,7 +117,7 @@ public final class ScenarioRun {
             RunClients.greet(scenario, directory, console, clock);
             try (TestBed bed = setUp(directory)) {
                 console.say("bootstrap " + bed.cluster().bootstrapServers());
-                experiment(bed, directory, script);
+                experiment(bed, new RunTopics(bed.brokers()), directory, script);
             } catch (FailedStartException e) {
                 e.record(settings, directory, console, clock);
             } catch (StoppedException e) {
@@ -156,8 +156,8 @@ public final class ScenarioRun {
         }
     }
 
-    /** Makes the topics, and opens the history: from then on all that happens is recorded. */
-    void experiment(TestBed bed, RunDirectory directory, Script script) throws InterruptedException {
+    /** Makes the topics that are not made yet, and opens the history: from then on all that happens is recorded. */
+    void experiment(TestBed bed, RunTopics topics, RunDirectory directory, Script script) throws InterruptedException {
         List<String> watched = Stream.concat(
                         scenario.topics().stream().map(TopicSpec::name),
                         scenario.workload().kind().coordinatorTopics().stream())
@@ -165,7 +165,6 @@ public final class ScenarioRun {
         Target target = bed.cluster().target();
         stop.changingForeignThings(target.running().isPresent()
                 || scenario.faults().stream().anyMatch(spec -> spec.fault() instanceof CommandFault));
-        RunTopics topics = new RunTopics(bed.brokers());
         try (ClusterAdmin admin = new ClusterAdmin(bed.brokers());
                 Observer observer = new Observer(bed.brokers(), target.whole(), watched, clock::nanoTime)) {
             HistoryHeader header = prepare(bed, admin, topics, observer, directory);
@@ -326,6 +325,7 @@ public final class ScenarioRun {
                 var struck = Stream.concat(bed.startFaults().struck().stream(), nemesis.struck().stream());
                 RunDirectory.write(directory.schedule(), schedule.text(struck.toList(), length));
             }
+            script.healed();
             end.readAll(scenario.limits().recovery());
             script.conclude().forEach(problem -> journal.note("client", List.of(problem)));
             if (stop.isAsked() && !cutShort) {

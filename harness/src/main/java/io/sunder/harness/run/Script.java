@@ -56,6 +56,9 @@ public interface Script {
     /** The run is over or was asked to stop; healing comes next. */
     default void ending(Duration elapsed) {}
 
+    /** All is healed, and the cluster is whole again or was waited for in vain; the final read comes next. Must not wait. */
+    default void healed() {}
+
     /** All is healed and read, and the history is still open. Returns why it proves less than it seems to. */
     default List<String> conclude() throws InterruptedException {
         return List.of();

@@ -1,6 +1,7 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
+import io.sunder.harness.evidence.NodeData;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
@@ -14,6 +15,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
 /** A cluster that stays up for one short run after another, each on topics of its own. For one thread. */
 public final class StandingCluster implements AutoCloseable {
@@ -22,7 +26,12 @@ public final class StandingCluster implements AutoCloseable {
     private final Interruption stop;
     private final RunDirectory home;
     private final TestBed bed;
+    private Optional<RunTopics> played = Optional.empty();
+    private Optional<Preparation> preparation = Optional.empty();
     private boolean ended;
+
+    /** @param rewind has the nodes' logs read again from before the topics were made: they tell who leads first */
+    private record Preparation(List<TopicSpec> wanted, Future<RunTopics> topics, Runnable rewind) {}
 
     /**
      * Starts it.
@@ -73,8 +82,22 @@ public final class StandingCluster implements AutoCloseable {
                 && had.and(RunSettings.faultSupport(scenario)).equals(had);
     }
 
+    /** Begins to make the topics of the scenario that is played next, and does not wait: the run before may still be read and checked. */
+    public void prepare(Scenario next) {
+        FutureTask<RunTopics> making = new FutureTask<>(() -> {
+            RunTopics topics = new RunTopics(bed.brokers());
+            topics.provide(next.topics(), false);
+            return topics;
+        });
+        preparation =
+                Optional.of(new Preparation(next.topics(), making, bed.logs().mark()));
+        Thread thread = new Thread(making, "next-topics");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
     /**
-     * Runs a scenario whose topics the cluster doesn't have, and checks its history.
+     * Deletes the topics of the run before, runs a scenario that has others, and checks its history.
      *
      * @param directory gets the scenario, the history and the log lines
      */
@@ -83,8 +106,9 @@ public final class StandingCluster implements AutoCloseable {
         RunDirectory.write(directory.scenario(), text);
         RunDirectory.RunLog log = new RunDirectory.RunLog(directory.log());
         try {
+            RunTopics topics = topicsFor(scenario);
             run(new RunSettings(scenario, text, settings.store(), settings.engine(), settings.readyTimeout()))
-                    .experiment(bed, directory, script);
+                    .experiment(bed, topics, directory, script);
             return HistoryCheck.examine(directory.history());
         } finally {
             directory.endLive();
@@ -92,11 +116,23 @@ public final class StandingCluster implements AutoCloseable {
         }
     }
 
-    /** Deletes the topics of a scenario that was played. */
-    public void forget(Scenario scenario) throws InterruptedException {
-        for (TopicSpec topic : scenario.topics()) {
-            new RunTopics(bed.brokers()).delete(topic.name());
+    private RunTopics topicsFor(Scenario scenario) throws InterruptedException {
+        Optional<Preparation> begun = preparation.filter(one -> one.wanted.equals(scenario.topics()));
+        preparation = Optional.empty();
+        RunTopics topics = new RunTopics(bed.brokers());
+        if (begun.isPresent()) {
+            begun.get().rewind.run();
+            try {
+                topics = begun.get().topics.get();
+            } catch (ExecutionException e) {
+                throw new RunException(String.valueOf(e.getCause().getMessage()), e.getCause());
+            }
         }
+        for (String topic : played.map(RunTopics::made).orElse(List.of())) {
+            topics.delete(topic);
+        }
+        played = Optional.of(topics);
+        return topics;
     }
 
     /** Ends the cluster, and gives its nodes' files to the last run, with verdict and page if that came so far. */
@@ -105,6 +141,12 @@ public final class StandingCluster implements AutoCloseable {
         moveNodes(directory);
         checked.ifPresentOrElse(
                 found -> report(directory, found), () -> run(settings).condense(directory, List.of()));
+    }
+
+    /** Gives the last run its verdict, its page and a copy of the nodes' logs; the cluster goes on. */
+    public void copyInto(RunDirectory directory, CheckedHistory checked) throws IOException {
+        NodeData.copy(home.path(), directory.path());
+        report(directory, checked);
     }
 
     private void moveNodes(RunDirectory directory) {
@@ -123,6 +165,7 @@ public final class StandingCluster implements AutoCloseable {
     private void end() {
         if (!ended) {
             ended = true;
+            preparation.ifPresent(one -> one.topics.cancel(true));
             try {
                 bed.close();
             } finally {

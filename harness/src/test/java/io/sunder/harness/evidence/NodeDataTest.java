@@ -116,6 +116,19 @@ class NodeDataTest {
     }
 
     @Test
+    void aCopyOfRunningNodesGivesTheSameDumpAndLeavesThemAsTheyAre(@TempDir Path other) throws IOException {
+        Files.writeString(run.resolve("nodes/broker-2/server.log"), "started");
+        NodeData.copy(run, other);
+        NodeData.condense(other, List.of(), true);
+
+        assertEquals("started", Files.readString(other.resolve("nodes/broker-2/server.log")));
+        assertEquals(3, NodeData.list(partition).size());
+        assertEquals(
+                condensed(true),
+                ReplicaDump.read(ReplicaDump.files(other).get("orders-0").get(2)));
+    }
+
+    @Test
     void damageIsToldAndTheRestIsRead() throws IOException {
         byte[] bytes = Files.readAllBytes(segment);
         bytes[501 * batch(0).sizeInBytes() - 2] ^= 1;
