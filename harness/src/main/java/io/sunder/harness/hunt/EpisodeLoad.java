@@ -18,36 +18,49 @@ import java.util.stream.Stream;
 record EpisodeLoad(Clients clients, Set<Variation> variations) {
     private static final int VARIED_ONE_IN = 3;
 
-    /** In paths of a scenario; {@code $T} is the topic. Each episode's group has a name of its own. */
+    /**
+     * In paths of a scenario; {@code $T} is the topic. Each episode's group has a name of its own. Clients don't rebootstrap: one that
+     * does believes a deposed leader (scenario {@code kafka-rebootstrap}), which every hunt would find, whatever the broker does.
+     */
     private static final String USUAL = """
             topic/min.insync.replicas: 2
             workload/producers: 2
             workload/consumers: 1
-            workload/in-flight: 100
-            workload/rate: 60
+            workload/in-flight: 200
             workload/record-size: 16
             producer/request.timeout.ms: 1000
             producer/reconnect.backoff.max.ms: 100
             producer/retry.backoff.max.ms: 100
+            producer/metadata.recovery.strategy: none
+            consumer/metadata.recovery.strategy: none
             consumer/reconnect.backoff.max.ms: 100
             consumer/retry.backoff.max.ms: 100""";
 
-    private static final String MEMBERS = "consumer/group.id: $T\nconsumer/heartbeat.interval.ms: 100\n";
+    /** Ten records a second for each partition. Long batches keep the requests few, which are what takes processor time. */
+    private static final String WIDE = "workload/rate: 240\nproducer/linger.ms: 50\n";
 
-    /** The workloads, and how often each is drawn. */
+    private static final String MEMBERS =
+            "workload/rate: 60\nconsumer/group.id: $T\nconsumer/heartbeat.interval.ms: 100\n";
+
+    /**
+     * The workloads, how often each is drawn, and on how many partitions. Each partition is an experiment of its own where it has elections
+     * of its own, and costs far less than an episode. But a group or a transaction waits for the slowest of its partitions.
+     */
     enum Clients {
-        LOG("log", 3, ""),
-        FOLLOWER_READS("follower-read", 2, "workload/consumers: 3"),
-        GROUP("group", 1, MEMBERS + "workload/consumers: 2\nworkload/stay: 3s"),
-        TRANSACTIONS("txn", 2, MEMBERS + "workload/transactors: 2\nworkload/sends: 3\nworkload/abort-percent: 30");
+        LOG("log", 3, 24, WIDE),
+        FOLLOWER_READS("follower-read", 2, 24, WIDE + "workload/consumers: 3"),
+        GROUP("group", 1, 6, MEMBERS + "workload/consumers: 2\nworkload/stay: 3s"),
+        TRANSACTIONS("txn", 2, 6, MEMBERS + "workload/transactors: 2\nworkload/sends: 3\nworkload/abort-percent: 30");
 
         private final String workload;
         private final int weight;
+        private final int partitions;
         private final String settings;
 
-        Clients(String workload, int weight, String settings) {
+        Clients(String workload, int weight, int partitions, String settings) {
             this.workload = workload;
             this.weight = weight;
+            this.partitions = partitions;
             this.settings = settings;
         }
 
@@ -64,7 +77,7 @@ record EpisodeLoad(Clients clients, Set<Variation> variations) {
     enum Variation {
         SMALL_ISR("topic/min.insync.replicas: 1"),
         SHORT_SEGMENTS("topic/segment.ms: 200"),
-        MANY_PRODUCERS("workload/producers: 6\nworkload/rate: 120"),
+        MANY_PRODUCERS("workload/producers: 6"),
         MIXED_ACKS("workload/producer-acks: [all, 1]", Clients.LOG, Clients.FOLLOWER_READS),
         SINGLE_RECORD_BATCHES("producer/batch.size: 1"),
         PATIENT_PRODUCERS("producer/request.timeout.ms: 4000"),
@@ -113,6 +126,10 @@ record EpisodeLoad(Clients clients, Set<Variation> variations) {
                 Stream.of(Variation.values())
                         .filter(one -> variations.contains(one) != (one == changed))
                         .collect(Collectors.toSet()));
+    }
+
+    int partitions() {
+        return clients.partitions;
     }
 
     /** As scenarios name it. */

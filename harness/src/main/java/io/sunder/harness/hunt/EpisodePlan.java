@@ -11,15 +11,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * What one episode does: a small load and one to four faults. Plans are drawn, and made of one another, by chance alone.
+ * What one episode does: a small load, one to four faults, and others in the background that last as long as it does. Plans are drawn,
+ * and made of one another, by chance alone.
  *
  * @param strikes by time
  */
 record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
-    static final int MOST_STRIKES = 4;
+    static final int MOST_STRIKES = 8;
+
+    /** Beside those in the background. */
+    private static final int MOST_DRAWN = 4;
 
     private static final int SHORTEST_MS = 100;
 
@@ -36,7 +39,7 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
     private static final String SCENARIO = """
             name: hunt
             topics:
-              - {name: $T, partitions: 6, replicas: [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]], config: {%s}}
+              - {name: $T, partitions: %d, replicas: [%s], config: {%s}}
             workload: {name: %s, %s, producer: {%s}, consumer: {%s}}
             time-limit: 18s
             recovery-limit: 45s
@@ -66,7 +69,9 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
         }
 
         private boolean goesWith(Strike other) {
-            return !(crashesBroker() && other.crashesBroker() && (takesData() || other.takesData()));
+            // As where two plans with the same background are spliced.
+            boolean repeated = atMs == other.atMs && pattern.equals(other.pattern);
+            return !repeated && !(crashesBroker() && other.crashesBroker() && (takesData() || other.takesData()));
         }
     }
 
@@ -88,12 +93,14 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
     static EpisodePlan draw(FaultPatterns patterns, RandomGenerator random) {
         EpisodeLoad load = EpisodeLoad.draw(random);
         int pace = random.nextInt(LONG_ONE_IN) == 0 ? SLOWER : 1;
-        int count = 1 + Math.max(random.nextInt(MOST_STRIKES), random.nextInt(MOST_STRIKES));
-        return new EpisodePlan(
-                load,
-                Stream.generate(() -> strike(load, pace, patterns, random))
-                        .limit(count)
-                        .toList());
+        List<Strike> strikes = new ArrayList<>();
+        for (String pattern : patterns.drawBackground(load.workload(), random)) {
+            strikes.add(new Strike(0, pace * END_MS / SLOWER, pattern, FaultPatterns.filled(pattern, random)));
+        }
+        for (int left = 1 + random.nextInt(MOST_DRAWN); left > 0; left--) {
+            strikes.add(strike(load, pace, patterns, random));
+        }
+        return new EpisodePlan(load, strikes);
     }
 
     private static Strike strike(EpisodeLoad load, int pace, FaultPatterns patterns, RandomGenerator random) {
@@ -162,6 +169,8 @@ record EpisodePlan(EpisodeLoad load, List<Strike> strikes) {
         Scenario forKafka = ScenarioFile.parse(
                         "episode",
                         SCENARIO.formatted(
+                                        load.partitions(),
+                                        FaultPatterns.placement(load.partitions()),
                                         load.settings("topic"),
                                         load.workload(),
                                         load.settings("workload"),

@@ -10,6 +10,8 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What an episode's faults are drawn from: the lines of {@code faults.txt}, which tells how they are written, and the user's own. */
@@ -17,14 +19,17 @@ final class FaultPatterns {
     /** So that about every fourth episode has the fault. */
     private static final int OWN_WEIGHT = 18;
 
-    private static final Pattern LINE = Pattern.compile("(?m)^(\\d+) ((?:txn |group )?)(.*)$");
+    private static final Pattern LINE = Pattern.compile("(?m)^(\\d+)(%?) ((?:[a-z,-]+ )?)(.*)$");
     private static final Pattern CHOICE = Pattern.compile("<([^<>]*)>");
     private static final List<String> ORDERS = List.of("123", "132", "213", "231", "312", "321");
 
-    /** @param workload empty if it suits all */
-    private record WeightedPattern(int weight, String workload, String text) {
-        boolean suits(String other) {
-            return workload.isEmpty() || workload.equals(other);
+    /**
+     * @param weight for a background fault, the percentage of episodes that have it
+     * @param workloads those that it suits, with commas between them; empty if it suits all
+     */
+    private record WeightedPattern(int weight, boolean background, String workloads, String text) {
+        boolean suits(String workload) {
+            return workloads.isEmpty() || List.of(workloads.split(",", -1)).contains(workload);
         }
     }
 
@@ -37,9 +42,10 @@ final class FaultPatterns {
                                     .results()
                                     .map(line -> new WeightedPattern(
                                             Integer.parseInt(line.group(1)),
-                                            line.group(2).strip(),
-                                            line.group(3))),
-                            own.stream().map(text -> new WeightedPattern(OWN_WEIGHT, "", text)))
+                                            !line.group(2).isEmpty(),
+                                            line.group(3).strip(),
+                                            line.group(4))),
+                            own.stream().map(text -> new WeightedPattern(OWN_WEIGHT, false, "", text)))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -54,10 +60,18 @@ final class FaultPatterns {
     String draw(String workload, RandomGenerator random) {
         return pick(
                 all.stream()
-                        .filter(one -> one.suits(workload))
+                        .filter(one -> !one.background && one.suits(workload))
                         .flatMap(one -> Collections.nCopies(one.weight, one.text).stream())
                         .toList(),
                 random);
+    }
+
+    /** Those that last through a whole episode; there may be none. */
+    List<String> drawBackground(String workload, RandomGenerator random) {
+        return all.stream()
+                .filter(one -> one.background && one.suits(workload) && random.nextInt(100) < one.weight)
+                .map(WeightedPattern::text)
+                .toList();
     }
 
     /** A fault as a scenario writes it, with {@code $T} for the topic. */
@@ -71,6 +85,15 @@ final class FaultPatterns {
                 .replace("$C", order.substring(2))
                 // Two of the partitions, so that operations on one partition meet.
                 .replace("$P", "$T-" + 3 * random.nextInt(2));
+    }
+
+    /** The replicas of so many partitions, as a scenario lists them: each order of the brokers in turn. */
+    static String placement(int partitions) {
+        return IntStream.range(0, partitions)
+                .mapToObj(partition -> List.of(
+                                ORDERS.get(partition % ORDERS.size()).split("", 3))
+                        .toString())
+                .collect(Collectors.joining(", "));
     }
 
     static <T> T pick(List<T> all, RandomGenerator random) {

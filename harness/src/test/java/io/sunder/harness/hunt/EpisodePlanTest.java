@@ -54,8 +54,8 @@ class EpisodePlanTest {
         EpisodePlan plan = EpisodePlan.draw(PATTERNS, random);
         for (int i = 0; i < 1_500; i++) {
             plan = EpisodePlan.draw(PATTERNS, random).mutated(plan, PATTERNS, random);
-            Scenario scenario = plan.scenario("t", "kafka", SETTINGS.cluster(true), i);
-            assertThat(scenario.faults()).hasSizeBetween(1, 4);
+            Scenario scenario = plan.scenario("t", "kafka", SETTINGS.cluster(), i);
+            assertThat(scenario.faults()).hasSizeBetween(1, EpisodePlan.MOST_STRIKES);
             List<String> crashes = scenario.faults().stream()
                     .map(FaultSpec::fault)
                     .filter(fault -> fault.word().matches("wipe|corrupt|lose-unflushed|kill")
@@ -71,6 +71,28 @@ class EpisodePlanTest {
     }
 
     @Test
+    void aBackgroundFaultIsInItsShareOfTheEpisodesAndOutlastsTheOthers() {
+        List<EpisodePlan> plans = Stream.generate(() -> EpisodePlan.draw(PATTERNS, random))
+                .filter(plan -> plan.load().clients() == Clients.LOG)
+                .limit(1_000)
+                .toList();
+        int shuffled = 0;
+        for (EpisodePlan plan : plans) {
+            for (Strike strike : plan.strikes()) {
+                if (strike.fault().startsWith("shuffle-leaders")) {
+                    shuffled++;
+                    assertThat(strike.atMs()).isZero();
+                    assertThat(plan.strikes()).allMatch(other -> other.atMs() + other.forMs() <= strike.forMs());
+                }
+            }
+            assertThat(plan.mutated(plan, PATTERNS, random).strikes())
+                    .filteredOn(strike -> strike.atMs() == 0 && strike.fault().contains("topic: $T, every"))
+                    .hasSizeLessThan(2);
+        }
+        assertThat(shuffled).isBetween(800, 900);
+    }
+
+    @Test
     void everyTwoVariationsMeetAndKafkasClientsTakeEveryLoad() {
         Set<List<Variation>> pairs = new HashSet<>();
         EpisodeLoad load = EpisodeLoad.draw(random);
@@ -79,7 +101,7 @@ class EpisodePlanTest {
             Set<Variation> all = load.variations();
             all.forEach(one -> all.forEach(other -> pairs.add(List.of(one, other))));
             Map<String, String> producer = new EpisodePlan(load, List.of(new Strike(0, 500, "", "kill: 1")))
-                    .scenario("t", "kafka", SETTINGS.cluster(true), i)
+                    .scenario("t", "kafka", SETTINGS.cluster(), i)
                     .workload()
                     .get(Workload.PRODUCER);
             Map<String, Object> properties = new HashMap<>(
@@ -108,7 +130,7 @@ class EpisodePlanTest {
         FaultPatterns patterns = new FaultPatterns(own);
         assertThat(Stream.generate(() -> EpisodePlan.draw(patterns, random))
                         .limit(50)
-                        .flatMap(plan -> plan.scenario("t", "kafka", SETTINGS.cluster(true), 1).faults().stream())
+                        .flatMap(plan -> plan.scenario("t", "kafka", SETTINGS.cluster(), 1).faults().stream())
                         .map(fault -> fault.fault().word()))
                 .contains("disk-full", "clock-skew", "upgrade", "kill");
     }
