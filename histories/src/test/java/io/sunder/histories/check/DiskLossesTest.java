@@ -123,8 +123,14 @@ class DiskLossesTest extends LossCases {
         String sent = "1: send a 10 @ 0\n";
         String wiped = "@10s\n" + lost("wipe", "f1", 2) + "@20s\n";
         return Stream.of(
-                drawn("of a record from before", "valid vanished-read/allowed*1 committed-truncation/allowed*1", history.formatted(sent + wiped)),
-                drawn("of one from afterwards", "invalid vanished-read/violation*1 committed-truncation/violation*1", history.formatted(wiped + sent)));
+                drawn(
+                        "of a record from before",
+                        "valid vanished-read/allowed*1 committed-truncation/allowed*1",
+                        history.formatted(sent + wiped)),
+                drawn(
+                        "of one from afterwards",
+                        "invalid vanished-read/violation*1 committed-truncation/violation*1",
+                        history.formatted(wiped + sent)));
     }
 
     @TestFactory
