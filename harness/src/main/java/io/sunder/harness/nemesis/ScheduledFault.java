@@ -44,6 +44,10 @@ final class ScheduledFault {
     private Duration began = Duration.ZERO;
     private @Nullable Duration ended;
     private @Nullable String witness;
+
+    /** Nobody sees a step before it is written down: else a fault that waits for it may stand before it in the history. */
+    private final Object telling = new Object();
+
     private @Nullable String missed;
     private @Nullable String unhealed;
     private volatile @Nullable String trigger;
@@ -262,7 +266,9 @@ final class ScheduledFault {
 
     /** The fault as it was up to now; empty if it never began. */
     Optional<StruckFault> struck() {
-        return snapshot;
+        synchronized (telling) {
+            return snapshot;
+        }
     }
 
     private void publish() {
@@ -296,7 +302,9 @@ final class ScheduledFault {
             value.put("optional", true);
         }
         value.putAll(more);
-        publish();
-        log.record(spec.fault().word(), value);
+        synchronized (telling) {
+            publish();
+            log.record(spec.fault().word(), value);
+        }
     }
 }
