@@ -143,14 +143,16 @@ final class Allowances {
     }
 
     /**
-     * What allows that a record is gone which a replica showed only after all who count had lost their disks: one that was out of the ISR,
-     * and had not heard of that yet, as after a pause.
+     * What allows that a record is gone which a replica still showed after the unclean election, or after all who count had lost their
+     * disks: it had not heard of that yet, as after a pause. So it counts when the record was sent.
+     *
+     * @param seen index of the event that showed the record
      */
-    Optional<String> lostDisks(int row, long offset, long shown) {
+    Optional<String> lossHeardOfLate(int row, long offset, long seen, long shown) {
         long invoked = key.records().invoked(row);
-        return invoked == Records.NONE
+        return invoked == Records.NONE || key.log().keeps(row, offset)
                 ? Optional.empty()
-                : lostDisks(key.name(), time -> outlived(offset, invoked, time), invoked, shown);
+                : lossOfCommitted(offset, invoked, seen, shown);
     }
 
     private Optional<String> lostDisks(String name, LongPredicate outlived, long invoked, long shown) {

@@ -48,6 +48,15 @@ final class CommittedLog {
         return kept.firstBeyond(offset);
     }
 
+    /** Whether the final read found a record at an offset, and nobody found it elsewhere or another one there. */
+    boolean keeps(int row, long offset) {
+        Records records = key.records();
+        return records.lastRead(row) >= finalReadAt
+                && records.offset(row) == offset
+                && !records.duplicated(row)
+                && !records.conflicting(row);
+    }
+
     /** Only records count that were read at one offset and nowhere else. */
     private void compute() {
         if (computed) {

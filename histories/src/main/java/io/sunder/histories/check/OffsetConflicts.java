@@ -52,7 +52,8 @@ final class OffsetConflicts {
             int older = records.firstSeen(a) <= records.firstSeen(b) ? a : b;
             return key.allowances()
                     .lossOfCommitted(records.firstSeen(older), conflict.event())
-                    .or(() -> key.allowances().lostDisks(older, conflict.offset(), conflict.event()));
+                    .or(() -> key.allowances()
+                            .lossHeardOfLate(older, conflict.offset(), records.firstSeen(older), conflict.event()));
         }
         int unread = records.wasReadAt(a, conflict.offset()) ? b : a;
         long shown = Math.max(told(a), told(b));

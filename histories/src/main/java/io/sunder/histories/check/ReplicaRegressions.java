@@ -7,8 +7,10 @@ import io.sunder.histories.check.ReplicaIndex.Truncation;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /** What must never go back in a replica's log, from one look at it to the next: its high watermark, what was committed, its epochs. */
 final class ReplicaRegressions {
@@ -21,17 +23,32 @@ final class ReplicaRegressions {
      */
     static KeyFindings highWatermarks(KeyCheck key) {
         KeyFindings found = new KeyFindings(key);
-        for (HighWatermarkDrop drop : key.index().replicas().highWatermarkDrops()) {
+        List<HighWatermarkDrop> drops = key.index().replicas().highWatermarkDrops();
+        if (drops.isEmpty()) {
+            return found;
+        }
+        RowsByOffset gone = new RowsByOffset(
+                key.records(), row -> key.explained().lost(row) && key.records().offset(row) != Event.UNKNOWN_OFFSET);
+        for (HighWatermarkDrop drop : drops) {
             if (!key.cluster().restarted(key.name(), drop.replica(), drop.previousEvent(), drop.event())) {
-                wentBack(found, drop);
+                wentBack(found, drop, gone);
             }
         }
         return found;
     }
 
-    private static void wentBack(KeyFindings found, HighWatermarkDrop drop) {
+    /** @param gone what the key has lost; a replica that hears of that late takes its high watermark back below it */
+    private static void wentBack(KeyFindings found, HighWatermarkDrop drop, RowsByOffset gone) {
         KeyCheck key = found.key();
-        Optional<String> clause = key.allowances().lossOfCommitted(drop.previousEvent(), drop.event());
+        Optional<String> clause = key.allowances()
+                .lossOfCommitted(drop.previousEvent(), drop.event())
+                .or(() -> IntStream.range(
+                                gone.firstAtOrBeyond(drop.highWatermark()), gone.firstAtOrBeyond(drop.previous()))
+                        .map(gone::row)
+                        .mapToObj(row -> key.allowances()
+                                .lossHeardOfLate(row, key.records().offset(row), drop.previousEvent(), drop.event()))
+                        .flatMap(Optional::stream)
+                        .findFirst());
         Optional<String> lag = key.cluster()
                 .leaderChange(key.name(), drop.previousEvent(), drop.event())
                 .map(change -> "a follower takes over a new leader's high watermark, which may lag: " + change);
@@ -95,7 +112,7 @@ final class ReplicaRegressions {
     static Optional<String> allowed(KeyCheck key, Truncation truncation) {
         Optional<String> loss = key.allowances()
                 .lossOfCommitted(truncation.shownBy(), truncation.event())
-                .or(() -> lostDisks(key, truncation));
+                .or(() -> heardOfLate(key, truncation));
         if (loss.isPresent() || truncation.replaced()) {
             return loss;
         }
@@ -106,13 +123,15 @@ final class ReplicaRegressions {
     }
 
     /** Only if that holds for each of its records. */
-    private static Optional<String> lostDisks(KeyCheck key, Truncation truncation) {
+    private static Optional<String> heardOfLate(KeyCheck key, Truncation truncation) {
         Optional<String> clause = Optional.empty();
         for (int i = 0; i < truncation.count() && (i == 0 || clause.isPresent()); i++) {
             int row = key.records().rowOf(truncation.values().getLong(i));
             clause = row == Records.NONE
                     ? Optional.empty()
-                    : key.allowances().lostDisks(row, truncation.offsets().getLong(i), truncation.event());
+                    : key.allowances()
+                            .lossHeardOfLate(
+                                    row, truncation.offsets().getLong(i), truncation.shownBy(), truncation.event());
         }
         return clause;
     }

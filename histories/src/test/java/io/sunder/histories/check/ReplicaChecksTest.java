@@ -143,6 +143,48 @@ class ReplicaChecksTest extends HistoryCases {
                 drawn("compaction changes nothing", truncated, COMPACT + SENT + before + changed + FINAL));
     }
 
+    /** Broker 2 has been deposed. It shows its old log once more, and then follows the new leader. */
+    @TestFactory
+    Stream<DynamicTest> aReplicaHearsOfAnUncleanElectionLate() {
+        String history = ISR + """
+                1: send a 10 @ 0
+                %s
+                5: replica 2 a start=0 hw=2 0=10 1=11
+                9: read a 0=10 1=11
+                1: send a 12 @ 1
+                5: replica 2 a start=0 hw=1 end=2 0=10 1=12
+                8: end a=2
+                7: assign-beginning a
+                7: read a 0=10 1=12
+                """;
+        String sent = "1: send a 11 @ 1\n";
+        String elected = "@10s\n" + UNCLEAN_ELECTION + "@20s\n";
+        String found = "vanished-read/X*1 high-watermark-regression/X*1 committed-truncation/X*1";
+        String invalid = "invalid " + found.replace("X", "violation");
+        return Stream.of(
+                drawn(
+                        "of a record from before",
+                        "valid " + found.replace("X", "allowed"),
+                        UNCLEAN + history.formatted(sent + elected)),
+                drawn(
+                        "it has only cut its log so far",
+                        "valid vanished-read/allowed*1 high-watermark-regression/allowed*1",
+                        UNCLEAN + history.formatted(sent + elected).replace("hw=1 end=2 0=10 1=12", "hw=1 0=10")),
+                drawn(
+                        "the record has outlived the election",
+                        "invalid high-watermark-regression/violation*1",
+                        UNCLEAN + ISR + SENT + elected
+                                + "5: replica 2 a start=0 hw=2 0=10 1=11\n5: replica 2 a start=0 hw=1 0=10" + FINAL),
+                drawn(
+                        "it has, and the replica changes it",
+                        "invalid committed-truncation/violation*1",
+                        UNCLEAN + ISR + SENT + elected
+                                + "5: replica 2 a start=0 hw=2 0=10 1=11\n5: replica 2 a start=0 hw=2 0=10 1=99"
+                                + FINAL),
+                drawn("of one from afterwards", invalid, UNCLEAN + history.formatted(elected + sent)),
+                drawn("where none is allowed", invalid, history.formatted(sent + elected)));
+    }
+
     @TestFactory
     Stream<DynamicTest> epochs() {
         String log = "5: replica %d a start=%d hw=2 epochs=%s 0=10 1=11\n";
