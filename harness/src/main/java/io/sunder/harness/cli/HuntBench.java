@@ -93,7 +93,8 @@ final class HuntBench implements Callable<Integer> {
             names = "--seeds",
             paramLabel = "SEEDS",
             defaultValue = "1..3",
-            description = "Medians are taken over these (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Medians are taken over these; once half have missed a bug, the others are left out (default: ${DEFAULT-VALUE}).")
     private Seeds seeds = new Seeds("1", List.of(1L));
 
     @Option(
@@ -131,8 +132,10 @@ final class HuntBench implements Callable<Integer> {
                 Map<Search, List<Optional<SearchCost>>> costs = new LinkedHashMap<>();
                 for (long seed : seeds.values()) {
                     for (Search search : searches) {
-                        costs.computeIfAbsent(search, none -> new ArrayList<>())
-                                .add(cost(planted, search, seed, end.runs()));
+                        List<Optional<SearchCost>> tries = costs.computeIfAbsent(search, none -> new ArrayList<>());
+                        if (planted.equals(NONE) || !isMissed(tries) || Files.exists(file(planted, search, seed))) {
+                            tries.add(cost(planted, search, seed, end.runs()));
+                        }
                         if (end.runs().isStopped()) {
                             return ExitCode.UNKNOWN;
                         }
@@ -149,6 +152,12 @@ final class HuntBench implements Callable<Integer> {
             System.out.println(row("of the defects", medians.values().stream().map(HuntBench::cell)));
         }
         return ExitCode.VALID;
+    }
+
+    /** Whether the median is a miss, whatever the other seeds would find. */
+    private boolean isMissed(List<Optional<SearchCost>> tries) {
+        return 2 * tries.stream().filter(Optional::isEmpty).count()
+                >= seeds.values().size();
     }
 
     private boolean isUsedUp(SearchCost cost) {
@@ -208,12 +217,17 @@ final class HuntBench implements Callable<Integer> {
                 tries.size());
     }
 
+    private Path file(String planted, Search search, long seed) {
+        return folder.resolve(planted + "-" + YamlValue.word(search) + "-seed" + seed + "-jobs" + jobs + "-"
+                        + budget.toSeconds() + "s")
+                .resolve("try.json");
+    }
+
     /** What a try took to its first violation, as its folder tells, or else as it is measured now; empty if it found none. */
     private Optional<SearchCost> cost(String planted, Search search, long seed, OngoingRuns runs)
             throws IOException, InterruptedException, ExecutionException {
-        Path own = folder.resolve(planted + "-" + YamlValue.word(search) + "-seed" + seed + "-jobs" + jobs + "-"
-                + budget.toSeconds() + "s");
-        Path file = own.resolve("try.json");
+        Path file = file(planted, search, seed);
+        Path own = file.resolveSibling("");
         Optional<EndedTry> before = JsonFile.read(file, EndedTry.class);
         if (before.isPresent()) {
             return before.get().found();

@@ -39,6 +39,17 @@ class HuntBenchTest {
                 .endsWith("none - - 1 of 3", "KIP-101 90 45 2 of 3", "KIP-279 - - 1 of 3", "of the defects - - 1 of 2");
     }
 
+    @Test
+    void leavesOutATryThatCannotChangeTheMedian() throws IOException, InterruptedException {
+        tried("KIP-101", MISSED, MISSED);
+
+        Ended ended = SunderProcess.run(
+                folder, Duration.ofMinutes(1), "bench", "hunt", "--only=KIP-101", "--searches=guided", "--folder=.");
+
+        assertThat(ended.output().replaceAll(" +", " ").lines()).contains("KIP-101 - - 0 of 2");
+        assertThat(folder.resolve("KIP-101-guided-seed3-jobs2-600s")).doesNotExist();
+    }
+
     private void tried(String defect, int... seconds) throws IOException {
         for (int seed = 1; seed <= seconds.length; seed++) {
             Duration processor = Duration.ofSeconds(seconds[seed - 1]);
