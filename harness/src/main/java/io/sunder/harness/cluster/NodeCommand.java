@@ -50,6 +50,9 @@ record NodeCommand(
             List<Path> jars = target.jars(cache, progress);
             List<Path> classPath = new ArrayList<>();
             classPath.add(NodeJar.in(cache));
+            if (jvmOptions.contains(InstrumentedJar.OPTION)) {
+                classPath.add(InstrumentedJar.in(cache, target, jars));
+            }
             classPath.addAll(jars);
             Optional<Path> archive = jvmOptions.contains(SHARING_OFF)
                     ? Optional.empty()

@@ -1,5 +1,6 @@
 package io.sunder.harness.hunt;
 
+import io.sunder.harness.cluster.InstrumentedJar;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.JvmTarget;
@@ -14,12 +15,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
-import org.jacoco.agent.AgentJar;
 import org.jacoco.core.analysis.Analyzer;
 import org.jacoco.core.analysis.CoverageBuilder;
 import org.jacoco.core.analysis.IBundleCoverage;
@@ -27,7 +25,6 @@ import org.jacoco.core.analysis.ICounter;
 import org.jacoco.core.data.ExecutionData;
 import org.jacoco.core.data.ExecutionDataStore;
 import org.jacoco.core.data.ExecutionDataWriter;
-import org.jacoco.core.runtime.WildcardMatcher;
 import org.jacoco.core.tools.ExecFileLoader;
 import org.jacoco.report.FileMultiReportOutput;
 import org.jacoco.report.IReportVisitor;
@@ -35,7 +32,7 @@ import org.jacoco.report.InputStreamSourceFileLocator;
 import org.jacoco.report.html.HTMLFormatter;
 import org.jspecify.annotations.Nullable;
 
-/** Which branches of a target's replication code have run, by JaCoCo's agent in every node. Thread-safe. */
+/** Which branches of a target's replication code have run, as nodes with the {@link InstrumentedJar} tell it. Thread-safe. */
 final class Coverage {
     static final String FILE = "coverage.exec";
 
@@ -50,16 +47,6 @@ final class Coverage {
         if (file.exists()) {
             load(file.toPath());
         }
-    }
-
-    /** What the nodes' JVMs need; puts the agent into a folder. */
-    List<String> jvmOptions(Path folder) throws IOException {
-        File agent = folder.resolve("jacoco-agent.jar").toAbsolutePath().toFile();
-        AgentJar.extractTo(agent);
-        return List.of(
-                "-javaagent:" + agent + "=output=none,sessionid=node,includes="
-                        + String.join(":", target.replicationClasses()),
-                "-Dsunder.node.coverage=true");
     }
 
     /** Takes what the nodes have told since the last call; returns whether any of it is new. */
@@ -125,16 +112,10 @@ final class Coverage {
     private IBundleCoverage analysed(ClusterProgress progress) throws IOException {
         CoverageBuilder builder = new CoverageBuilder();
         Analyzer analyzer = new Analyzer(all, builder);
-        WildcardMatcher wanted = new WildcardMatcher(String.join(":", target.replicationClasses()));
-        for (Path jar : target.jars(CacheDirectory.find(progress), progress)) {
-            try (ZipFile zip = new ZipFile(jar.toFile())) {
-                for (ZipEntry entry : Collections.list(zip.entries())) {
-                    if (entry.getName().endsWith(".class")
-                            && wanted.matches(entry.getName().replace('/', '.'))) {
-                        analyzer.analyzeClass(zip.getInputStream(entry), entry.getName());
-                    }
-                }
-            }
+        List<Path> jars = target.jars(CacheDirectory.find(progress), progress);
+        for (Map.Entry<String, byte[]> original :
+                InstrumentedJar.originals(target, jars).entrySet()) {
+            analyzer.analyzeClass(original.getValue(), original.getKey());
         }
         return builder.getBundle("Replication code of " + target);
     }

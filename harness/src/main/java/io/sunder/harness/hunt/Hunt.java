@@ -11,6 +11,7 @@ import io.sunder.harness.campaign.ResultFile;
 import io.sunder.harness.campaign.RunFolders;
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.cluster.DirectoryTree;
+import io.sunder.harness.cluster.InstrumentedJar;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.run.OngoingRuns;
@@ -134,7 +135,7 @@ public final class Hunt {
         DirectoryTree.delete(clusters);
         Files.createDirectories(clusters);
         save();
-        List<String> jvmOptions = coverage.isPresent() ? coverage.get().jvmOptions(clusters) : List.of();
+        List<String> jvmOptions = coverage.isPresent() ? List.of(InstrumentedJar.OPTION) : List.of();
         ExecutorService threads = Executors.newFixedThreadPool(settings.jobs());
         List<Future<Void>> jobs = IntStream.range(0, settings.jobs())
                 .mapToObj(job -> threads.<Void>submit(() -> {

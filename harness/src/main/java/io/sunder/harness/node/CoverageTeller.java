@@ -1,6 +1,7 @@
 package io.sunder.harness.node;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +25,16 @@ final class CoverageTeller {
         Path file = Path.of("coverage-" + ProcessHandle.current().pid() + ".exec");
         Path draft = Path.of("coverage.draft");
         try {
-            Object agent = Class.forName("org.jacoco.agent.rt.RT")
-                    .getMethod("getAgent")
-                    .invoke(null);
+            Method getAgent = Class.forName("org.jacoco.agent.rt.RT").getMethod("getAgent");
             Method data = Class.forName("org.jacoco.agent.rt.IAgent").getMethod("getExecutionData", boolean.class);
             while (true) {
                 Thread.sleep(EVERY_MS);
+                Object agent;
+                try {
+                    agent = getAgent.invoke(null);
+                } catch (InvocationTargetException e) { // the agent starts when the first instrumented class runs
+                    continue;
+                }
                 Files.move(
                         Files.write(draft, (byte[]) data.invoke(agent, false)), file, StandardCopyOption.ATOMIC_MOVE);
             }

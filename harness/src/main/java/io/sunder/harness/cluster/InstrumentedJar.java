@@ -1,0 +1,103 @@
+package io.sunder.harness.cluster;
+
+import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.target.JvmTarget;
+import io.sunder.harness.target.WholeFile;
+import io.sunder.histories.history.IoReason;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+import org.jacoco.agent.AgentJar;
+import org.jacoco.core.JaCoCo;
+import org.jacoco.core.instr.Instrumenter;
+import org.jacoco.core.runtime.OfflineInstrumentationAccessGenerator;
+import org.jacoco.core.runtime.WildcardMatcher;
+
+/**
+ * A target's replication classes with JaCoCo's probes, and the agent that they count in, as a jar that goes before the target's own. It is
+ * made once and kept in the cache directory. With {@code -javaagent} each start of a node would instrument them again, and would read
+ * every other class from its jar in spite of the {@link ClassDataArchive}.
+ */
+public final class InstrumentedJar {
+    /** The JVM option by which nodes get this jar, and write {@code coverage-PID.exec} into their folders. */
+    public static final String OPTION = "-Dsunder.node.coverage=true";
+
+    /** Without an id of its own the agent looks up the host's name. */
+    private static final String AGENT_SETTINGS = "output=none\nsessionid=node\n";
+
+    private InstrumentedJar() {}
+
+    /**
+     * The class files of {@link JvmTarget#replicationClasses} as they were compiled, by their paths in the jars.
+     *
+     * @param jars the target's, in class path order
+     */
+    public static Map<String, byte[]> originals(JvmTarget target, List<Path> jars) throws IOException {
+        WildcardMatcher wanted = new WildcardMatcher(String.join(":", target.replicationClasses()));
+        Map<String, byte[]> classes = new TreeMap<>();
+        for (Path jar : jars) {
+            try (ZipFile zip = new ZipFile(jar.toFile())) {
+                for (ZipEntry entry : Collections.list(zip.entries())) {
+                    if (entry.getName().endsWith(".class")
+                            && wanted.matches(entry.getName().replace('/', '.'))) {
+                        classes.putIfAbsent(
+                                entry.getName(), zip.getInputStream(entry).readAllBytes());
+                    }
+                }
+            }
+        }
+        return classes;
+    }
+
+    /** Never written twice: a class data archive accepts a jar only with the modification time that it was made with. */
+    static synchronized Path in(Path cacheDirectory, JvmTarget target, List<Path> jars) {
+        Path jar = cacheDirectory.resolve("instrumented-%s-%x.jar"
+                .formatted(
+                        ClassDataArchive.fingerprint(jars),
+                        List.of(JaCoCo.VERSION, target.replicationClasses()).hashCode()));
+        try {
+            if (!Files.exists(jar)) {
+                WholeFile.write(jar, content(originals(target, jars)));
+            }
+            return jar;
+        } catch (IOException e) {
+            throw new ClusterException(
+                    "the classes of " + target + " can't be instrumented for coverage in " + cacheDirectory + ": "
+                            + IoReason.of(e),
+                    e);
+        }
+    }
+
+    private static byte[] content(Map<String, byte[]> originals) throws IOException {
+        Instrumenter instrumenter = new Instrumenter(new OfflineInstrumentationAccessGenerator());
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream jar = new ZipOutputStream(bytes);
+                InputStream agentJar = AgentJar.getResourceAsStream();
+                ZipInputStream agent = new ZipInputStream(agentJar)) {
+            for (Map.Entry<String, byte[]> original : originals.entrySet()) {
+                jar.putNextEntry(new ZipEntry(original.getKey()));
+                jar.write(instrumenter.instrument(original.getValue(), original.getKey()));
+            }
+            for (ZipEntry entry = agent.getNextEntry(); entry != null; entry = agent.getNextEntry()) {
+                if (entry.getName().startsWith("org/")) {
+                    jar.putNextEntry(new ZipEntry(entry.getName()));
+                    agent.transferTo(jar);
+                }
+            }
+            jar.putNextEntry(new ZipEntry("jacoco-agent.properties"));
+            jar.write(AGENT_SETTINGS.getBytes(StandardCharsets.UTF_8));
+        }
+        return bytes.toByteArray();
+    }
+}
