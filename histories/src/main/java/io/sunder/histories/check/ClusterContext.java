@@ -23,6 +23,8 @@ final class ClusterContext {
     private static final long OBSERVER_LAG_NANOS = 1_000_000_000L;
     /** How long an election may be news to the one who lost it. */
     private static final long NEWS_NANOS = 1_000_000_000L;
+    /** How long a controller that is started again may take until it serves: its fault ends when its process is there. */
+    private static final long RESTART_NANOS = 30_000_000_000L;
     /** How long after its begin was told a kill may strike. */
     private static final long STRIKE_NANOS = 1_000_000_000L;
     /** How far around an event a fault is worth naming. */
@@ -78,7 +80,7 @@ final class ClusterContext {
             if (change.index() > from && change.time() <= latest) {
                 return Optional.of(new Succession(change, ""));
             }
-            Optional<String> unaware = change.index() <= from ? unaware(change, from) : Optional.empty();
+            Optional<String> unaware = change.index() <= from ? unaware(key, change, from) : Optional.empty();
             if (unaware.isPresent()) {
                 return unaware.map(why -> new Succession(change, why));
             }
@@ -122,7 +124,8 @@ final class ClusterContext {
         long latest = timeline.time(answered) + GRACE_NANOS;
         for (LeaderChange change : elections.of(key)) {
             boolean before = timeline.time(acked) >= change.time() - OBSERVER_LAG_NANOS;
-            Optional<String> unaware = before && change.time() <= latest ? unaware(change, asked) : Optional.empty();
+            Optional<String> unaware =
+                    before && change.time() <= latest ? unaware(key, change, asked) : Optional.empty();
             if (unaware.isPresent()) {
                 return unaware.map(why -> new Succession(change, why));
             }
@@ -131,12 +134,11 @@ final class ClusterContext {
     }
 
     /**
-     * Why an old leader may not have known at an event that another led: the news take a moment; a fault that parted it from the controllers or
-     * stilled it, active when the leader changed and (but for a grace period) still at the event; or its own shutdown,
+     * Why an old leader may not have known at an event that another led: the news take a moment; faults kept them from it; or its own shutdown,
      * in which it is deposed first and serves on for a while. A leader that was dead after the change and before the
      * event answers nobody.
      */
-    private Optional<String> unaware(LeaderChange change, long index) {
+    private Optional<String> unaware(String key, LeaderChange change, long index) {
         long time = timeline.time(index);
         int old = change.from();
         if (struck.stream().anyMatch(fault -> ended(fault, change, time))) {
@@ -146,16 +148,52 @@ final class ClusterContext {
         if (change.time() - time <= OBSERVER_LAG_NANOS && time - change.time() <= NEWS_NANOS) {
             return Optional.of(", a moment before");
         }
+        return keptInTheDark(key, change, time)
+                .map(fault -> ", and fault " + fault.id() + " kept the old leader from hearing of it")
+                .or(() -> struck.stream()
+                        .filter(fault -> active(fault, change.time()) && active(fault, time))
+                        .filter(fault ->
+                                fault.effects().on(old, Effect.SHUTS_DOWN) && time <= change.time() + GRACE_NANOS)
+                        .findFirst()
+                        .map(fault -> ", and the old leader was shutting down (fault " + fault.id() + ")"));
+    }
+
+    /**
+     * The last of the faults that, one after the other from an election until a time, parted the old leader from the controllers, stilled
+     * it, or took a controller away before that could tell it. Only the first can be an excuse once it was seen in sync again.
+     */
+    private Optional<RecordedFault> keptInTheDark(String key, LeaderChange change, long time) {
+        long until = change.time() + NEWS_NANOS;
         for (RecordedFault fault : struck) {
-            boolean on = active(fault, change.time()) && active(fault, time);
-            if (on && fault.effects().on(old, Effect.DEAFENS, Effect.STILLS)) {
-                return Optional.of(", and fault " + fault.id() + " kept the old leader from hearing of it");
+            if (fault.beginTime() > Math.min(until, time + OBSERVER_LAG_NANOS)) {
+                break;
             }
-            if (on && fault.effects().on(old, Effect.SHUTS_DOWN) && time <= change.time() + GRACE_NANOS) {
-                return Optional.of(", and the old leader was shutting down (fault " + fault.id() + ")");
+            boolean deaf = fault.effects().on(change.from(), Effect.DEAFENS, Effect.STILLS);
+            if (deaf && active(fault, change.time()) && active(fault, time)) {
+                return Optional.of(fault);
+            }
+            boolean untold = fault.beginTime() >= change.time() - OBSERVER_LAG_NANOS && takesController(fault);
+            if (deaf || untold) {
+                long after =
+                        untold && fault.effects().any(Effect.ENDS, Effect.SHUTS_DOWN) ? RESTART_NANOS : GRACE_NANOS;
+                until = Math.max(
+                        until, fault.endTime().isPresent() ? fault.endTime().getAsLong() + after : Long.MAX_VALUE);
+                if (time <= until
+                        && time > change.time() + NEWS_NANOS
+                        && time
+                                < elections
+                                        .refilled(key, change.from(), change.time())
+                                        .orElse(Long.MAX_VALUE)) {
+                    return Optional.of(fault);
+                }
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean takesController(RecordedFault fault) {
+        return fault.effects().any(Effect.ENDS, Effect.SHUTS_DOWN, Effect.STILLS)
+                && fault.targets().stream().anyMatch(target -> target.startsWith("controller-"));
     }
 
     private static boolean active(RecordedFault fault, long time) {

@@ -51,6 +51,53 @@ class ExcusesTest extends HistoryCases {
                 deposed("it was dead", "kill", "2", "", STALE));
     }
 
+    /** Leader 2 is cut off when it is deposed at 12 s, until 20 s. A second fault lasts until 31 s, and then somebody asks. */
+    private DynamicTest twoFaults(String claim, String begin, String fault, String beforeQuestion, String expected) {
+        return drawn(claim, expected, """
+                observer: a 2 epoch=4 isr=2,3
+                1: send a 10 @ 0
+                @11s
+                nemesis: isolate f1 begin 101>2
+                nemesis: isolate f1 witness seen
+                @12s
+                observer: a 3 epoch=5 isr=3
+                @14s
+                1: send a 11 @ 1
+                @20s
+                nemesis: isolate f1 end 101>2
+                %1$s
+                nemesis: %2$s f2 begin %3$s
+                nemesis: %2$s f2 witness seen
+                @31s
+                nemesis: %2$s f2 end %3$s
+                %4$s
+                5: end a=1
+                @90s
+                4: assign-beginning a
+                4: read a 0=10 1=11
+                """.formatted(
+                        begin, fault.split(" ", -1)[0], fault.split(" ", -1)[1], beforeQuestion));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> faultsThatKeepTheNewsFromItOneAfterTheOther() {
+        String killed = "kill controller-101";
+        return Stream.of(
+                twoFaults("it is paused next", "", "pause 2", "", ALLOWED),
+                twoFaults("the controller is paused next", "", "pause controller-101", "", ALLOWED),
+                twoFaults("and has long gone on", "", "pause controller-101", "@40s", STALE),
+                twoFaults("the controller still starts", "", killed, "@40s", ALLOWED),
+                twoFaults("it has long started", "", killed, "@70s", STALE),
+                twoFaults(
+                        "the old leader is in sync again",
+                        "",
+                        killed,
+                        "@35s\nobserver: a 3 epoch=5 isr=2,3\n@40s",
+                        STALE),
+                twoFaults("there was time for the news in between", "@30s", killed, "", STALE),
+                twoFaults("another broker is killed", "", "kill broker-1", "", STALE));
+    }
+
     @TestFactory
     Stream<DynamicTest> anElectionThatTheObserverSeesAfterTheQuestion() {
         String seenAt = """
