@@ -41,6 +41,7 @@ final class ClusterContext {
     private final List<RecordedFault> struck;
 
     private final ObservedLeaders elections;
+    private final ReplicaTimeline replicas;
     private final Copies copies;
     private final List<String> recoveryProblems;
 
@@ -49,6 +50,7 @@ final class ClusterContext {
         this.faults = history.faults().all();
         this.struck = faults.stream().filter(RecordedFault::struck).toList();
         this.elections = history.leaders();
+        this.replicas = history.replicas();
         this.copies = new Copies(struck, elections);
         this.recoveryProblems = history.faults().recoveryProblems();
     }
@@ -160,7 +162,7 @@ final class ClusterContext {
 
     /**
      * The last of the faults that, one after the other from an election until a time, parted the old leader from the controllers, stilled
-     * it, or took a controller away before that could tell it. Only the first can be an excuse once it was seen in sync again.
+     * it, or took a controller away before that could tell it. Only the first can be an excuse once it shows that it has heard.
      */
     private Optional<RecordedFault> keptInTheDark(String key, LeaderChange change, long time) {
         long until = change.time() + NEWS_NANOS;
@@ -178,17 +180,22 @@ final class ClusterContext {
                         untold && fault.effects().any(Effect.ENDS, Effect.SHUTS_DOWN) ? RESTART_NANOS : GRACE_NANOS;
                 until = Math.max(
                         until, fault.endTime().isPresent() ? fault.endTime().getAsLong() + after : Long.MAX_VALUE);
-                if (time <= until
-                        && time > change.time() + NEWS_NANOS
-                        && time
-                                < elections
-                                        .refilled(key, change.from(), change.time())
-                                        .orElse(Long.MAX_VALUE)) {
+                if (time <= until && time > change.time() + NEWS_NANOS && !hadHeard(key, change, time)) {
                     return Optional.of(fault);
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether by a time the old leader had told that it follows, or was seen in sync again. */
+    private boolean hadHeard(String key, LeaderChange change, long time) {
+        boolean follows = replicas.roles(key).stream()
+                .filter(role -> role.broker() == change.from() && role.time() <= time)
+                .reduce((before, next) -> next)
+                .filter(last -> !last.leads())
+                .isPresent();
+        return follows || elections.refilled(key, change.from(), change.time()).orElse(Long.MAX_VALUE) <= time;
     }
 
     private static boolean takesController(RecordedFault fault) {

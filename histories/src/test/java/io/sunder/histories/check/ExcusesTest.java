@@ -94,6 +94,8 @@ class ExcusesTest extends HistoryCases {
                         killed,
                         "@35s\nobserver: a 3 epoch=5 isr=2,3\n@40s",
                         STALE),
+                twoFaults("it has told that it follows", "", killed, "observer: a 2 follower\n@40s", STALE),
+                twoFaults("another has", "", killed, "observer: a 1 follower\n@40s", ALLOWED),
                 twoFaults("there was time for the news in between", "@30s", killed, "", STALE),
                 twoFaults("another broker is killed", "", "kill broker-1", "", STALE));
     }

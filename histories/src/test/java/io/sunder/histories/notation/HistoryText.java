@@ -45,6 +45,7 @@ import java.util.stream.Collectors;
  * nemesis: kill f1 begin 1 ?               of a fault that the run can do without
  * nemesis: recovery recovery note x; y     a note with problems
  * observer: a 2 epoch=5 isr=2,3            leader, epoch and ISR of key a
+ * observer: a 2 follower                   the role that a broker takes, as it tells itself
  * @12.4s                                   the clock; otherwise every event takes a millisecond
  * # anything                               a comment
  * </pre>
@@ -380,6 +381,16 @@ public final class HistoryText {
     }
 
     private void observer(String key, String rest) {
+        String[] role = rest.split(" (?=leader$|follower$)", -1);
+        if (role.length == 2) {
+            row(
+                    "\"observer\"",
+                    "info",
+                    "replica",
+                    "{\"%s\":{\"replica\":%s,\"role\":\"%s\"}}".formatted(key, role[0], role[1]),
+                    "");
+            return;
+        }
         String[] parts = rest.split(" +", -1);
         StringBuilder row = new StringBuilder("{\"" + key + "\":{\"leader\":" + parts[0]);
         for (int i = 1; i < parts.length; i++) {
