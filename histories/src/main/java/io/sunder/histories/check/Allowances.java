@@ -17,6 +17,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ final class Allowances {
     private final Contract contract;
     private final ClusterContext cluster;
     private @Nullable Map<Long, NavigableSet<Integer>> givenUp;
+    private @Nullable RowsByOffset lost;
 
     Allowances(KeyCheck key) {
         this.key = key;
@@ -153,6 +155,32 @@ final class Allowances {
         return invoked == Records.NONE || key.log().keeps(row, offset)
                 ? Optional.empty()
                 : lossOfCommitted(offset, invoked, seen, shown);
+    }
+
+    /**
+     * What allows that a position goes back between two events: the log did, or a replica that heard late of it had shown a record
+     * between the two offsets that is lost.
+     *
+     * @param from the position at the event {@code seen}: the offset behind the last record
+     * @param to the one at the event {@code shown}
+     */
+    Optional<String> stepBack(long from, long seen, long to, long shown) {
+        return lossOfCommitted(seen, shown)
+                .or(() -> IntStream.range(lost().firstAtOrBeyond(to), lost().firstAtOrBeyond(from))
+                        .map(lost()::row)
+                        .mapToObj(row -> lossHeardOfLate(row, key.records().offset(row), seen, shown))
+                        .flatMap(Optional::stream)
+                        .findFirst());
+    }
+
+    /** The checkers that find losses run before those that ask. */
+    private RowsByOffset lost() {
+        if (lost == null) {
+            lost = new RowsByOffset(
+                    key.records(),
+                    row -> key.explained().lost(row) && key.records().offset(row) != Event.UNKNOWN_OFFSET);
+        }
+        return lost;
     }
 
     private Optional<String> lostDisks(String name, LongPredicate outlived, long invoked, long shown) {

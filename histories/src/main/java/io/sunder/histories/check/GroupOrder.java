@@ -110,7 +110,7 @@ final class GroupOrder {
         }
         found.judged(
                 AnomalyKind.NONMONOTONIC_POLL,
-                key.allowances().lossOfCommitted(move.fromEvent(), move.event()),
+                key.allowances().stepBack(move.from(), move.fromEvent(), move.to(), move.event()),
                 () -> backwards(move, row));
     }
 

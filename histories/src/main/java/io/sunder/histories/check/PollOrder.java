@@ -120,7 +120,7 @@ final class PollOrder {
         }
         found.judged(
                 AnomalyKind.NONMONOTONIC_POLL,
-                key.allowances().lossOfCommitted(step.previousEvent(), step.event()),
+                key.allowances().stepBack(step.previousOffset() + 1, step.previousEvent(), step.offset(), step.event()),
                 () -> wentBack(step, " (" + key.at(step.previousEvent()) + ")", ""));
     }
 

@@ -7,10 +7,8 @@ import io.sunder.histories.check.ReplicaIndex.Truncation;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.IntStream;
 
 /** What must never go back in a replica's log, from one look at it to the next: its high watermark, what was committed, its epochs. */
 final class ReplicaRegressions {
@@ -23,32 +21,18 @@ final class ReplicaRegressions {
      */
     static KeyFindings highWatermarks(KeyCheck key) {
         KeyFindings found = new KeyFindings(key);
-        List<HighWatermarkDrop> drops = key.index().replicas().highWatermarkDrops();
-        if (drops.isEmpty()) {
-            return found;
-        }
-        RowsByOffset gone = new RowsByOffset(
-                key.records(), row -> key.explained().lost(row) && key.records().offset(row) != Event.UNKNOWN_OFFSET);
-        for (HighWatermarkDrop drop : drops) {
+        for (HighWatermarkDrop drop : key.index().replicas().highWatermarkDrops()) {
             if (!key.cluster().restarted(key.name(), drop.replica(), drop.previousEvent(), drop.event())) {
-                wentBack(found, drop, gone);
+                wentBack(found, drop);
             }
         }
         return found;
     }
 
-    /** @param gone what the key has lost; a replica that hears of that late takes its high watermark back below it */
-    private static void wentBack(KeyFindings found, HighWatermarkDrop drop, RowsByOffset gone) {
+    private static void wentBack(KeyFindings found, HighWatermarkDrop drop) {
         KeyCheck key = found.key();
-        Optional<String> clause = key.allowances()
-                .lossOfCommitted(drop.previousEvent(), drop.event())
-                .or(() -> IntStream.range(
-                                gone.firstAtOrBeyond(drop.highWatermark()), gone.firstAtOrBeyond(drop.previous()))
-                        .map(gone::row)
-                        .mapToObj(row -> key.allowances()
-                                .lossHeardOfLate(row, key.records().offset(row), drop.previousEvent(), drop.event()))
-                        .flatMap(Optional::stream)
-                        .findFirst());
+        Optional<String> clause =
+                key.allowances().stepBack(drop.previous(), drop.previousEvent(), drop.highWatermark(), drop.event());
         Optional<String> lag = key.cluster()
                 .leaderChange(key.name(), drop.previousEvent(), drop.event())
                 .map(change -> "a follower takes over a new leader's high watermark, which may lag: " + change);

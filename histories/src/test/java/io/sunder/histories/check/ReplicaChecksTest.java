@@ -185,6 +185,36 @@ class ReplicaChecksTest extends HistoryCases {
                 drawn("where none is allowed", invalid, history.formatted(sent + elected)));
     }
 
+    /** A consumer reads from that broker. The new leader's log is shorter than its position, so it begins again. */
+    @TestFactory
+    Stream<DynamicTest> aConsumerReadsFromAReplicaThatHearsOfItLate() {
+        String history = ISR + """
+                1: send a 10 @ 0
+                %s
+                9: read a 0=10 1=11
+                9: read a 0=10
+                %s
+                """;
+        String sent = "1: send a 11 @ 1\n";
+        String elected = "@10s\n" + UNCLEAN_ELECTION + "@20s\n";
+        String lost = "8: end a=1\n7: assign-beginning a\n7: read a 0=10";
+        String found = "vanished-read/X*1 nonmonotonic-poll/X*1";
+        String allowed = "valid " + found.replace("X", "allowed");
+        String invalid = "invalid " + found.replace("X", "violation");
+        return Stream.of(
+                drawn("a record from before", allowed, UNCLEAN + history.formatted(sent + elected, lost)),
+                drawn(
+                        "as a member of a group",
+                        allowed,
+                        UNCLEAN + history.formatted(sent + elected + "9: subscribe t\n", lost)),
+                drawn(
+                        "the record has outlived the election",
+                        "invalid nonmonotonic-poll/violation*1",
+                        UNCLEAN + history.formatted(sent + elected, FINAL)),
+                drawn("one from afterwards", invalid, UNCLEAN + history.formatted(elected + sent, lost)),
+                drawn("where none is allowed", invalid, history.formatted(sent + elected, lost)));
+    }
+
     @TestFactory
     Stream<DynamicTest> epochs() {
         String log = "5: replica %d a start=%d hw=2 epochs=%s 0=10 1=11\n";
