@@ -3,6 +3,7 @@ package io.sunder.harness.evidence;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -11,10 +12,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,8 +46,7 @@ public final class NodeData {
     public static void condense(Path run, List<Findings> findings, boolean keep) throws IOException {
         for (Path node : list(run.resolve("nodes"))) {
             long room = keep ? Long.MAX_VALUE : SMALL;
-            // By name the internal topics come early, of which a dump tells the least.
-            for (Path partition : list(new NodeFiles(node).data())) {
+            for (Path partition : byNeed(list(new NodeFiles(node).data()), findings)) {
                 // What is in another format than Kafka's stays as it is.
                 if (list(partition).stream()
                         .anyMatch(file -> file.getFileName().toString().matches("\\d{20}\\.\\w*(log|index).*"))) {
@@ -62,15 +65,33 @@ public final class NodeData {
         }
     }
 
+    /** Those with a violation first. By name the internal topics come next, of which a dump tells the least. */
+    private static List<Path> byNeed(List<Path> partitions, List<Findings> findings) {
+        Set<String> violated = findings.stream()
+                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                .flatMap(found -> found.extents().stream())
+                .map(Extent::key)
+                .collect(Collectors.toSet());
+        return partitions.stream()
+                .sorted(Comparator.comparing(
+                        partition -> !violated.contains(partition.getFileName().toString())))
+                .toList();
+    }
+
     /**
      * Copies what {@link #condense} and a person need of nodes that still run: what they printed, and their logs in Kafka's format.
-     * What they delete meanwhile is left out.
+     * What they delete meanwhile, or have renamed in order to delete it, is left out.
      *
      * @param from a folder that has {@code nodes}
      * @param run the folder that gets them
      */
     public static void copy(Path from, Path run) throws IOException {
         Files.walkFileTree(from.resolve("nodes"), new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                return folder.toString().endsWith("-delete") ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            }
+
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 if (file.getFileName().toString().matches("(server|\\d{20})\\.log|leader-epoch-checkpoint")) {

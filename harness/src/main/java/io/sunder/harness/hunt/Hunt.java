@@ -57,7 +57,7 @@ public final class Hunt {
     static final String STATE = "hunt.json";
     private static final int MOST_KEPT_ERRORS = 5;
 
-    /** Two bugs can have one symptom, which only their evidence tells apart. An episode of Kafka takes about 7 MB. */
+    /** Two bugs can have one symptom, which only their evidence tells apart. An episode of Kafka takes 7 to 35 MB, mostly what its nodes have printed. */
     private static final int MOST_KEPT_OF_A_SYMPTOM = 50;
 
     /**

@@ -110,6 +110,16 @@ class NodeDataTest {
     }
 
     @Test
+    void aPartitionWithAViolationKeepsItsLogBeforeOthers() throws IOException {
+        Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), 200_000));
+        Path other = Files.createDirectories(partition.resolveSibling("__consumer_offsets-0"));
+        Files.copy(segment, other.resolve(segment.getFileName()));
+        condensed(false);
+
+        assertEquals(List.of(partition), NodeData.list(run.resolve("nodes/broker-2/data")));
+    }
+
+    @Test
     void whoAsksKeepsAllButTheIndexes() throws IOException {
         assertEquals(BATCHES, condensed(true).batches().size());
         assertEquals(List.of(segment, partition.resolve("leader-epoch-checkpoint")), NodeData.list(partition));
@@ -118,10 +128,13 @@ class NodeDataTest {
     @Test
     void aCopyOfRunningNodesGivesTheSameDumpAndLeavesThemAsTheyAre(@TempDir Path other) throws IOException {
         Files.writeString(run.resolve("nodes/broker-2/server.log"), "started");
+        Path deleted = Files.createDirectories(partition.resolveSibling("old-0.e197e8a5-delete"));
+        Files.copy(segment, deleted.resolve(segment.getFileName()));
         NodeData.copy(run, other);
         NodeData.condense(other, List.of(), true);
 
         assertEquals("started", Files.readString(other.resolve("nodes/broker-2/server.log")));
+        assertEquals(1, NodeData.list(other.resolve("nodes/broker-2/data")).size());
         assertEquals(3, NodeData.list(partition).size());
         assertEquals(
                 condensed(true),
