@@ -22,14 +22,16 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record RealBug(String id, String unaffected, List<String> anomalies) {
     private static final List<String> WRONG_END = List.of("G1a", "precommitted-read", "lost-write", "torn-txn");
+    private static final List<String> LOSS = List.of("lost-write", "vanished-read", "committed-truncation");
 
     public static final List<RealBug> ALL = List.of(
             new RealBug("KAFKA-20734", "kafka:4.2.1", WRONG_END),
-            new RealBug("KAFKA-18991", "kafka:3.9.1", List.of("lost-write", "vanished-read", "committed-truncation")),
+            new RealBug("KAFKA-18991", "kafka:3.9.1", LOSS),
             new RealBug("KAFKA-17754", "kafka:4.4.0", WRONG_END),
             new RealBug("KAFKA-19012", "java:4.1.2", List.of("phantom")),
             new RealBug("kafka-rebootstrap", "java:3.9.1", List.of("duplicate", "end-offset-regression")),
             // No release has a fix for these yet; the target broker has.
+            new RealBug("kafka-missed-epoch", "target-broker", LOSS),
             new RealBug("KAFKA-15591", "target-broker", List.of("duplicate")),
             new RealBug("KAFKA-12207", "target-broker", List.of("duplicate")),
             new RealBug("KAFKA-9199", "target-broker", List.of("duplicate")));
