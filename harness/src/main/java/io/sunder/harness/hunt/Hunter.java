@@ -160,7 +160,7 @@ final class Hunter implements AutoCloseable {
         if (!kept) {
             directory.delete();
             replaceIfBroken(checked.verdict());
-        } else if (isNew || Diagnosis.isBroken(checked.verdict())) {
+        } else if (isNew || Diagnosis.isBroken(checked.verdict()) || used.hasSmallDisks()) {
             used.endInto(directory, Optional.of(checked));
             close();
         } else { // a new cluster for each episode of a frequent bug would take most of the hunt

@@ -143,7 +143,15 @@ public final class StandingCluster implements AutoCloseable {
                 found -> report(directory, found), () -> run(settings).condense(directory, List.of()));
     }
 
-    /** Gives the last run its verdict, its page and a copy of the nodes' logs; the cluster goes on. */
+    /** Whether its brokers have small disks. What is on those reaches their folders only when the cluster ends. */
+    public boolean hasSmallDisks() {
+        return RunSettings.faultSupport(settings.scenario()).diskBytes().isPresent();
+    }
+
+    /**
+     * Gives the last run its verdict, its page and a copy of the nodes' logs; the cluster goes on. The copy lacks what is on
+     * {@linkplain #hasSmallDisks small disks}.
+     */
     public void copyInto(RunDirectory directory, CheckedHistory checked) throws IOException {
         NodeData.copy(home.path(), directory.path());
         report(directory, checked);
