@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.sunder</groupId>
-  <artifactId>sunder</artifactId>
+  <artifactId>sunder-parent</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Sunder</name>
@@ -22,6 +22,7 @@
     <module>target-broker</module>
     <module>harness</module>
     <module>harness/junit</module>
+    <module>harness/testkit</module>
     <module>harness/bom</module>
   </modules>
 
@@ -95,12 +96,12 @@
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
-        <artifactId>histories</artifactId>
+        <artifactId>sunder-histories</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
-        <artifactId>workloads</artifactId>
+        <artifactId>sunder-workloads</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -115,7 +116,7 @@
       </dependency>
       <dependency>
         <groupId>it.unimi.dsi</groupId>
-        <artifactId>fastutil</artifactId>
+        <artifactId>fastutil-core</artifactId>
         <version>8.5.19</version>
       </dependency>
       <dependency>

@@ -5,20 +5,20 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.sunder</groupId>
-    <artifactId>sunder</artifactId>
+    <artifactId>sunder-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>harness</artifactId>
+  <artifactId>sunder-harness</artifactId>
   <name>Sunder :: harness</name>
   <description>Clusters, link mesh, nemesis, runs and the command line</description>
   <dependencies>
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>histories</artifactId>
+      <artifactId>sunder-histories</artifactId>
     </dependency>
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>workloads</artifactId>
+      <artifactId>sunder-workloads</artifactId>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>

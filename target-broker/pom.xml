@@ -5,10 +5,10 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.sunder</groupId>
-    <artifactId>sunder</artifactId>
+    <artifactId>sunder-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>target-broker</artifactId>
+  <artifactId>sunder-target-broker</artifactId>
   <name>Sunder :: target broker</name>
   <description>A Kafka-wire-compatible broker with planted defects</description>
   <dependencies>

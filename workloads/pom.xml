@@ -5,16 +5,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.sunder</groupId>
-    <artifactId>sunder</artifactId>
+    <artifactId>sunder-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>workloads</artifactId>
+  <artifactId>sunder-workloads</artifactId>
   <name>Sunder :: workloads</name>
   <description>Workloads, generators and clients over kafka-clients</description>
   <dependencies>
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>histories</artifactId>
+      <artifactId>sunder-histories</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <!-- No parent: whoever imports this would get the parent's versions of Kafka and Netty, too. -->
   <groupId>io.sunder</groupId>
-  <artifactId>bom</artifactId>
+  <artifactId>sunder-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Sunder :: BOM</name>
@@ -21,32 +21,32 @@
     <dependencies>
       <dependency>
         <groupId>io.sunder</groupId>
-        <artifactId>junit</artifactId>
+        <artifactId>sunder-junit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
-        <artifactId>histories</artifactId>
+        <artifactId>sunder-histories</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
-        <artifactId>workloads</artifactId>
+        <artifactId>sunder-workloads</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
-        <artifactId>harness</artifactId>
+        <artifactId>sunder-harness</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
-        <artifactId>target-broker</artifactId>
+        <artifactId>sunder-target-broker</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
-        <artifactId>spark</artifactId>
+        <artifactId>sunder-spark</artifactId>
         <version>${project.version}</version>
       </dependency>
     </dependencies>

@@ -5,17 +5,17 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.sunder</groupId>
-    <artifactId>sunder</artifactId>
+    <artifactId>sunder-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>junit</artifactId>
+  <artifactId>sunder-junit</artifactId>
   <name>Sunder :: JUnit</name>
   <description>Clusters under faults in JUnit tests, beside any Kafka client, Netty, Jackson and logging</description>
   <dependencies>
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>harness</artifactId>
+      <artifactId>sunder-harness</artifactId>
       <version>${project.version}</version>
       <!-- Only the command line needs these. -->
       <exclusions>

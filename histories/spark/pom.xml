@@ -5,18 +5,18 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.sunder</groupId>
-    <artifactId>sunder</artifactId>
+    <artifactId>sunder-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>spark</artifactId>
+  <artifactId>sunder-spark</artifactId>
   <name>Sunder :: Spark</name>
   <description>Checks histories on Apache Spark</description>
 
   <dependencies>
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>histories</artifactId>
+      <artifactId>sunder-histories</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

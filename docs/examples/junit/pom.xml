@@ -17,7 +17,7 @@
     <dependencies>
       <dependency>
         <groupId>io.sunder</groupId>
-        <artifactId>bom</artifactId>
+        <artifactId>sunder-bom</artifactId>
         <version>${sunder.version}</version>
         <type>pom</type>
         <scope>import</scope>
@@ -44,7 +44,7 @@
 
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>junit</artifactId>
+      <artifactId>sunder-junit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

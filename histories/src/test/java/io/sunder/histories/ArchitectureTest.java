@@ -31,8 +31,6 @@ class ArchitectureTest {
                 .definedBy("io.sunder.histories.explain")
                 .layer("convert")
                 .definedBy("io.sunder.histories.convert")
-                .layer("selftest")
-                .definedBy("io.sunder.histories.selftest")
                 .whereLayer("history")
                 .mayNotAccessAnyLayer()
                 .whereLayer("verdict")
@@ -43,8 +41,6 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("history", "verdict", "check")
                 .whereLayer("convert")
                 .mayOnlyAccessLayers("history")
-                .whereLayer("selftest")
-                .mayOnlyAccessLayers("history", "verdict", "check", "convert")
                 .check(CLASSES);
     }
 

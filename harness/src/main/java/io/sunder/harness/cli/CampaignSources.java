@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds the scenarios that a campaign is given: files, folders of them, names from the library. */
-final class CampaignSources {
+public final class CampaignSources {
     /** By the scenarios' names, in the order given. */
     private final Map<String, Found> scenarios = new LinkedHashMap<>();
 

@@ -26,7 +26,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** How words of the command line become values. A refusal says what was expected; picocli's own would name Java's types. */
-final class Converters {
+public final class Converters {
     private static final Pattern ADDRESS = Pattern.compile("([A-Za-z0-9.-]+):(\\d{1,5})");
     private static final int LAST_PORT = 65_535;
 
@@ -141,7 +141,7 @@ final class Converters {
     }
 
     /** Counts such as {@code 500}, {@code 250k} or {@code 10M}; for options that say so. */
-    static final class Count implements ITypeConverter<Long> {
+    public static final class Count implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {
             if (!text.matches("[1-9]\\d{0,8}[kM]?")) {

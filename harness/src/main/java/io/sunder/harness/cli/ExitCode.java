@@ -3,19 +3,19 @@ package io.sunder.harness.cli;
 import io.sunder.histories.verdict.Verdict.Outcome;
 
 /** Exit codes, as Jepsen's: a script can tell a broken target from a broken harness. */
-final class ExitCode {
-    static final int VALID = 0;
+public final class ExitCode {
+    public static final int VALID = 0;
     /**
      * The target broke its contract: 1. A JVM that can't start ends with 1 as well; so the script that waits for this one
      * is told 101, and makes 1 of that alone.
      */
-    static final int INVALID = ScriptGuard.isNeeded() ? 101 : 1;
+    public static final int INVALID = ScriptGuard.isNeeded() ? 101 : 1;
 
-    static final int UNKNOWN = 2;
+    public static final int UNKNOWN = 2;
     /** Bad arguments or input. */
-    static final int USAGE = 254;
+    public static final int USAGE = 254;
     /** The harness could not do its part. */
-    static final int HARNESS = 255;
+    public static final int HARNESS = 255;
 
     private ExitCode() {}
 

@@ -59,7 +59,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit code: 1 after a violation, else 255 after harness errors, else 2 if a cluster did not recover, else 0."
         })
-final class HuntCommand implements Callable<Integer> {
+public final class HuntCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command = CommandSpec.create();
 

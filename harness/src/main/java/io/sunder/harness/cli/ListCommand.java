@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         name = "list",
         mixinStandardHelpOptions = true,
         description = "Lists scenarios, faults, nemeses, workloads, anomalies, targets or defects, one line each.")
-final class ListCommand implements Callable<Integer> {
+public final class ListCommand implements Callable<Integer> {
     /** What can be listed. */
     enum Subject {
         SCENARIOS,

@@ -8,6 +8,7 @@ import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryRecorder.HistoryWriteException;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,8 +44,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
             ExportCommand.class,
             ListCommand.class,
             DoctorCommand.class,
-            BenchCommand.class,
-            SelfTestCommand.class,
             ImagesCommand.class,
             FetchCommand.class,
             CompletionCommand.class,
@@ -67,6 +66,9 @@ public final class Main implements Runnable {
     private boolean debug;
 
     private Main() {}
+
+    /** A picocli command that another jar contributes through {@link ServiceLoader}, such as {@code selftest}. */
+    public interface Subcommand {}
 
     /** The version that the build wrote into the jar. */
     static final class JarVersion implements CommandLine.IVersionProvider {
@@ -103,9 +105,10 @@ public final class Main implements Runnable {
     }
 
     /** The command with all others below it. */
-    static CommandLine commandLine() {
+    public static CommandLine commandLine() {
         Main main = new Main();
         CommandLine command = new CommandLine(main);
+        ServiceLoader.load(Subcommand.class).forEach(command::addSubcommand);
         command.setExecutionExceptionHandler((error, line, parsed) -> main.report(error));
         command.setParameterExceptionHandler(Main::usage);
         Converters.register(command);

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Turns Ctrl-C, SIGTERM and SIGHUP into a question to whatever goes on, and has the JVM wait while that heals, checks and ends. The JVM
  * would exit with the signal's code; the command's own is worth more.
  */
-final class OrderlyEnd implements AutoCloseable {
+public final class OrderlyEnd implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 14;
     private static final long STAGING_SECONDS = 3;
 
@@ -30,7 +30,7 @@ final class OrderlyEnd implements AutoCloseable {
     }
 
     /** Of several runs that go on at a time, begun through {@link #runs}. */
-    OrderlyEnd() {
+    public OrderlyEnd() {
         this(Optional.empty());
     }
 
@@ -40,12 +40,12 @@ final class OrderlyEnd implements AutoCloseable {
     }
 
     /** The runs that are ended. */
-    OngoingRuns runs() {
+    public OngoingRuns runs() {
         return runs;
     }
 
     /** Sets the code to exit with if it has been interrupted; gives it back. */
-    int exitWith(int code) {
+    public int exitWith(int code) {
         exitCode.set(code);
         return code;
     }

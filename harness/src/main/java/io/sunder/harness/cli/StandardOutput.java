@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Standard output that knows whether anything was lost: a {@link PrintStream} tells nobody that the disk is full. */
-final class StandardOutput extends FilterOutputStream {
+public final class StandardOutput extends FilterOutputStream {
     private static final int STANDARD_COLUMNS = 160;
     private static final int STANDARD_ROWS = 24;
     private static final Path SELF = Path.of("/proc/self/fd/1");
@@ -146,7 +146,7 @@ final class StandardOutput extends FilterOutputStream {
     }
 
     /** Whether a person sees it, as the launcher has found out. */
-    static boolean isTerminal() {
+    public static boolean isTerminal() {
         return Boolean.getBoolean("sunder.terminal");
     }
 
@@ -155,12 +155,12 @@ final class StandardOutput extends FilterOutputStream {
         return isTerminal() && System.getenv("NO_COLOR") == null;
     }
 
-    static Console console() {
+    public static Console console() {
         return console(System.out);
     }
 
     /** A console on this or another stream; what was found out about standard output holds for that only. */
-    static Console console(PrintStream out) {
+    public static Console console(PrintStream out) {
         int rows = Integer.getInteger("sunder.rows", 0);
         boolean terminal = out == System.out && isTerminal();
         return new Console(

@@ -1,7 +1,9 @@
 package io.sunder.harness.link;
 
+import io.sunder.histories.history.SunderException;
+
 /** A harness error: the engine that serves a link could not be reached or refused what was asked of it. */
-public final class LinkException extends RuntimeException {
+public final class LinkException extends SunderException {
     private static final long serialVersionUID = 1L;
 
     public LinkException(String message, Throwable cause) {

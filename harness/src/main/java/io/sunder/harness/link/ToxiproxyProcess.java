@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A {@code toxiproxy-server} that the harness starts, on a free loopback port and with counters, and ends. */
-final class ToxiproxyProcess implements AutoCloseable {
+public final class ToxiproxyProcess implements AutoCloseable {
     private static final String SHELL = """
             trap '' INT HUP QUIT
             exec 3<&0
@@ -35,7 +35,7 @@ final class ToxiproxyProcess implements AutoCloseable {
     }
 
     /** Starts the program and waits until it answers; throws if it ends or does not answer for 10 seconds. */
-    static ToxiproxyProcess start(Path program) throws IOException {
+    public static ToxiproxyProcess start(Path program) throws IOException {
         InetAddress host = InetAddress.getLoopbackAddress();
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, host)) {
@@ -84,7 +84,7 @@ final class ToxiproxyProcess implements AutoCloseable {
         return EngineSockets.ofProcess(process.pid());
     }
 
-    EngineAddress api() {
+    public EngineAddress api() {
         return api;
     }
 

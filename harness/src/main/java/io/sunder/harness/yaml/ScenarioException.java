@@ -1,11 +1,13 @@
 package io.sunder.harness.yaml;
 
+import io.sunder.histories.history.SunderException;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** A scenario that can't be used: a usage error. The message says file, line, column and what was expected. */
-public final class ScenarioException extends RuntimeException {
+public final class ScenarioException extends SunderException {
     private static final long serialVersionUID = 1L;
 
     private final int line;

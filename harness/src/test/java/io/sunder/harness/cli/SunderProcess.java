@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assertions;
 
 /** The {@code sunder} command in a JVM of its own, as users start it: with real exit codes and signals. */
-final class SunderProcess implements AutoCloseable {
+public final class SunderProcess implements AutoCloseable {
     /** Sends a second where the load is not the point: a cluster takes half a processor with it, and nearly two with 500. */
-    static final String LIGHT = "--rate=50";
+    public static final String LIGHT = "--rate=50";
 
     private static final List<String> CLASSES = classes();
 
@@ -113,14 +113,14 @@ final class SunderProcess implements AutoCloseable {
     }
 
     /** Runs the command to its end. */
-    static Ended run(Path folder, Duration limit, String... arguments) throws IOException, InterruptedException {
+    public static Ended run(Path folder, Duration limit, String... arguments) throws IOException, InterruptedException {
         try (SunderProcess sunder = start(folder, arguments)) {
             return sunder.await(limit);
         }
     }
 
     /** How it ended. */
-    record Ended(int exitCode, String output) {}
+    public record Ended(int exitCode, String output) {}
 
     Ended await(Duration limit) throws IOException, InterruptedException {
         if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -1,5 +1,7 @@
 package io.sunder.histories.explain;
 
+import io.sunder.histories.history.SunderException;
+
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.HistoryIndex;
@@ -189,7 +191,7 @@ public final class Explainer {
      * The history has no such record, or more than one. The message says what comes near. It is an error of the arguments
      * (exit 254).
      */
-    public static final class NoSuchRecordException extends RuntimeException {
+    public static final class NoSuchRecordException extends SunderException {
         private static final long serialVersionUID = 1L;
 
         public NoSuchRecordException(String message) {

@@ -1,5 +1,7 @@
 package io.sunder.histories.explain;
 
+import io.sunder.histories.history.SunderException;
+
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.HistoryIndex;
@@ -233,7 +235,7 @@ public final class Slicer {
             Finding finding, Finding shown, Verdict verdict, long wholeEvents, long bytes, long wholeBytes) {}
 
     /** There is no such finding, or no slice could be cut that shows it. The message says which, and what there is instead. */
-    public static final class SliceException extends RuntimeException {
+    public static final class SliceException extends SunderException {
         private static final long serialVersionUID = 1L;
 
         /** Whether the arguments named no finding of the history; else no slice was found within the bounds. */

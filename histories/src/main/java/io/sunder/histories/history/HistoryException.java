@@ -6,7 +6,7 @@ import java.nio.file.Path;
  * A history file that can't be read: missing, unreadable, malformed or not well-formed. The message names the file, the
  * line where there is one, and the reason. It is an error of the input (exit 254), never of the target.
  */
-public final class HistoryException extends RuntimeException {
+public final class HistoryException extends SunderException {
     private static final long serialVersionUID = 1L;
 
     private final long line;

@@ -445,7 +445,7 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /** The history could not be written, for instance because the disk is full: what follows is not recorded. */
-    public static final class HistoryWriteException extends RuntimeException {
+    public static final class HistoryWriteException extends SunderException {
         private static final long serialVersionUID = 1L;
 
         public HistoryWriteException(Path file, IOException cause) {

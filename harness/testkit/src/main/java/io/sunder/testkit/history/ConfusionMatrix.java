@@ -1,0 +1,175 @@
+package io.sunder.testkit.history;
+
+import io.sunder.testkit.history.ConfusionMatrix.KindRow;
+import io.sunder.testkit.history.SelfTest.Trial;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What was planted against what was found.
+ *
+ * @param rows by planted kind, in the order of reports
+ * @param valid number of undamaged histories that were checked
+ * @param falseAlarms how many of them were not called valid
+ * @param saved the histories that were judged wrongly
+ */
+public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, List<Misjudged> saved) {
+    private static final int MOST_NAMED = 5;
+
+    public ConfusionMatrix {
+        rows = List.copyOf(rows);
+        saved = List.copyOf(saved);
+    }
+
+    /**
+     * A history that was judged wrongly.
+     *
+     * @param file where it lies
+     * @param complaint what was expected of it and what came out
+     */
+    public record Misjudged(Path file, String complaint) {}
+
+    static ConfusionMatrix of(List<Trial> trials) {
+        Map<AnomalyKind, List<Trial>> byKind = new EnumMap<>(AnomalyKind.class);
+        List<Misjudged> saved = new ArrayList<>();
+        for (Trial trial : trials) {
+            byKind.computeIfAbsent(trial.planted().kind(), kind -> new ArrayList<>())
+                    .add(trial);
+            saved.addAll(trial.saved());
+        }
+        List<KindRow> rows = new ArrayList<>();
+        byKind.forEach((kind, some) -> rows.add(row(kind, some)));
+        long alarms = trials.stream().filter(trial -> !trial.alarms().isEmpty()).count();
+        return new ConfusionMatrix(rows, trials.size(), alarms, saved);
+    }
+
+    private static KindRow row(AnomalyKind kind, List<Trial> trials) {
+        Map<AnomalyKind, Long> also = new EnumMap<>(AnomalyKind.class);
+        trials.forEach(trial -> trial.alsoFound().forEach((other, count) -> also.merge(other, count, Long::sum)));
+        return new KindRow(
+                kind, trials.size(), trials.stream().filter(Trial::found).count(), also);
+    }
+
+    public long planted() {
+        return rows.stream().mapToLong(KindRow::planted).sum();
+    }
+
+    public long found() {
+        return rows.stream().mapToLong(KindRow::found).sum();
+    }
+
+    /** Every planted anomaly was found at its place, nothing besides, and nothing where nothing was planted. */
+    public boolean diagonal() {
+        return falseAlarms == 0 && rows.stream().allMatch(KindRow::clean);
+    }
+
+    /** Lines for a terminal: a row for each planted kind, then what was judged wrongly and how to look at it. */
+    public String toText() {
+        StringBuilder text = new StringBuilder();
+        text.append(line("planted", "times", "found", "missed", "found besides"));
+        for (KindRow row : rows) {
+            text.append(line(
+                    row.kind().json(), number(row.planted()), number(row.found()), number(row.missed()), besides(row)));
+        }
+        text.append(line("all", number(planted()), number(found()), number(planted() - found()), ""));
+        text.append(String.format(
+                Locale.ROOT,
+                "  %-26s%9s%9s%9s%n",
+                "nothing (valid)",
+                number(valid),
+                "",
+                number(falseAlarms) + (falseAlarms == 1 ? " false alarm" : " false alarms")));
+        saved.stream()
+                .limit(MOST_NAMED)
+                .forEach(one -> text.append("  ")
+                        .append(one.complaint())
+                        .append(System.lineSeparator())
+                        .append("      sunder check ")
+                        .append(one.file())
+                        .append(System.lineSeparator()));
+        if (saved.size() > MOST_NAMED) {
+            text.append("  ... and ")
+                    .append(saved.size() - MOST_NAMED)
+                    .append(" more beside them")
+                    .append(System.lineSeparator());
+        }
+        text.append(
+                diagonal()
+                        ? "All found, no false alarms."
+                        : "FAILED: anomalies were missed, or there were false alarms.");
+        return text.toString();
+    }
+
+    private static String besides(KindRow row) {
+        return row.alsoFound().entrySet().stream()
+                .map(other -> other.getValue() + " " + other.getKey().json())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String line(String name, String planted, String found, String missed, String besides) {
+        return String.format(Locale.ROOT, "  %-26s%9s%9s%9s   %s%n", name, planted, found, missed, besides)
+                .replaceAll(" +(\\R)", "$1");
+    }
+
+    private static String number(long count) {
+        return String.format(Locale.ROOT, "%,d", count);
+    }
+
+    /**
+     * One line of JSON, format {@code sunder-selftest/1}: {@code {"format":...,"diagonal":true,"planted":1140,"found":1140,
+     * "kinds":{"lost-write":{"planted":30,"found":30,"missed":0,"besides":{}}},"valid":1140,"false-alarms":0,"saved":[]}}.
+     */
+    public String toJson() {
+        ObjectNode node = JsonNodeFactory.instance.objectNode();
+        node.put("format", "sunder-selftest/1");
+        node.put("diagonal", diagonal());
+        node.put("planted", planted()).put("found", found());
+        ObjectNode kinds = node.putObject("kinds");
+        for (KindRow row : rows) {
+            ObjectNode kind = kinds.putObject(row.kind().json());
+            kind.put("planted", row.planted()).put("found", row.found()).put("missed", row.missed());
+            ObjectNode besides = kind.putObject("besides");
+            row.alsoFound().forEach((other, count) -> besides.put(other.json(), count));
+        }
+        node.put("valid", valid).put("false-alarms", falseAlarms);
+        ArrayNode misjudged = node.putArray("saved");
+        saved.forEach(history ->
+                misjudged.addObject().put("file", history.file().toString()).put("complaint", history.complaint()));
+        return node.toString();
+    }
+
+    /**
+     * How the checkers did with one kind of anomaly.
+     *
+     * @param kind what was planted
+     * @param planted in how many histories
+     * @param found in how many of them it was found at its place
+     * @param alsoFound findings besides it, by kind
+     */
+    public record KindRow(AnomalyKind kind, long planted, long found, Map<AnomalyKind, Long> alsoFound) {
+        public KindRow {
+            Map<AnomalyKind, Long> sorted = new EnumMap<>(AnomalyKind.class);
+            sorted.putAll(alsoFound);
+            alsoFound = Collections.unmodifiableMap(sorted);
+        }
+
+        public long missed() {
+            return planted - found;
+        }
+
+        /** Each one found, and nothing besides. */
+        public boolean clean() {
+            return missed() == 0 && alsoFound.isEmpty();
+        }
+    }
+}

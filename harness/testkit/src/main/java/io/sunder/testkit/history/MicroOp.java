@@ -1,0 +1,106 @@
+package io.sunder.testkit.history;
+
+import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.HistoryRecorder;
+import io.sunder.histories.history.PolledRecords;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** One step of an operation: a send or a poll. */
+public sealed interface MicroOp {
+    /** Records an event of an operation that does nothing else. */
+    void write(HistoryRecorder recorder, EventType type, int process);
+
+    /** Writes its part of a transaction's event. */
+    void write(ArrayNode parts, EventType type);
+
+    /**
+     * A send.
+     *
+     * @param offset the acknowledged offset; empty in invocations, and where it is unknown
+     */
+    record Send(String key, OptionalLong offset, long value) implements MicroOp {
+        public Send(String key, long value) {
+            this(key, OptionalLong.empty(), value);
+        }
+
+        public Send at(long found) {
+            return new Send(key, OptionalLong.of(found), value);
+        }
+
+        @Override
+        public void write(HistoryRecorder recorder, EventType type, int process) {
+            if (type == EventType.INVOKE) {
+                recorder.invokeSend(process, key, value);
+            } else {
+                long told = offset.orElse(HistoryRecorder.UNKNOWN_OFFSET);
+                recorder.completeSend(type, process, key, told, value, type == EventType.INFO ? "timeout" : null);
+            }
+        }
+
+        @Override
+        public void write(ArrayNode parts, EventType type) {
+            parts.add("send").add(key);
+            if (type != EventType.OK) {
+                parts.add(value);
+            } else if (offset.isPresent()) {
+                parts.addArray().add(offset.getAsLong()).add(value);
+            } else {
+                parts.addArray().addNull().add(value);
+            }
+        }
+    }
+
+    /**
+     * A poll.
+     *
+     * @param records what it returned, by key; empty in invocations
+     */
+    record Poll(Map<String, List<Polled>> records) implements MicroOp {
+        public Poll {
+            records = Collections.unmodifiableMap(new LinkedHashMap<>(records));
+        }
+
+        public Poll() {
+            this(Map.of());
+        }
+
+        @Override
+        public void write(HistoryRecorder recorder, EventType type, int process) {
+            switch (type) {
+                case INVOKE -> recorder.invokePoll(process);
+                case OK -> {
+                    PolledRecords polled = new PolledRecords();
+                    records.forEach((key, all) -> all.forEach(r -> polled.add(key, r.offset(), r.value())));
+                    recorder.okPoll(process, polled);
+                }
+                case FAIL, INFO -> recorder.completePoll(type, process, type == EventType.INFO ? "timeout" : "");
+            }
+        }
+
+        @Override
+        public void write(ArrayNode parts, EventType type) {
+            parts.add("poll");
+            if (type != EventType.INVOKE) {
+                ObjectNode polled = parts.addObject();
+                records.forEach((key, all) -> {
+                    ArrayNode pairs = polled.putArray(key);
+                    all.forEach(r -> pairs.addArray().add(r.offset()).add(r.value()));
+                });
+            }
+        }
+    }
+
+    /** A record that a poll returned. */
+    record Polled(long offset, long value) {
+        /** The same where whatever is at an offset or beyond has moved up. */
+        Polled moved(long from, int offsets) {
+            return offset >= from ? new Polled(offset + offsets, value) : this;
+        }
+    }
+}

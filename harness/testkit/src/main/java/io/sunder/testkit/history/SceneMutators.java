@@ -1,0 +1,195 @@
+package io.sunder.testkit.history;
+
+import io.sunder.histories.history.Contract.Isolation;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Mutators of transactions and groups: each anomaly is a small scene of its own, in the smallest form in which it can be. A
+ * scene begins with the kind, what the finding means (cycles with a write or a missed write are notes), and the record that it
+ * names; where none is named, it may be any of the scene. The other lines are the script of a {@link Scene}.
+ */
+final class SceneMutators {
+    private static final String SCENES = """
+            precommitted-read violation a0
+            1 begin a0 b0
+            1 commit a0
+
+            int-nonmonotonic-send violation a0
+            1 begin a1 a0 a2
+            1 commit
+
+            int-send-skip note a1
+            1 begin a0 a2
+            5 send a1
+            1 commit
+
+            lost-commit violation a0
+            5 send a0
+            5 send a1
+            1 join
+            1 read a0 a1
+            1 commits a2
+            2 join
+            2 read a0 a1
+
+            group-skip violation a1
+            5 send a0
+            5 send a1
+            5 send a2
+            1 join
+            1 read a0
+            1 commits a1
+            2 join
+            2 read a2
+
+            twice-processed violation a0
+            5 send a0
+            1 join
+            1 begin b0
+            1 commit a0
+            2 join
+            2 begin b1
+            2 commit a0
+
+            lost-processing violation a1
+            5 send a0
+            5 send a1
+            5 send a2
+            1 begin b0
+            1 process a0
+            2 begin b1
+            2 process a2
+
+            commit-ahead note a1
+            5 send a0
+            5 send a1
+            1 join
+            1 read a0
+            1 commits a2
+
+            G0 note
+            1 begin a0 b1
+            2 begin a1 b0
+            1 commit
+            2 commit
+
+            G0-process note
+            2 begin a0 b1
+            1 begin a1
+            1 commit
+            1 begin b0
+            1 commit
+            2 commit
+
+            G0-realtime note
+            2 begin a0 b1
+            1 begin a1
+            1 commit
+            3 begin b0
+            3 commit
+            2 commit
+
+            G1c violation
+            1 begin a0
+            2 begin b0
+            1 commit b0
+            2 commit a0
+
+            G1c-process violation
+            1 begin a0
+            2 begin
+            2 commit a0
+            2 begin b0
+            2 commit
+            1 commit b0
+
+            G1c-realtime violation
+            1 begin a0
+            2 read a0
+            3 begin b0
+            3 commit
+            1 commit b0
+
+            G-single note
+            5 send a0
+            1 begin
+            2 begin a1 b0
+            2 commit
+            1 commit a0 b0
+
+            G-single-process note
+            5 send a0
+            2 begin a1 c0
+            1 begin c1
+            1 commit
+            1 begin
+            1 commit a0
+            2 commit
+
+            G-single-realtime note
+            5 send a0
+            2 begin a1 c0
+            1 begin c1
+            1 commit
+            4 begin
+            4 commit a0
+            2 commit
+
+            G2 note
+            5 send a0
+            5 send b0
+            1 begin a1
+            2 begin b1
+            1 commit b0
+            2 commit a0
+
+            G2-process note
+            5 send a0
+            5 send b0
+            4 begin b1 c0
+            1 begin
+            2 begin a1
+            2 commit
+            2 begin
+            2 commit b0
+            1 commit a0 c0
+            4 commit
+
+            G2-realtime note
+            5 send a0
+            5 send b0
+            4 begin b1 c0
+            1 begin
+            2 begin a1
+            2 commit
+            6 begin
+            6 commit b0
+            1 commit a0 c0
+            4 commit
+            """;
+
+    static final List<Mutator> ALL =
+            Arrays.stream(SCENES.split("\n\n")).map(SceneMutators::mutator).toList();
+
+    private SceneMutators() {}
+
+    private static Mutator mutator(String scene) {
+        String[] lines = scene.split("\n", 2);
+        String[] words = lines[0].split(" ", -1);
+        AnomalyKind kind = Arrays.stream(AnomalyKind.values())
+                .filter(one -> one.json().equals(words[0]))
+                .findFirst()
+                .orElseThrow();
+        String record = words.length > 2 ? words[2] : "";
+        return Mutator.violation(
+                        kind, edits -> Optional.of(Scene.play(edits, lines[1]).place(record)))
+                .as(AnomalyClass.valueOf(words[1].toUpperCase(Locale.ROOT)))
+                // Open transactions may be read under read_uncommitted.
+                .where(shape -> shape.contract().isolation() == Isolation.READ_COMMITTED);
+    }
+}

@@ -1,0 +1,216 @@
+package io.sunder.testkit.cli;
+
+import io.sunder.harness.cli.ListCommand;
+import io.sunder.harness.cli.Main;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.harness.campaign.DefectCatalogue;
+import io.sunder.harness.campaign.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.fault.FaultKinds;
+import io.sunder.harness.nemesis.NemesisKind;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.yaml.DurationText;
+import io.sunder.workloads.workload.Setting;
+import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * The reference says what the registries in the code say; {@code -Dsunder.docs.rewrite=true} makes it so. The table of anomalies
+ * belongs to {@code ContractTableTest}, beside the checkers.
+ */
+class ReferencePagesTest {
+    private static final Path DOCS = Path.of("..", "docs");
+    private static final String REWRITE = "sunder.docs.rewrite";
+
+    @Test
+    void faultsAreUpToDate() throws IOException {
+        assertSection(
+                "reference/faults.md",
+                "faults",
+                table(
+                        "Fault | What it does: its keys | Example",
+                        FaultKinds.ALL.stream()
+                                .map(kind -> row(
+                                        code(kind.word()), kind.about(), code(kind.word() + ": " + kind.example())))));
+    }
+
+    @Test
+    void randomFaultsAreUpToDate() throws IOException {
+        assertSection(
+                "reference/random-faults.md",
+                "nemeses",
+                table(
+                        "Kind | Faults",
+                        Stream.of(NemesisKind.values()).map(kind -> row(code(kind.word()), kind.about()))));
+    }
+
+    @Test
+    void workloadsAreUpToDate() throws IOException {
+        Stream<String> kinds = Workload.all().stream().map(one -> row(code(one.name()), one.about()));
+        Stream<String> settings = Workload.all().stream()
+                .flatMap(one -> one.settings().stream())
+                .distinct()
+                .map(ReferencePagesTest::setting);
+
+        assertSection("reference/workloads.md", "workloads", table("Workload | What the clients do", kinds));
+        assertSection(
+                "reference/workloads.md", "workload-settings", table("Key | Workloads | Default | Meaning", settings));
+    }
+
+    private static String setting(Setting<?> setting) {
+        List<Workload> owners = Workload.all().stream()
+                .filter(one -> one.settings().contains(setting))
+                .toList();
+        Object standard = WorkloadSettings.of(owners.get(0)).entries().getOrDefault(setting.key(), "");
+        return row(
+                code(setting.key()),
+                owners.equals(Workload.all())
+                        ? "all"
+                        : owners.stream().map(one -> code(one.name())).collect(Collectors.joining(", ")),
+                standard instanceof Duration time ? DurationText.format(time) : standard.toString(),
+                setting.about());
+    }
+
+    @Test
+    void theLibraryIsUpToDate() throws IOException {
+        Stream<String> rows = ScenarioLibrary.names().stream()
+                .map(name -> ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow()))
+                .map(one -> row(
+                        code(one.name()),
+                        ListCommand.firstSentence(one.about()),
+                        DurationText.format(one.limits().time()),
+                        one.expect()));
+
+        assertSection("reference/library.md", "library", table("Scenario | About | Time limit | Expected", rows));
+    }
+
+    @Test
+    void plantedBugsAreUpToDate() throws IOException {
+        Path list = Path.of("../target-broker/src/main/resources/io/sunder/broker/defect/defects.tsv");
+        List<PlantedDefect> defects =
+                DefectCatalogue.parse(Files.readString(list)).defects();
+        Stream<String> rows = defects.stream()
+                .map(one -> row(
+                        code(one.id()),
+                        one.source(),
+                        one.about(),
+                        code(one.anomaly()),
+                        one.scenarioText().isPresent()
+                                ? code("./sunder run " + one.scenario() + " --defect " + one.id())
+                                : "no scenario"));
+
+        assertSection("track-record.md", "defects", table("Defect | Source | The bug | Anomaly | Reproduce it", rows));
+        String claim = "finds "
+                + defects.stream().filter(one -> one.scenarioText().isPresent()).count() + " historical bugs";
+        assertTrue(Files.readString(Path.of("../README.md")).contains(claim), "README.md should say: " + claim);
+    }
+
+    @Test
+    void commandsAreUpToDate() throws IOException {
+        List<CommandSpec> commands = below(Main.commandLine().getCommandSpec()).toList();
+        Stream<String> rows = commands.stream()
+                .map(one -> row(
+                        "[" + code(one.name()) + "](commands/" + one.name() + ".md)",
+                        text(one.usageMessage().description()[0])));
+        Path folder = DOCS.resolve("reference/commands");
+
+        assertSection("reference/commands.md", "commands", table("Command | What it does", rows));
+        for (CommandSpec command : commands) {
+            assertPage(
+                    folder.resolve(command.name() + ".md"),
+                    "<!-- generated from the help texts (see CONTRIBUTING.md) -->\n" + page(command, "#"));
+        }
+        try (Stream<Path> pages = Files.list(folder)) {
+            assertEquals(commands.size(), pages.count(), folder + " has a page without a command");
+        }
+    }
+
+    private static Stream<CommandSpec> below(CommandSpec command) {
+        return command.subcommands().values().stream()
+                .map(CommandLine::getCommandSpec)
+                .filter(one -> !one.helpCommand() && !one.usageMessage().hidden());
+    }
+
+    private static String page(CommandSpec command, String heading) {
+        List<String> arguments = Stream.concat(
+                        command.positionalParameters().stream()
+                                .map(one -> argument(one.paramLabel() + (one.isMultiValue() ? "..." : ""), one)),
+                        command.options().stream()
+                                .filter(one ->
+                                        !(one.hidden() || one.inherited() || one.usageHelp() || one.versionHelp()))
+                                .map(ReferencePagesTest::option)
+                                .sorted())
+                .toList();
+        String footer = text(command.usageMessage().footer());
+        return heading + " " + command.qualifiedName() + "\n\n"
+                + text(command.usageMessage().description()) + "\n"
+                + (arguments.isEmpty() ? "" : "\n" + table("Argument | Meaning", arguments.stream()))
+                + (footer.isEmpty() ? "" : "\n```\n" + footer + "\n```\n")
+                + below(command)
+                        .map(one -> "\n" + page(one, heading + "#"))
+                        .sorted()
+                        .collect(Collectors.joining());
+    }
+
+    private static String option(OptionSpec option) {
+        return argument(
+                String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : " " + option.paramLabel()),
+                option);
+    }
+
+    private static String argument(String name, ArgSpec argument) {
+        return row(code(name), text(argument.description()).replace('\n', ' '));
+    }
+
+    /** Picocli's texts are format strings. */
+    private static String text(String... lines) {
+        return String.format(Locale.ROOT, String.join("\n", lines)).strip();
+    }
+
+    private static String code(String text) {
+        return "`" + text + "`";
+    }
+
+    private static String row(String... cells) {
+        return Stream.of(cells).map(cell -> cell.replace("|", "\\|")).collect(Collectors.joining(" | ", "| ", " |\n"));
+    }
+
+    private static String table(String head, Stream<String> rows) {
+        return "| " + head + " |\n|" + head.replaceAll("[^|]+", "---") + "|\n" + rows.collect(Collectors.joining());
+    }
+
+    private static void assertSection(String file, String name, String table) throws IOException {
+        String page = Files.readString(DOCS.resolve(file));
+        String marker = "<!-- generated: " + name + " (see CONTRIBUTING.md) -->\n";
+        assertTrue(page.contains(marker), file + " lacks " + marker);
+        int start = page.indexOf(marker) + marker.length();
+        assertPage(
+                DOCS.resolve(file),
+                page.substring(0, start) + table + page.substring(page.indexOf("<!-- end -->", start)));
+    }
+
+    private static void assertPage(Path file, String wanted) throws IOException {
+        if (Boolean.getBoolean(REWRITE)) {
+            Files.writeString(file, wanted);
+        }
+        assertEquals(
+                wanted,
+                Files.exists(file) ? Files.readString(file) : "",
+                file + " is out of date; run this test with -D" + REWRITE + "=true");
+    }
+}

@@ -1,0 +1,149 @@
+package io.sunder.testkit.reference;
+
+import io.sunder.histories.history.Contract.CleanupPolicy;
+import io.sunder.histories.history.Contract.Isolation;
+import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.EventType;
+import io.sunder.testkit.history.DrawnHistory;
+import io.sunder.testkit.history.MicroOp;
+import io.sunder.testkit.history.Row;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** What the transactions of a drawn history's groups consumed of one key, as the design defines it. */
+final class ProcessingReference {
+    private record Consumption(long from, long to, int completed, Optional<Boolean> committed) {
+        boolean covers(long offset) {
+            return from <= offset && offset < to;
+        }
+    }
+
+    private final ReferenceChecker checker;
+    private final DrawnHistory history;
+    private final KeyStory story;
+    private final Map<String, ReferenceChecker> others = new HashMap<>();
+
+    ProcessingReference(ReferenceChecker checker, DrawnHistory history, KeyStory story) {
+        this.checker = checker;
+        this.history = history;
+        this.story = story;
+    }
+
+    void run() {
+        Map<String, List<Consumption>> groups = new HashMap<>();
+        for (int at = 0; at < history.rows().size(); at++) {
+            if (history.rows().get(at) instanceof Row.Records row
+                    && row.consumed().isPresent()) {
+                Row.Consumed consumed = row.consumed().get();
+                if (consumed.from().containsKey(story.key)) {
+                    groups.computeIfAbsent(consumed.group(), name -> new ArrayList<>())
+                            .add(new Consumption(
+                                    consumed.from().get(story.key),
+                                    consumed.to().get(story.key),
+                                    at,
+                                    committed(row, at)));
+                }
+            }
+        }
+        for (List<Consumption> group : groups.values()) {
+            group.sort(Comparator.comparingLong(Consumption::from)); // keeps the order of completion otherwise
+            List<Consumption> committed = with(group, Optional.of(true));
+            for (int i = 0; i < committed.size(); i++) {
+                twice(committed.subList(0, i), committed.get(i));
+                lost(group, committed.subList(0, i), committed.get(i));
+            }
+        }
+    }
+
+    private static List<Consumption> with(List<Consumption> group, Optional<Boolean> committed) {
+        return group.stream().filter(one -> one.committed.equals(committed)).toList();
+    }
+
+    /** Whether a transaction committed. If nobody was told, any output that was read says so, and all that are missing deny it. */
+    private Optional<Boolean> committed(Row.Records row, int ended) {
+        if (row.type() != EventType.INFO) {
+            return Optional.of(row.type() == EventType.OK);
+        }
+        List<MicroOp.Send> outputs = row.ops().stream()
+                .filter(MicroOp.Send.class::isInstance)
+                .map(MicroOp.Send.class::cast)
+                .toList();
+        if (history.header().contract().isolation() != Isolation.READ_COMMITTED) {
+            return Optional.empty();
+        }
+        if (outputs.stream()
+                .anyMatch(output -> !story(output).readsOf(output.value()).isEmpty())) {
+            return Optional.of(true);
+        }
+        boolean missing = outputs.stream().allMatch(output -> ended < latestSentRead(output.key()));
+        return missing ? Optional.of(false) : Optional.empty();
+    }
+
+    private ReferenceChecker other(String key) {
+        return others.computeIfAbsent(key, name -> new ReferenceChecker(name, history));
+    }
+
+    private KeyStory story(MicroOp.Send output) {
+        return other(output.key()).story();
+    }
+
+    /** When the latest of the records was sent that a complete final read of a log from which nothing is deleted shows. */
+    private int latestSentRead(String key) {
+        ReferenceChecker there = other(key);
+        boolean whole = there.finalComplete()
+                && history.header().contract().cleanupPolicy() == CleanupPolicy.DELETE
+                && history.header().contract().retention() == RecordRetention.UNLIMITED;
+        return there.story().sends.stream()
+                .filter(send -> whole && there.firstRead(send.value()) != KeyStory.NEVER)
+                .filter(send -> !there.atTwoOffsets(send.value()) && !there.sharesAnOffset(send.value()))
+                .mapToInt(KeyStory.Send::invoked)
+                .max()
+                .orElse(KeyStory.NEVER);
+    }
+
+    private void twice(List<Consumption> before, Consumption one) {
+        LongStream.range(one.from, one.to)
+                .filter(offset -> before.stream().anyMatch(other -> other.covers(offset)))
+                .boxed()
+                .flatMap(offset -> checker.standsAt(offset).stream())
+                .filter(value -> checker.firstRead(value) != KeyStory.NEVER)
+                .findFirst()
+                .ifPresent(value -> checker.judge(
+                        AnomalyKind.TWICE_PROCESSED, checker.uncleanAfter(one.completed), story.home(value), value));
+    }
+
+    private void lost(List<Consumption> group, List<Consumption> before, Consumption one) {
+        long reached = before.stream()
+                .mapToLong(Consumption::to)
+                .max()
+                .orElseGet(() -> with(group, Optional.of(false)).stream()
+                        .findFirst()
+                        .filter(first -> wentOn(first, one))
+                        .map(Consumption::from)
+                        .orElse(Long.MAX_VALUE));
+        story.reads.stream()
+                .map(KeyStory.Read::value)
+                .distinct()
+                .filter(checker::sound)
+                .filter(value -> reached <= story.home(value) && story.home(value) < one.from)
+                .filter(value -> with(group, Optional.empty()).stream().noneMatch(c -> c.covers(story.home(value))))
+                .min(Comparator.comparingLong(story::home))
+                .ifPresent(value -> checker.judge(
+                        AnomalyKind.LOST_PROCESSING,
+                        checker.deleted(false, value, one.completed) || checker.uncleanAfter(checker.firstRead(value)),
+                        story.home(value),
+                        value));
+    }
+
+    /** Whether the log already went on behind where a group went on, when its first transaction aborted. */
+    private boolean wentOn(Consumption aborted, Consumption next) {
+        return checker.standing().stream()
+                .anyMatch(send -> story.home(send.value()) >= next.from && send.completed() < aborted.completed);
+    }
+}
