@@ -43,18 +43,18 @@
     <errorprone.version>2.42.0</errorprone.version>
     <errorprone.checks>-Xep:ReferenceEquality:ERROR -Xep:MissingCasesInEnumSwitch:ERROR</errorprone.checks>
     <palantir.version>2.103.0</palantir.version>
-    <!-- Set to "check" by CI; developers may run with -Dspotless.goal=apply -->
+    <!-- -Dspotless.goal=apply formats the sources instead of checking them. -->
     <spotless.goal>check</spotless.goal>
-    <!-- Tests in containers need a Docker daemon and images; -Pdocker runs them, and only them. -->
-    <it.groups/>
-    <it.excluded.groups>docker</it.excluded.groups>
-    <!-- Failsafe has given up -DskipTests, which everybody takes to skip all tests. -->
+    <!-- The JUnit tags to run. The default is the first tier; .ci/run and .ci/nightly select others with -Dgroups. -->
+    <groups>none() | verify</groups>
+    <classes.directory>classes</classes.directory>
+    <!-- Failsafe no longer honours -DskipTests by itself. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- Tests are over before the optimizing compiler has paid for the processor that it takes. -->
+    <!-- Test JVMs are too short-lived to benefit from the optimizing JIT compiler. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseParallelGC</argLine>
-    <!-- Most of their time the tests of clusters wait, so several run side by side; what can't share the machine says so by
-         @Isolated or @ResourceLock. Three starve each other on two processors. -->
+    <!-- Cluster tests mostly wait, so two classes run concurrently; three would starve each other on two CPUs.
+         A test that cannot share the machine is marked @Isolated or @ResourceLock. -->
     <it.parallelism>2</it.parallelism>
   </properties>
 
@@ -89,7 +89,7 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <!-- Maven's resolver brings an older one, with CVE-2025-67030. -->
+        <!-- Maven's resolver depends on an older version, which has CVE-2025-67030. -->
         <groupId>org.codehaus.plexus</groupId>
         <artifactId>plexus-utils</artifactId>
         <version>3.6.1</version>
@@ -240,21 +240,64 @@
   </dependencies>
 
   <profiles>
-    <!-- Spark is a large download that the command line doesn't need. -->
+    <!-- Spark is a large download that the command line does not need. -->
     <profile>
       <id>spark</id>
       <modules>
         <module>histories/spark</module>
       </modules>
     </profile>
+    <!-- Compiler warnings, Error Prone and the format check. Active in every build except the launcher's. -->
     <profile>
-      <id>docker</id>
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!skipLint</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs>
+                <arg>-Xlint:all,-processing,-classfile</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.checks}</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Classes compiled without lint have their own directory, so that a later build does not consider them up to date. -->
+    <profile>
+      <id>no-lint</id>
+      <activation>
+        <property>
+          <name>skipLint</name>
+        </property>
+      </activation>
       <properties>
-        <it.groups>docker</it.groups>
-        <it.excluded.groups/>
+        <classes.directory>unlinted-classes</classes.directory>
       </properties>
     </profile>
-    <!-- What .ci/release needs beside the jars. -->
+    <!-- Source jars, Javadoc jars and the bill of materials, for .ci/release. -->
     <profile>
       <id>release</id>
       <build>
@@ -316,6 +359,7 @@
   </profiles>
 
   <build>
+    <outputDirectory>${project.build.directory}/${classes.directory}</outputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -333,23 +377,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <showWarnings>true</showWarnings>
             <parameters>true</parameters>
-            <compilerArgs>
-              <arg>-Xlint:all,-processing,-classfile</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.checks}</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -365,10 +393,8 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <groups>${it.groups}</groups>
-            <excludedGroups>${it.excluded.groups}</excludedGroups>
             <environmentVariables>
-              <!-- Images of Testcontainers' own would have to be pulled. What it starts in a test, the test's end stops. -->
+              <!-- Testcontainers' helper images would need a registry. Tests stop their own containers. -->
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
               <TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE>sunder/links:local</TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE>
             </environmentVariables>
@@ -445,8 +471,8 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -9,14 +9,14 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>sunder-target-broker</artifactId>
-  <name>Sunder :: target broker</name>
+  <name>Sunder :: built-in broker</name>
   <description>A Kafka-wire-compatible broker with planted defects</description>
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>
-    <!-- Kafka's own classes for the records of __consumer_offsets; they need nothing but kafka-clients -->
+    <!-- Kafka's record classes for __consumer_offsets; they depend only on kafka-clients -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-group-coordinator</artifactId>
@@ -28,7 +28,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The same for __transaction_state -->
+    <!-- Kafka's record classes for __transaction_state -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-transaction-coordinator</artifactId>
@@ -40,7 +40,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Clients' regular expressions, in the syntax that Kafka takes, and in linear time: they run on the broker's one thread -->
+    <!-- Evaluates clients' regular expressions with Kafka's syntax and in linear time, since they run on the broker's only thread -->
     <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
@@ -75,7 +75,7 @@
       <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
       <version>${prometheus.version}</version>
     </dependency>
-    <!-- Starts at once and reads no configuration but system properties: a node is a short-lived process. -->
+    <!-- Starts quickly and is configured by system properties alone, which suits a short-lived process. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
@@ -83,7 +83,7 @@
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>
-    <!-- Kafka's own dump tool and readers judge the files that the log writes -->
+    <!-- Tests verify the broker's log files with Kafka's own dump tool and readers -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-tools</artifactId>
@@ -102,10 +102,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <outputDirectory>${project.build.directory}/broker/lib</outputDirectory>
@@ -116,7 +112,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>collect-what-a-node-needs</id>
+            <id>copy-runtime-dependencies</id>
             <phase>package</phase>
             <goals>
               <goal>copy-dependencies</goal>

@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- No parent: whoever imports this would get the parent's versions of Kafka and Netty, too. -->
+  <!-- No parent: a project that imports this BOM would also get the parent's versions of Kafka and Netty. -->
   <groupId>io.sunder</groupId>
   <artifactId>sunder-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>

@@ -33,7 +33,7 @@
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
     </dependency>
-    <!-- The user's own version. -->
+    <!-- The user provides the version. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
@@ -66,11 +66,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- Else the last build's jar, with an old harness in it, would be taken for this module's own classes. -->
+          <!-- Otherwise the previous shaded jar, which contains an old harness, would be shaded again. -->
           <forceCreation>true</forceCreation>
         </configuration>
       </plugin>
-      <!-- Sunder uses internals of exactly one kafka-clients, and its users have their own: so it brings renamed copies. -->
+      <!-- Sunder depends on internals of one kafka-clients version, and users have their own, so these libraries are relocated. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
@@ -86,7 +86,7 @@
                 <includes>
                   <include>io.sunder:*</include>
                   <include>org.apache.kafka:*</include>
-                  <!-- Gradle refuses it beside the org.lz4 of older clients. It does without its native code. -->
+                  <!-- Gradle rejects it beside the org.lz4 of older clients. It works without its native code. -->
                   <include>at.yawk.lz4:*</include>
                   <include>io.netty:*</include>
                   <include>tools.jackson.core:*</include>
@@ -104,7 +104,7 @@
                   <pattern>org.apache.kafka.common.</pattern>
                   <shadedPattern>io.sunder.shaded.org.apache.kafka.common.</shadedPattern>
                   <excludes>
-                    <!-- Named in the settings of brokers, which have Kafka as it is. -->
+                    <!-- Broker settings refer to these classes, and brokers run unrelocated Kafka. -->
                     <exclude>org.apache.kafka.common.replica.*</exclude>
                   </excludes>
                 </relocation>

@@ -1,4 +1,4 @@
-# Sunder's images. Build them in the folder of an unpacked release:
+# Sunder's images. Build them in the directory of an unpacked release:
 #   docker build -t sunder/sunder .
 #   docker build -t sunder/target-broker --target broker .
 
@@ -12,12 +12,12 @@ EXPOSE 9092
 ENTRYPOINT ["/opt/sunder/sunder", "broker", "--override", "listeners=PLAINTEXT://:9092,CONTROLLER://localhost:0"]
 
 FROM $BASE
-# The fault clock-skew needs libfaketime. Any user may run the image, so any may write to these folders.
+# The clock-skew fault needs libfaketime. The image may run as any user, so these directories are world-writable.
 RUN (dpkg -s libfaketime >/dev/null 2>&1 || (apt-get update && apt-get install -y libfaketime && rm -rf /var/lib/apt/lists/*)) \
     && mkdir -m 1777 /work /home/sunder /home/sunder/.m2 \
     && ln -s /opt/sunder/sunder /usr/local/bin/sunder
 COPY . /opt/sunder
-RUN sunder fetch && rm -rf /root/.m2 /root/.cache
+RUN sunder setup fetch && rm -rf /root/.m2 /root/.cache
 ENV HOME=/home/sunder LANG=C.UTF-8
 WORKDIR /work
 ENTRYPOINT ["/opt/sunder/sunder"]

@@ -14,7 +14,7 @@ import org.apache.kafka.common.utils.AppInfoParser;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What .ci/release-test adds to the example project. */
+/** Tests that .ci/release-test adds to the example project. */
 class NewUserTest {
     @Test
     void keepsItsOwnLibrariesAndLogging() {
@@ -25,7 +25,7 @@ class NewUserTest {
         assertNull(getClass().getResource("/logback.xml"));
     }
 
-    /** Has to fail, for its message: the only replica is wiped. Its settings need classes that Sunder has renamed. */
+    /** Fails on purpose, to check the message: the only replica is wiped. The settings need relocated classes. */
     @Test
     @SunderTest(target = "target-broker", brokers = 1, settings = """
             workload:
@@ -35,7 +35,7 @@ class NewUserTest {
             """)
     void losesRecords(Nemesis nemesis, Run run) throws InterruptedException {
         run.awaitAcknowledged(100, Duration.ofSeconds(60));
-        nemesis.strike("{wipe: 1}").heal();
+        nemesis.inject("{wipe: 1}").heal();
 
         assertThat(run.history()).hasNoLostWrites();
     }

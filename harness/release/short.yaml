@@ -1,4 +1,4 @@
-# What .ci/release-test runs: as little as shows that nodes, links, clients and a fault work.
+# Run by .ci/release-test: a minimal scenario that exercises nodes, links, clients and a fault.
 name: short
 brokers: 2
 topics: [{name: orders, partitions: 1, replication-factor: 2}]

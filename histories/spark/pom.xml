@@ -19,6 +19,19 @@
       <artifactId>sunder-histories</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-testkit</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <!-- Only its history generator is used, which needs nothing but sunder-histories. -->
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -47,7 +60,7 @@
           <outputFile>${project.build.directory}/sunder-spark.jar</outputFile>
           <minimizeJar>true</minimizeJar>
           <createDependencyReducedPom>false</createDependencyReducedPom>
-          <!-- Spark brings these, and their native code can't be relocated. -->
+          <!-- Spark provides these, and their native code cannot be relocated. -->
           <artifactSet>
             <excludes>
               <exclude>com.github.luben:zstd-jni</exclude>
@@ -84,7 +97,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- An installation of Spark for the tests, without anything that the job's jar has to bring. -->
+          <!-- A Spark installation for the tests, without the libraries that the job's jar must contain. -->
           <execution>
             <phase>pre-integration-test</phase>
             <goals>
@@ -96,10 +109,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

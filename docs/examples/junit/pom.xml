@@ -1,12 +1,12 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Copy this folder to start a project of your own. Run "mvn install -DskipTests" once in a checkout of Sunder, or name a
+<!-- Copy this directory to start your own project. Run "mvn install -DskipTests" once in a checkout of Sunder, or specify a
      release: mvn test -Dsunder.version=VERSION -Dsunder.repository=/path/to/its/maven -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <groupId>example</groupId>
-  <artifactId>sunder-junit</artifactId>
+  <artifactId>orders-test</artifactId>
   <version>1</version>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

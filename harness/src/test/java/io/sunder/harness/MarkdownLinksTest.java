@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Relative links in the project's Markdown lead to a file, and to a heading in it. */
+/** Every relative link in the Markdown files resolves to a file and, if it has an anchor, to a heading. */
 class MarkdownLinksTest {
     private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
 
@@ -39,7 +39,7 @@ class MarkdownLinksTest {
         assertEquals(List.of("(b.md)", "(#three)"), broken(page));
     }
 
-    /** Without what builds and runs leave behind. */
+    /** Excludes build output and run directories. */
     private static List<Path> pages(Path folder) throws IOException {
         List<Path> pages = new ArrayList<>();
         try (Stream<Path> entries = Files.list(folder)) {
@@ -68,7 +68,7 @@ class MarkdownLinksTest {
         return broken;
     }
 
-    /** As GitHub makes them of headings. */
+    /** Computes anchors from headings as GitHub does. */
     private static List<String> anchors(Path page) throws IOException {
         return prose(page)
                 .lines()

@@ -26,9 +26,9 @@ class ModuleDirectionsTest {
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.sunder.harness");
 
-    /** A package that is missing here, empty, or used by another one than these fails the test. */
+    /** Also fails if a package is missing from this list, or is empty. */
     @Test
-    void roomsUseOnlyWhatLiesBelowThem() {
+    void packagesDependOnlyOnLowerLayers() {
         layeredArchitecture()
                 .consideringOnlyDependenciesInAnyPackage("io.sunder.harness..")
                 .ensureAllClassesAreContainedInArchitectureIgnoring("io.sunder.harness")
@@ -58,6 +58,12 @@ class ModuleDirectionsTest {
                 .definedBy("io.sunder.harness.report")
                 .layer("run")
                 .definedBy("io.sunder.harness.run")
+                .layer("trial")
+                .definedBy("io.sunder.harness.trial")
+                .layer("shrink")
+                .definedBy("io.sunder.harness.shrink")
+                .layer("summary")
+                .definedBy("io.sunder.harness.summary")
                 .layer("campaign")
                 .definedBy("io.sunder.harness.campaign")
                 .layer("up")
@@ -103,8 +109,14 @@ class ModuleDirectionsTest {
                         "evidence",
                         "report",
                         "yaml")
+                .whereLayer("trial")
+                .mayOnlyAccessLayers("yaml", "target", "cluster", "scenario", "run")
+                .whereLayer("shrink")
+                .mayOnlyAccessLayers("yaml", "nemesis", "scenario", "run", "trial")
+                .whereLayer("summary")
+                .mayOnlyAccessLayers("report", "run", "trial")
                 .whereLayer("campaign")
-                .mayOnlyAccessLayers("yaml", "link", "target", "cluster", "nemesis", "scenario", "report", "run")
+                .mayOnlyAccessLayers("yaml", "target", "docker", "nemesis", "scenario", "run", "trial", "summary")
                 .whereLayer("up")
                 .mayOnlyAccessLayers("yaml", "target", "cluster", "fault", "nemesis", "scenario", "report", "run")
                 .whereLayer("hunt")
@@ -114,10 +126,14 @@ class ModuleDirectionsTest {
                         "target",
                         "cluster",
                         "docker",
+                        "fault",
                         "nemesis",
                         "scenario",
                         "report",
                         "run",
+                        "trial",
+                        "shrink",
+                        "summary",
                         "campaign")
                 .whereLayer("cli")
                 .mayOnlyAccessLayers(
@@ -132,6 +148,9 @@ class ModuleDirectionsTest {
                         "report",
                         "evidence",
                         "run",
+                        "trial",
+                        "shrink",
+                        "summary",
                         "campaign",
                         "up",
                         "hunt")
@@ -156,11 +175,12 @@ class ModuleDirectionsTest {
                 .check(OURS);
     }
 
-    /** Whoever reads a name has to look for it in one place. */
+    /** Top-level type names are unique, so that a name identifies one file. */
     @Test
-    void aSimpleNameIsOneTypeInAllModules() throws IOException {
+    void topLevelTypeNamesAreUniqueAcrossModules() throws IOException {
         Map<String, List<Path>> types = new TreeMap<>();
-        for (String module : List.of("histories", "workloads", "target-broker", "harness", "harness/junit")) {
+        for (String module :
+                List.of("histories", "workloads", "target-broker", "harness", "harness/junit", "harness/testkit")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 files.filter(file -> file.toString().endsWith(".java"))
                         .filter(file -> !file.endsWith("package-info.java"))

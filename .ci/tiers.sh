@@ -1,0 +1,52 @@
+# shellcheck shell=bash
+# Functions shared by .ci/run and .ci/nightly.
+#
+# A missing tool is a failure, so that a skipped test is never mistaken for a passed one. SUNDER_CI_SKIP lists the tools that
+# may be missing, separated by commas: docker, toxiproxy, kcat, faketime, browser, shells, clients, gradle.
+skipped=()
+
+# skip TOOL: exits with a failure, unless SUNDER_CI_SKIP allows the tool to be missing.
+skip() {
+    case ",${SUNDER_CI_SKIP:-}," in
+        *",$1,"*) skipped+=("$1") ;;
+        *)
+            echo "FAILED: $1 is not available, see above; SUNDER_CI_SKIP=$1 continues without it" >&2
+            exit 1
+            ;;
+    esac
+}
+
+# need TOOL...: installs the tools, and exports the variables through which tests find them.
+need() {
+    local tool path
+    for tool in "$@"; do
+        case $tool in
+            toxiproxy) path=${SUNDER_TOXIPROXY:-$(.ci/toxiproxy)} && export SUNDER_TOXIPROXY=$path ;;
+            clients) path=$(.ci/clients) && export SUNDER_CLIENTS=$path KFAKE=$path/bin/kfake ;;
+            gradle) path=$(.ci/gradle) && PATH=$PATH:$(dirname "$path") ;;
+            *) .ci/install "$tool" ;;
+        esac || skip "$tool"
+    done
+}
+
+# is_skipped TOOL
+is_skipped() { [[ " ${skipped[*]:-} " = *" $1 "* ]]; }
+
+# with_docker TARGETS COMMAND...: runs the command through .ci/docker.
+with_docker() {
+    local code=0
+    .ci/docker "$@" || code=$?
+    case $code in
+        0) ;;
+        75) skip docker ;;
+        *) exit "$code" ;;
+    esac
+}
+
+# report_skipped
+report_skipped() {
+    local tool
+    for tool in ${skipped[@]+"${skipped[@]}"}; do
+        echo "SKIPPED: the tests that need $tool"
+    done
+}
