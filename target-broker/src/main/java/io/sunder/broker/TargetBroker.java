@@ -19,20 +19,20 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.LoggerFactory;
 
-/** The command {@code sunder broker}, and the main class of a cluster's nodes: see {@link #HELP}. */
+/** The {@code sunder broker} command, and the main class of cluster nodes. See {@link #HELP}. */
 public final class TargetBroker {
     private static final String HELP = """
             Usage: sunder broker [--port N] [--override KEY=VALUE]... [--defect ID]... [server.properties]
-            Starts a small broker that speaks Kafka's protocol, and prints bootstrap.servers=HOST:PORT once it serves.
-            Its log goes to standard error. Ctrl-C or SIGTERM stops it in order.
+            Starts a small Kafka-compatible broker, and prints bootstrap.servers=HOST:PORT once it is ready.
+            Logs to standard error. Ctrl-C or SIGTERM shuts it down gracefully.
 
-              server.properties      Kafka's keys (default: one node on localhost:9092, data in a temporary folder)
-              --port N               the port for clients; 0 takes free ports for everything
-              --override KEY=VALUE   a setting that wins over the file's
-              --defect ID            plants a bug, see 'sunder list defects'
-              --sample               prints the default server.properties, to start from
+              server.properties      Kafka settings (default: one node on localhost:9092, temporary data directory)
+              --port N               the client port; 0 selects free ports for all listeners
+              --override KEY=VALUE   overrides a setting in the file
+              --defect ID            enables a planted defect; see 'sunder list defects'
+              --sample               prints the default server.properties as a template
 
-            Exit codes: 254 bad arguments or settings, 255 it can't start, or its disk has failed.
+            Exit codes: 254 invalid arguments or settings, 255 startup or disk failure.
             """;
 
     private static final int USAGE = 254;
@@ -40,7 +40,7 @@ public final class TargetBroker {
 
     private TargetBroker() {}
 
-    /** Runs a node until it is told to end. */
+    /** Runs a node until the process is terminated. */
     public static void main(String[] args) throws InterruptedException {
         List<String> arguments = List.of(args);
         if (arguments.contains("--help") || arguments.contains("-h")) {
@@ -52,7 +52,7 @@ public final class TargetBroker {
             System.out.flush();
             return;
         }
-        // Before the first logger is made.
+        // These properties must be set before the first logger is created.
         Map.of(
                         "showDateTime",
                         "true",
@@ -66,21 +66,21 @@ public final class TargetBroker {
         try {
             EmbeddedBroker node = EmbeddedBroker.launch(settings(arguments), TargetBroker::halt);
             Runtime.getRuntime().addShutdownHook(new Thread(node::close));
-            // A cluster's node has one stream for everything, in which each line is to have its time.
+            // Cluster nodes send all output to one stream, in which every line must have a timestamp.
             if (System.getProperty("org.slf4j.simpleLogger.logFile") == null) {
                 node.ready().thenAccept(servers -> System.out.println("bootstrap.servers=" + servers));
             }
         } catch (KafkaException | IllegalArgumentException | UncheckedIOException e) {
-            LoggerFactory.getLogger(TargetBroker.class).error("the node can't start: {}", e.getMessage());
+            LoggerFactory.getLogger(TargetBroker.class).error("Failed to start the node: {}", e.getMessage());
             Runtime.getRuntime()
                     .halt(e instanceof ConfigException || e instanceof IllegalArgumentException ? USAGE : FAILED);
         }
         new CountDownLatch(1).await();
     }
 
-    /** The disk's state is unknown: nothing may be written, nor anything in memory be answered from, any more. */
-    private static void halt(Throwable why) {
-        LoggerFactory.getLogger(TargetBroker.class).error("the node halts", why);
+    /** Halts the JVM. The disk state is unknown, so the node must neither write nor serve requests from memory. */
+    private static void halt(Throwable cause) {
+        LoggerFactory.getLogger(TargetBroker.class).error("Halting the node after a fatal error", cause);
         Runtime.getRuntime().halt(FAILED);
     }
 
@@ -89,24 +89,24 @@ public final class TargetBroker {
         OptionalInt port = OptionalInt.empty();
         Map<String, String> overrides = new TreeMap<>();
         List<String> defects = new ArrayList<>();
-        Iterator<String> words = arguments.stream()
-                .flatMap(word -> Arrays.stream(word.split("=", word.startsWith("--") ? 2 : 1)))
+        Iterator<String> remaining = arguments.stream()
+                .flatMap(argument -> Arrays.stream(argument.split("=", argument.startsWith("--") ? 2 : 1)))
                 .iterator();
-        while (words.hasNext()) {
-            String word = words.next();
-            switch (word) {
-                case "--port" -> port = OptionalInt.of(Integer.parseInt(value(words, "[0-9]{1,5}", "--port N")));
-                case "--defect" -> defects.add(value(words, ".+", "--defect ID"));
+        while (remaining.hasNext()) {
+            String argument = remaining.next();
+            switch (argument) {
+                case "--port" -> port = OptionalInt.of(Integer.parseInt(value(remaining, "[0-9]{1,5}", "--port N")));
+                case "--defect" -> defects.add(value(remaining, ".+", "--defect ID"));
                 case "--override" -> {
                     String[] pair =
-                            value(words, "[^=]+=.*", "--override KEY=VALUE").split("=", 2);
+                            value(remaining, "[^=]+=.*", "--override KEY=VALUE").split("=", 2);
                     overrides.put(pair[0], pair[1]);
                 }
                 default -> {
-                    if (word.startsWith("-") || file.isPresent()) {
-                        throw new IllegalArgumentException("unexpected argument " + word + "; try --help");
+                    if (argument.startsWith("-") || file.isPresent()) {
+                        throw new IllegalArgumentException("unexpected argument " + argument + "; try --help");
                     }
-                    file = Optional.of(Path.of(word));
+                    file = Optional.of(Path.of(argument));
                 }
             }
         }
@@ -117,12 +117,12 @@ public final class TargetBroker {
         return port.isPresent() ? EmbeddedBroker.withPort(values, port.getAsInt()) : values;
     }
 
-    private static String value(Iterator<String> words, String form, String expected) {
-        String word = words.hasNext() ? words.next() : "";
-        if (!word.matches(form)) {
-            throw new IllegalArgumentException("expected " + expected + ", not '" + word + "'");
+    private static String value(Iterator<String> remaining, String regex, String expected) {
+        String argument = remaining.hasNext() ? remaining.next() : "";
+        if (!argument.matches(regex)) {
+            throw new IllegalArgumentException("expected " + expected + ", not '" + argument + "'");
         }
-        return word;
+        return argument;
     }
 
     private static byte[] content(Path file) {
@@ -130,7 +130,7 @@ public final class TargetBroker {
             return Files.readAllBytes(file);
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    file + (Files.exists(file) ? " can't be read: " + e.getMessage() : " does not exist"), e);
+                    file + (Files.exists(file) ? " cannot be read: " + e.getMessage() : " does not exist"), e);
         }
     }
 }

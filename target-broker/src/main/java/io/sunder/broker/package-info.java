@@ -1,7 +1,8 @@
 /**
- * The target broker: follower fetching over Kafka's wire protocol, with historical bugs as switches, off by default. It
- * proves the harness: with each planted defect the right anomaly must be found, without any the broker must be clean. It
- * is started as a process or container of its own only, and knows nothing of the harness.
+ * The built-in broker: follower-fetch replication over Kafka's wire protocol, with historical bugs that can be enabled
+ * individually and are off by default. It validates the harness: each planted defect must produce the expected anomaly,
+ * and a run without defects must produce none. The broker always runs in its own process or container and does not
+ * depend on the harness.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.broker;

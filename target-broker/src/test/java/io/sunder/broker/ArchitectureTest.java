@@ -12,15 +12,15 @@ import java.time.Instant;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The core does no I/O, asks no clock and draws nothing; packages have no cycles. */
+/** The core uses no I/O, system clock or randomness, and packages have no cycles. */
 class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.sunder");
 
-    /** A package that is missing here, empty, or used by another one than these fails the test. */
+    /** Fails if a package is not listed here, is empty, or has a dependency that is not listed. */
     @Test
-    void roomsUseOnlyWhatLiesBelowThem() {
+    void packagesDependOnlyOnLowerLayers() {
         layeredArchitecture()
                 .consideringOnlyDependenciesInAnyPackage("io.sunder..")
                 .ensureAllClassesAreContainedInArchitecture()
@@ -85,7 +85,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheNetworkAndItsOwnersKnowNetty() {
+    void onlyNetworkAndServerUseNetty() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages("io.sunder.broker.network..", "io.sunder.broker.server..")
@@ -109,7 +109,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theCoordinatorsArePureAndTakeOnlyRecordClassesFromKafkasServer() {
+    void coordinatorsArePureAndUseOnlyKafkasRecordClasses() {
         classes()
                 .that()
                 .resideInAnyPackage("io.sunder.broker.group..", "io.sunder.broker.transaction..")
@@ -171,7 +171,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theLogTakesFromKafkaItsRecordFormatsAlone() {
+    void theLogUsesOnlyKafkasRecordFormats() {
         noClasses()
                 .that()
                 .resideInAPackage("io.sunder.broker.log..")
@@ -189,7 +189,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void timeAndChanceAreHandedToTheLog() {
+    void theLogUsesNoSystemClockOrRandomness() {
         noClasses()
                 .that()
                 .resideInAPackage("io.sunder.broker.log..")

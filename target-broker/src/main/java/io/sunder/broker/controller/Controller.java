@@ -21,19 +21,21 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The controller's state machine. Not thread-safe: one event after the other. */
+/** The controller's state machine. Not thread-safe: events must be processed one at a time. */
 public final class Controller {
     private final ControllerSettings settings;
     private final Behaviour behaviour;
     private final MetadataImage image = new MetadataImage();
     private final Elections elections;
     private final PreferredLeaders preferred;
-    private final Map<Integer, Long> lastHeardMs = new HashMap<>();
+    private final Map<Integer, Long> lastContactMs = new HashMap<>();
     private List<MetadataRecord> written = new ArrayList<>();
 
     /**
-     * @param log the records that are durable, from the first one on
-     * @param nowMs every broker gets a whole session time from now on
+     * Restores the controller from its metadata log.
+     *
+     * @param log all durable records, in order
+     * @param nowMs the time at which the session of every registered broker restarts
      */
     public Controller(ControllerSettings settings, Behaviour behaviour, List<MetadataRecord> log, long nowMs) {
         this.settings = settings;
@@ -41,11 +43,11 @@ public final class Controller {
         this.elections = new Elections(image, settings, behaviour);
         this.preferred = new PreferredLeaders(image, settings.rebalance(), nowMs);
         log.forEach(image::apply);
-        image.takeChanged();
-        image.brokers().keySet().forEach(id -> lastHeardMs.put(id, nowMs));
+        image.drainChanged();
+        image.brokers().keySet().forEach(id -> lastContactMs.put(id, nowMs));
     }
 
-    /** The metadata as of now; to be read only. */
+    /** Returns the current metadata. Callers must not modify it. */
     public MetadataImage image() {
         return image;
     }
@@ -55,10 +57,10 @@ public final class Controller {
         written.add(record);
     }
 
-    private <T> Decision<T> decided(T answer) {
-        Decision<T> decision = new Decision<>(written, answer);
+    private <T> Decision<T> decided(T response) {
+        Decision<T> decision = new Decision<>(written, response);
         written = new ArrayList<>();
-        image.takeChanged();
+        image.drainChanged();
         return decision;
     }
 
@@ -66,19 +68,19 @@ public final class Controller {
         for (PartitionRegistration before : image.partitions()) {
             PartitionRegistration after = step.apply(before);
             if (after.partitionEpoch() != before.partitionEpoch()) {
-                write(new MetadataRecord.Partition(completed(after)));
+                write(new MetadataRecord.Partition(maybeCompleteReassignment(after)));
             }
         }
     }
 
     /**
-     * A broker registers; the answer is its broker epoch. A broker that did not stop cleanly may have lost what it had
-     * not flushed: it leaves every ISR, and is eligible nowhere (KIP-966).
+     * Registers a broker and returns its broker epoch. A broker that did not shut down cleanly may have lost unflushed
+     * data, so it is removed from every ISR and from all eligible leader replicas (KIP-966).
      */
     public Decision<Long> register(Registration registration, long nowMs) {
         int id = registration.brokerId();
         Optional<BrokerState> before = image.broker(id);
-        lastHeardMs.put(id, nowMs);
+        lastContactMs.put(id, nowMs);
         if (before.isPresent() && before.get().incarnation().equals(registration.incarnation())) {
             return decided(before.get().epoch());
         }
@@ -87,54 +89,57 @@ public final class Controller {
         long epoch = image.endOffset();
         write(new MetadataRecord.Broker(new BrokerState(
                 id, epoch, registration.incarnation(), registration.rack(), registration.endpoints(), true, false)));
-        change(state -> elections.without(state, id, clean));
+        change(state -> elections.removeFromIsr(state, id, clean));
         return decided(epoch);
     }
 
-    /** A broker lives. Once it knows its own registration it is unfenced; it may then lead where nobody does. */
+    /**
+     * Handles a heartbeat. Once the broker has applied its own registration, it is unfenced and can be elected for
+     * partitions without a leader.
+     */
     public Decision<Heartbeat.Reply> heartbeat(Heartbeat heartbeat, long nowMs) {
         int id = heartbeat.brokerId();
-        Optional<BrokerState> known = image.broker(id);
-        if (known.isEmpty() || known.get().epoch() != heartbeat.brokerEpoch()) {
+        Optional<BrokerState> existing = image.broker(id);
+        if (existing.isEmpty() || existing.get().epoch() != heartbeat.brokerEpoch()) {
             return decided(new Heartbeat.Reply(Errors.STALE_BROKER_EPOCH, true, false));
         }
-        lastHeardMs.put(id, nowMs);
-        BrokerState broker = known.get();
+        lastContactMs.put(id, nowMs);
+        BrokerState broker = existing.get();
         if (heartbeat.wantsShutdown() && !broker.shuttingDown()) {
             broker = broker.withShuttingDown();
             write(new MetadataRecord.Broker(broker));
-            change(state -> leaving(state, id));
+            change(state -> handleControlledShutdown(state, id));
         }
         if (broker.fenced() && !heartbeat.wantsShutdown() && heartbeat.metadataOffset() > broker.epoch()) {
             broker = broker.withFenced(false);
             write(new MetadataRecord.Broker(broker));
-            change(state -> elections.returned(state, id));
+            change(state -> elections.handleBrokerActivated(state, id));
         }
         boolean leads = image.partitions().stream().anyMatch(state -> state.leader() == id);
-        boolean others = image.brokers().values().stream().anyMatch(BrokerState::usable);
-        boolean mayStop = heartbeat.wantsShutdown() && (!leads || !others);
-        return decided(new Heartbeat.Reply(Errors.NONE, broker.fenced(), mayStop));
+        boolean others = image.brokers().values().stream().anyMatch(BrokerState::isActive);
+        boolean shouldShutDown = heartbeat.wantsShutdown() && (!leads || !others);
+        return decided(new Heartbeat.Reply(Errors.NONE, broker.fenced(), shouldShutDown));
     }
 
-    /** A broker on its way out gives up what others can take over. */
-    private PartitionRegistration leaving(PartitionRegistration state, int broker) {
+    /** Removes a broker in controlled shutdown from the ISR, unless it is the only member. */
+    private PartitionRegistration handleControlledShutdown(PartitionRegistration state, int broker) {
         boolean alone = state.isr().equals(List.of(broker));
-        return alone ? state : elections.without(state, broker, true);
+        return alone ? state : elections.removeFromIsr(state, broker, true);
     }
 
-    /** Time passes: silent brokers are fenced, and preferred leaders get back what others lead for them. */
+    /** Fences brokers whose session has expired, and elects preferred leaders if a rebalance is due. */
     public Decision<Errors> tick(long nowMs) {
         for (BrokerState broker : new ArrayList<>(image.brokers().values())) {
-            long silent = nowMs - lastHeardMs.getOrDefault(broker.id(), nowMs);
-            if (silent > settings.sessionTimeoutMs()) {
+            long sinceContactMs = nowMs - lastContactMs.getOrDefault(broker.id(), nowMs);
+            if (sinceContactMs > settings.sessionTimeoutMs()) {
                 fenceIfNeeded(broker);
             }
         }
-        preferred.due(nowMs).forEach(state -> write(new MetadataRecord.Partition(state)));
+        preferred.maybeRebalance(nowMs).forEach(state -> write(new MetadataRecord.Partition(state)));
         return decided(Errors.NONE);
     }
 
-    /** Fences a broker at once, as if its session had run out. */
+    /** Fences a broker immediately, as if its session had expired. */
     public Decision<Errors> fence(int broker) {
         image.broker(broker).ifPresent(this::fenceIfNeeded);
         return decided(Errors.NONE);
@@ -143,68 +148,71 @@ public final class Controller {
     private void fenceIfNeeded(BrokerState broker) {
         if (!broker.fenced()) {
             write(new MetadataRecord.Broker(broker.withFenced(true)));
-            change(state -> elections.without(state, broker.id(), true));
+            change(state -> elections.removeFromIsr(state, broker.id(), true));
         }
     }
 
-    /** A leader asks for another ISR. */
-    public Decision<AlterIsrReply> alterIsr(AlterIsr asked) {
-        Optional<PartitionRegistration> known = image.partition(asked.partition());
-        Errors error = known.isEmpty() ? Errors.UNKNOWN_TOPIC_OR_PARTITION : judge(asked, known.get());
+    /** Handles a leader's request to change the ISR. */
+    public Decision<AlterIsrReply> alterIsr(AlterIsr request) {
+        Optional<PartitionRegistration> existing = image.partition(request.partition());
+        Errors error =
+                existing.isEmpty() ? Errors.UNKNOWN_TOPIC_OR_PARTITION : validateAlterIsr(request, existing.get());
         if (error != Errors.NONE) {
             return decided(new AlterIsrReply(error, Optional.empty()));
         }
-        PartitionRegistration before = known.orElseThrow();
-        List<Integer> isr = asked.isr().stream().map(AlterIsr.Member::brokerId).toList();
-        PartitionRegistration after = completed(before.withIsr(isr, elections.eligibleAfter(before, isr)));
+        PartitionRegistration before = existing.orElseThrow();
+        List<Integer> isr =
+                request.isr().stream().map(AlterIsr.Member::brokerId).toList();
+        PartitionRegistration after =
+                maybeCompleteReassignment(before.withIsr(isr, elections.eligibleAfter(before, isr)));
         write(new MetadataRecord.Partition(after));
         return decided(new AlterIsrReply(Errors.NONE, Optional.of(after)));
     }
 
-    private Errors judge(AlterIsr asked, PartitionRegistration state) {
-        Optional<BrokerState> asker = image.broker(asked.brokerId());
-        if (asker.isEmpty() || asker.get().epoch() != asked.brokerEpoch()) {
+    private Errors validateAlterIsr(AlterIsr request, PartitionRegistration state) {
+        Optional<BrokerState> sender = image.broker(request.brokerId());
+        if (sender.isEmpty() || sender.get().epoch() != request.brokerEpoch()) {
             return Errors.STALE_BROKER_EPOCH;
         }
-        if (state.leader() != asked.brokerId()) {
+        if (state.leader() != request.brokerId()) {
             return Errors.INVALID_REQUEST;
         }
-        if (asked.leaderEpoch() != state.leaderEpoch()) {
-            return asked.leaderEpoch() < state.leaderEpoch() ? Errors.FENCED_LEADER_EPOCH : Errors.NOT_CONTROLLER;
+        if (request.leaderEpoch() != state.leaderEpoch()) {
+            return request.leaderEpoch() < state.leaderEpoch() ? Errors.FENCED_LEADER_EPOCH : Errors.NOT_CONTROLLER;
         }
-        if (asked.partitionEpoch() != state.partitionEpoch()) {
-            return asked.partitionEpoch() < state.partitionEpoch()
+        if (request.partitionEpoch() != state.partitionEpoch()) {
+            return request.partitionEpoch() < state.partitionEpoch()
                     ? Errors.INVALID_UPDATE_VERSION
                     : Errors.NOT_CONTROLLER;
         }
-        for (AlterIsr.Member member : asked.isr()) {
+        for (AlterIsr.Member member : request.isr()) {
             if (!state.replicas().contains(member.brokerId())) {
                 return Errors.INVALID_REQUEST;
             }
-            if (!state.isr().contains(member.brokerId()) && !mayEnter(member)) {
+            if (!state.isr().contains(member.brokerId()) && !isEligibleForIsr(member)) {
                 return Errors.INELIGIBLE_REPLICA;
             }
         }
-        boolean withLeader = asked.isr().stream().anyMatch(m -> m.brokerId() == state.leader());
+        boolean withLeader = request.isr().stream().anyMatch(m -> m.brokerId() == state.leader());
         return withLeader ? Errors.NONE : Errors.INVALID_REQUEST;
     }
 
-    /** In the life in which it caught up (KIP-903), with a session and not on its way out (KIP-841). */
-    private boolean mayEnter(AlterIsr.Member member) {
+    /** A replica can join the ISR if its broker epoch is current (KIP-903) and its broker is active (KIP-841). */
+    private boolean isEligibleForIsr(AlterIsr.Member member) {
         Optional<BrokerState> broker = image.broker(member.brokerId());
         if (broker.isEmpty()) {
             return false;
         }
-        boolean sameLife = member.brokerEpoch() == AlterIsr.ANY_EPOCH
+        boolean sameIncarnation = member.brokerEpoch() == AlterIsr.ANY_EPOCH
                 || member.brokerEpoch() == broker.get().epoch()
                 || behaviour.has(Defect.KIP_903);
-        return sameLife && (broker.get().usable() || behaviour.has(Defect.KIP_841));
+        return sameIncarnation && (broker.get().isActive() || behaviour.has(Defect.KIP_841));
     }
 
     /**
      * Creates a topic.
      *
-     * @param replicas the brokers of each partition, the preferred leader first
+     * @param replicas the replicas of each partition, preferred leader first
      */
     public Decision<Errors> createTopic(
             String name, Uuid id, List<List<Integer>> replicas, Map<String, String> topicSettings) {
@@ -229,17 +237,17 @@ public final class Controller {
                 && replicas.stream().distinct().count() == replicas.size()
                 && replicas.stream().allMatch(id -> image.broker(id).isPresent())
                 && replicas.stream()
-                        .anyMatch(id -> image.broker(id).orElseThrow().usable());
+                        .anyMatch(id -> image.broker(id).orElseThrow().isActive());
     }
 
     private void create(TopicPartition id, List<Integer> replicas) {
         List<Integer> usable = replicas.stream()
-                .filter(r -> image.broker(r).filter(BrokerState::usable).isPresent())
+                .filter(r -> image.broker(r).filter(BrokerState::isActive).isPresent())
                 .toList();
         write(new MetadataRecord.Partition(PartitionRegistration.created(id, replicas, usable, usable.get(0))));
     }
 
-    /** Removes a topic. */
+    /** Deletes a topic. */
     public Decision<Errors> deleteTopic(String name) {
         if (!image.topics().containsKey(name)) {
             return decided(Errors.UNKNOWN_TOPIC_OR_PARTITION);
@@ -248,7 +256,7 @@ public final class Controller {
         return decided(Errors.NONE);
     }
 
-    /** Adds partitions to a topic, behind those it has. */
+    /** Adds partitions to a topic. */
     public Decision<Errors> createPartitions(String name, List<List<Integer>> replicas) {
         if (!image.topics().containsKey(name)) {
             return decided(Errors.UNKNOWN_TOPIC_OR_PARTITION);
@@ -269,19 +277,20 @@ public final class Controller {
         return decided(Errors.NONE);
     }
 
-    /** Elects the preferred leader, or, unclean, the first usable replica where nobody leads. */
+    /** Elects the preferred leader or, in an unclean election, the first active replica of a leaderless partition. */
     public Decision<Errors> elect(TopicPartition id, boolean unclean) {
-        Optional<PartitionRegistration> known = image.partition(id);
-        if (known.isEmpty()) {
+        Optional<PartitionRegistration> existing = image.partition(id);
+        if (existing.isEmpty()) {
             return decided(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
-        PartitionRegistration state = known.get();
+        PartitionRegistration state = existing.get();
         if (unclean ? state.leader() >= 0 : state.leader() == state.replicas().get(0)) {
             return decided(Errors.ELECTION_NOT_NEEDED);
         }
         Optional<Integer> chosen = unclean
                 ? state.replicas().stream()
-                        .filter(r -> image.broker(r).filter(BrokerState::usable).isPresent())
+                        .filter(r ->
+                                image.broker(r).filter(BrokerState::isActive).isPresent())
                         .findFirst()
                 : preferred.electable(state);
         if (chosen.isEmpty()) {
@@ -293,38 +302,39 @@ public final class Controller {
         return decided(Errors.NONE);
     }
 
-    /** Moves a partition to other brokers: they are added, and once all are in the ISR the others go. */
+    /** Reassigns a partition: adds the target replicas, and removes the others once all targets are in the ISR. */
     public Decision<Errors> reassign(TopicPartition id, List<Integer> target) {
-        Optional<PartitionRegistration> known = image.partition(id);
-        if (known.isEmpty()) {
+        Optional<PartitionRegistration> existing = image.partition(id);
+        if (existing.isEmpty()) {
             return decided(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
         if (!assignable(target)) {
             return decided(Errors.INVALID_REPLICA_ASSIGNMENT);
         }
-        boolean sameBrokers = target.size() == known.get().replicas().size()
-                && known.get().replicas().containsAll(target);
-        if (sameBrokers && known.get().target().isEmpty()) {
-            // Only another order, so another preferred leader: nobody has to catch up first.
-            write(new MetadataRecord.Partition(known.get().withReplicas(target)));
+        boolean sameBrokers = target.size() == existing.get().replicas().size()
+                && existing.get().replicas().containsAll(target);
+        if (sameBrokers && existing.get().target().isEmpty()) {
+            // Only the order, and hence the preferred leader, changes. No replica needs to catch up.
+            write(new MetadataRecord.Partition(existing.get().withReplicas(target)));
             return decided(Errors.NONE);
         }
         List<Integer> all = new ArrayList<>(target);
-        known.get().replicas().stream().filter(r -> !target.contains(r)).forEach(all::add);
-        write(new MetadataRecord.Partition(completed(known.get().moving(all, target))));
+        existing.get().replicas().stream().filter(r -> !target.contains(r)).forEach(all::add);
+        write(new MetadataRecord.Partition(
+                maybeCompleteReassignment(existing.get().withReassignment(all, target))));
         return decided(Errors.NONE);
     }
 
     /**
-     * Takes a running reassignment back: the partition has the brokers from before it again. The answer is
-     * INVALID_REPLICA_ASSIGNMENT when none of these is in the ISR, for committed records would be lost with the others.
+     * Cancels an ongoing reassignment and restores the original replicas. Returns INVALID_REPLICA_ASSIGNMENT if none of
+     * them is in the ISR, because removing the other replicas would lose committed records.
      */
     public Decision<Errors> cancelReassignment(TopicPartition id) {
-        Optional<PartitionRegistration> known = image.partition(id);
-        if (known.isEmpty()) {
+        Optional<PartitionRegistration> existing = image.partition(id);
+        if (existing.isEmpty()) {
             return decided(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
-        PartitionRegistration state = known.get();
+        PartitionRegistration state = existing.get();
         if (state.target().isEmpty()) {
             return decided(Errors.NO_REASSIGNMENT_IN_PROGRESS);
         }
@@ -335,37 +345,38 @@ public final class Controller {
         }
         List<Integer> eligible =
                 state.eligible().stream().filter(original::contains).toList();
-        PartitionRegistration back = elections.lead(state, isr, eligible, original::contains);
-        write(new MetadataRecord.Partition(back.withReplicas(original)));
+        PartitionRegistration reverted = elections.maybeElectLeader(state, isr, eligible, original::contains);
+        write(new MetadataRecord.Partition(reverted.withReplicas(original)));
         return decided(Errors.NONE);
     }
 
-    /** Ends a reassignment once all brokers of its target are in the ISR. */
-    private PartitionRegistration completed(PartitionRegistration state) {
+    /** Completes a reassignment once all target replicas are in the ISR. */
+    private PartitionRegistration maybeCompleteReassignment(PartitionRegistration state) {
         if (state.target().isEmpty() || !state.isr().containsAll(state.target())) {
             return state;
         }
         List<Integer> isr =
                 state.isr().stream().filter(state.target()::contains).toList();
-        PartitionRegistration moved = elections.lead(state, isr, List.of(), state.target()::contains);
+        PartitionRegistration moved = elections.maybeElectLeader(state, isr, List.of(), state.target()::contains);
         return moved.withReplicas(state.target());
     }
 
-    /** Gives away producer ids: the answer is the first of {@code count} that nobody else gets. */
-    public Decision<Long> producerIds(int count) {
+    /** Allocates {@code count} producer ids and returns the first. */
+    public Decision<Long> allocateProducerIds(int count) {
         long first = image.nextProducerId();
         write(new MetadataRecord.ProducerIds(first + count));
         return decided(first);
     }
 
     /**
-     * What the controller makes of an event.
+     * The result of a controller event.
      *
-     * @param records to be made durable, in order, before the answer goes out; the controller has applied them already
-     * @param answer for who asked
-     * @param <T> kind of answer
+     * @param records records that the controller has applied; they must be durable, in order, before the response is
+     *     sent
+     * @param response the response to the caller
+     * @param <T> the response type
      */
-    public record Decision<T>(List<MetadataRecord> records, T answer) {
+    public record Decision<T>(List<MetadataRecord> records, T response) {
         /** Copies the list. */
         public Decision {
             records = List.copyOf(records);

@@ -14,18 +14,8 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
-/** Who leads, and who is in the ISR, after a broker came or went. */
-final class Elections {
-    private final MetadataImage image;
-    private final ControllerSettings settings;
-    private final Behaviour behaviour;
-
-    Elections(MetadataImage image, ControllerSettings settings, Behaviour behaviour) {
-        this.image = image;
-        this.settings = settings;
-        this.behaviour = behaviour;
-    }
-
+/** Computes the leader and ISR of a partition after a broker becomes active or inactive. */
+record Elections(MetadataImage image, ControllerSettings settings, Behaviour behaviour) {
     int minInsync(PartitionRegistration state) {
         return image.minInsync(state, settings.minInsyncReplicas());
     }
@@ -35,33 +25,33 @@ final class Elections {
         return set == null ? settings.uncleanElection() : Boolean.parseBoolean(set);
     }
 
-    private boolean usable(int broker) {
-        return image.broker(broker).filter(BrokerState::usable).isPresent();
+    private boolean isActive(int broker) {
+        return image.broker(broker).filter(BrokerState::isActive).isPresent();
     }
 
     /**
-     * The partition without a broker in its ISR. Who leaves an ISR that falls below the minimum stays eligible: nothing
-     * is committed from then on, so it has all that was (KIP-966).
+     * Removes a broker from the ISR. If the ISR falls below the minimum, the broker stays eligible for leadership:
+     * nothing is committed from then on, so it has all committed records (KIP-966).
      *
-     * @param keepsData false when the broker may have lost records: then it is eligible no more
+     * @param keepsData false if the broker may have lost records, which makes it ineligible
      */
-    PartitionRegistration without(PartitionRegistration state, int broker, boolean keepsData) {
+    PartitionRegistration removeFromIsr(PartitionRegistration state, int broker, boolean keepsData) {
         List<Integer> isr = new ArrayList<>(state.isr());
         isr.remove(Integer.valueOf(broker));
         if (behaviour.has(Defect.KIP_966)) {
             if (isr.isEmpty()) {
                 isr = state.isr(); // the last replica standing
             }
-            return lead(state, isr, List.of(), r -> r != broker);
+            return maybeElectLeader(state, isr, List.of(), r -> r != broker);
         }
         List<Integer> eligible = eligibleAfter(state, isr);
         if (!keepsData) {
             eligible.remove(Integer.valueOf(broker));
         }
-        return lead(state, isr, eligible, r -> r != broker);
+        return maybeElectLeader(state, isr, eligible, r -> r != broker);
     }
 
-    /** Who has all committed data without being in the ISR, after the ISR became this one. */
+    /** Returns the eligible leader replicas for a new ISR: non-members that have all committed records. */
     List<Integer> eligibleAfter(PartitionRegistration state, List<Integer> isr) {
         List<Integer> eligible = new ArrayList<>();
         if (isr.size() < minInsync(state) && !behaviour.has(Defect.KIP_966)) {
@@ -75,60 +65,65 @@ final class Elections {
         return eligible;
     }
 
-    /** The partition with this ISR, and another leader if its own may not stay. The same object when nothing changes. */
-    PartitionRegistration lead(
-            PartitionRegistration state, List<Integer> isr, List<Integer> eligible, IntPredicate may) {
-        boolean stays = state.leader() >= 0 && may.test(state.leader()) && isr.contains(state.leader());
+    /**
+     * Applies an ISR, electing a new leader if the current one cannot stay. Returns {@code state} if nothing changes.
+     */
+    PartitionRegistration maybeElectLeader(
+            PartitionRegistration state, List<Integer> isr, List<Integer> eligible, IntPredicate acceptable) {
+        boolean stays = state.leader() >= 0 && acceptable.test(state.leader()) && isr.contains(state.leader());
         if (stays) {
             boolean same = isr.equals(state.isr()) && eligible.equals(state.eligible());
             return same ? state : state.withIsr(isr, eligible);
         }
-        Optional<Integer> fromIsr = first(state, isr, may);
+        Optional<Integer> fromIsr = first(state, isr, acceptable);
         if (fromIsr.isPresent()) {
             return state.withLeader(fromIsr.get(), isr, eligible);
         }
-        Optional<Integer> fromEligible = first(state, eligible, may);
+        Optional<Integer> fromEligible = first(state, eligible, acceptable);
         if (fromEligible.isPresent()) {
-            return takeOver(state, fromEligible.get(), eligible);
+            return electEligible(state, fromEligible.get(), eligible);
         }
         if (uncleanAllowed(state)) {
-            Optional<Integer> any = first(state, state.replicas(), may);
+            Optional<Integer> any = first(state, state.replicas(), acceptable);
             if (any.isPresent()) {
                 return state.withLeader(any.get(), List.of(any.get()), List.of());
             }
         }
-        if (isr.isEmpty() && eligible.isEmpty() && usable(state.lastLeader()) && may.test(state.lastLeader())) {
-            // Whoever led last had everything then, and nobody else is known to have it.
+        if (isr.isEmpty()
+                && eligible.isEmpty()
+                && isActive(state.lastLeader())
+                && acceptable.test(state.lastLeader())) {
+            // The last leader had all committed records, and no other replica is known to have them.
             return state.withLeader(state.lastLeader(), List.of(state.lastLeader()), List.of());
         }
         boolean same = state.leader() < 0 && isr.equals(state.isr()) && eligible.equals(state.eligible());
         return same ? state : state.withLeader(PartitionRegistration.NO_LEADER, isr, eligible);
     }
 
-    /** A broker of the eligible ones leads alone; the others stay eligible while one is fewer than the minimum. */
-    private PartitionRegistration takeOver(PartitionRegistration state, int leader, List<Integer> eligible) {
+    /** Elects an eligible replica as the only ISR member. The others stay eligible if the minimum ISR exceeds 1. */
+    private PartitionRegistration electEligible(PartitionRegistration state, int leader, List<Integer> eligible) {
         List<Integer> left = new ArrayList<>(eligible);
         left.remove(Integer.valueOf(leader));
         return state.withLeader(leader, List.of(leader), minInsync(state) > 1 ? left : List.of());
     }
 
-    private Optional<Integer> first(PartitionRegistration state, List<Integer> among, IntPredicate may) {
+    private Optional<Integer> first(PartitionRegistration state, List<Integer> among, IntPredicate acceptable) {
         return state.replicas().stream()
-                .filter(r -> among.contains(r) && may.test(r) && usable(r))
+                .filter(r -> among.contains(r) && acceptable.test(r) && isActive(r))
                 .findFirst();
     }
 
-    /** A broker became usable: it may lead where nobody does. With no ISR and nobody eligible, only the last leader may. */
-    PartitionRegistration returned(PartitionRegistration state, int broker) {
+    /** Retries the election for a leaderless partition after one of its replicas becomes active. */
+    PartitionRegistration handleBrokerActivated(PartitionRegistration state, int broker) {
         if (state.leader() >= 0 || !state.replicas().contains(broker)) {
             return state;
         }
-        return lead(state, state.isr(), state.eligible(), r -> true);
+        return maybeElectLeader(state, state.isr(), state.eligible(), r -> true);
     }
 
     /**
-     * Leadership for those who are first among a partition's replicas. After brokers came and went the others lead more than
-     * their share; now and then the controller looks for brokers that lead too little, and gives back what is theirs.
+     * Automatic preferred leader election. Broker failures skew leadership, so the controller periodically looks for
+     * brokers that lead too few of their preferred partitions and moves leadership back to them.
      */
     static final class PreferredLeaders {
         private final MetadataImage image;
@@ -145,19 +140,19 @@ final class Elections {
             return state.replicas().get(0);
         }
 
-        private static boolean leads(PartitionRegistration state) {
+        private static boolean isLedByPreferred(PartitionRegistration state) {
             return state.leader() == preferred(state);
         }
 
-        /** The preferred leader, if it can lead: it has a session and all that is committed. */
+        /** Returns the preferred leader if it is active and in the ISR. */
         Optional<Integer> electable(PartitionRegistration state) {
             return Optional.of(preferred(state))
                     .filter(state.isr()::contains)
-                    .filter(id -> image.broker(id).filter(BrokerState::usable).isPresent());
+                    .filter(id -> image.broker(id).filter(BrokerState::isActive).isPresent());
         }
 
-        /** The partitions to be given back at this time, as they are then; none while no look is due. */
-        List<PartitionRegistration> due(long nowMs) {
+        /** Returns the new states of the partitions whose preferred leader is elected now; empty if no check is due. */
+        List<PartitionRegistration> maybeRebalance(long nowMs) {
             if (!settings.enabled() || nowMs - lastCheckMs < settings.checkIntervalMs()) {
                 return List.of();
             }
@@ -167,14 +162,15 @@ final class Elections {
             return shares.values().stream()
                     .filter(this::outOfBalance)
                     .flatMap(List::stream)
-                    .filter(state -> !leads(state))
+                    .filter(state -> !isLedByPreferred(state))
                     .flatMap(state ->
                             electable(state).map(id -> state.withLeader(id, state.isr(), state.eligible())).stream())
                     .toList();
         }
 
         private boolean outOfBalance(List<PartitionRegistration> share) {
-            long elsewhere = share.stream().filter(state -> !leads(state)).count();
+            long elsewhere =
+                    share.stream().filter(state -> !isLedByPreferred(state)).count();
             return elsewhere * 100 > (long) share.size() * settings.toleratedPercent();
         }
     }

@@ -30,18 +30,18 @@ import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
 
-/** All that a coordinator answers, in every version that there is. */
+/** The request handlers of the group and transaction coordinators, for all API versions. */
 public final class CoordinatorApis {
     private final LocalGroups groups;
     private final Map<ApiKeys, RequestHandler> handlers = new EnumMap<>(ApiKeys.class);
 
     /**
-     * What is done on the core thread; the answer may come later.
+     * A handler that runs on the core thread and may respond later.
      *
-     * @param <T> the API's request
+     * @param <T> the request type
      */
-    private interface Step<T> {
-        CompletionStage<? extends AbstractResponse> answer(Call call, T request);
+    private interface CoreHandler<T> {
+        CompletionStage<? extends AbstractResponse> handle(Call call, T request);
     }
 
     private CoordinatorApis(LocalGroups groups) {
@@ -49,9 +49,10 @@ public final class CoordinatorApis {
     }
 
     /**
-     * The handlers over a broker's groups and transactions.
+     * Returns the handlers for a broker's coordinators.
      *
-     * @param createOffsetsTopic for a call that needs {@code __consumer_offsets} before anybody has looked for a group
+     * @param createOffsetsTopic called if a request needs {@code __consumer_offsets} before FindCoordinator has created
+     *     it
      */
     public static Map<ApiKeys, RequestHandler> of(
             LocalGroups groups, LocalTransactions transactions, Consumer<Call> createOffsetsTopic) {
@@ -87,24 +88,24 @@ public final class CoordinatorApis {
     }
 
     /**
-     * Names go into records, later too, when nobody is there to be told of an error. Bytes that are no UTF-8 grow on their way
-     * through a string, perhaps beyond what a record takes; then this throws.
+     * Throws if the request cannot be serialized again. Invalid UTF-8 grows when it is decoded and re-encoded, so a
+     * name could otherwise exceed the record limit in a later write, when no client can receive the error.
      */
     private static AbstractRequest storable(Call call) {
         call.request().serializeWithHeader(call.header());
         return call.request();
     }
 
-    private <T extends AbstractRequest> void add(ApiKeys api, Class<T> type, Step<T> step) {
+    private <T extends AbstractRequest> void add(ApiKeys api, Class<T> type, CoreHandler<T> handler) {
         handlers.put(
                 api,
                 call -> groups.core()
-                        .begin(answer -> step.answer(call, type.cast(storable(call)))
+                        .submit(future -> handler.handle(call, type.cast(storable(call)))
                                 .whenComplete((response, failure) -> {
                                     if (failure == null) {
-                                        answer.complete(Optional.of(response));
+                                        future.complete(Optional.of(response));
                                     } else {
-                                        answer.completeExceptionally(failure);
+                                        future.completeExceptionally(failure);
                                     }
                                 })));
     }

@@ -46,14 +46,14 @@ import org.apache.kafka.common.requests.ListGroupsResponse;
 import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.common.requests.SyncGroupResponse;
 
-/** What members and administrators ask of groups. */
+/** Handles group requests from members and admin clients. */
 record GroupRequests(LocalGroups groups) {
-    private static final short FIRST_WITH_NOT_FOUND = 6;
+    private static final short MIN_VERSION_WITH_GROUP_ID_NOT_FOUND = 6;
 
     CompletionStage<JoinGroupResponse> join(Call call, JoinGroupRequest request) {
         return groups.current()
                 .join(joinCall(call, request), groups.partitions())
-                .thenApply(answer -> new JoinGroupResponse(answer, request.version()));
+                .thenApply(response -> new JoinGroupResponse(response, request.version()));
     }
 
     private static JoinCall joinCall(Call call, JoinGroupRequest request) {
@@ -90,13 +90,13 @@ record GroupRequests(LocalGroups groups) {
 
     CompletionStage<ConsumerGroupHeartbeatResponse> consumerHeartbeat(
             Call call, ConsumerGroupHeartbeatRequest request) {
-        ConsumerCall asked = new ConsumerCall(
+        ConsumerCall heartbeat = new ConsumerCall(
                 request.data(),
                 Optional.ofNullable(call.header().clientId()).orElse(""),
                 call.address().toString());
         try {
             return groups.current()
-                    .consumerHeartbeat(asked, groups.core().image(), groups.partitions())
+                    .consumerHeartbeat(heartbeat, groups.core().image(), groups.partitions())
                     .thenApply(ConsumerGroupHeartbeatResponse::new);
         } catch (ApiException e) {
             return CompletableFuture.completedFuture(
@@ -128,18 +128,18 @@ record GroupRequests(LocalGroups groups) {
         GroupCoordinator coordinator = groups.current();
         String group = request.data().groupId();
         Errors error = coordinator.availability(group, groups.partitions());
-        List<MemberResponse> gone = new ArrayList<>();
+        List<MemberResponse> responses = new ArrayList<>();
         if (error == Errors.NONE) {
-            for (MemberIdentity who : request.members()) {
-                gone.add(new MemberResponse()
-                        .setMemberId(who.memberId())
-                        .setGroupInstanceId(who.groupInstanceId())
+            for (MemberIdentity identity : request.members()) {
+                responses.add(new MemberResponse()
+                        .setMemberId(identity.memberId())
+                        .setGroupInstanceId(identity.groupInstanceId())
                         .setErrorCode(coordinator
-                                .leave(group, who, groups.partitions())
+                                .leave(group, identity, groups.partitions())
                                 .code()));
             }
         }
-        return CompletableFuture.completedFuture(new LeaveGroupResponse(gone, error, 0, request.version()));
+        return CompletableFuture.completedFuture(new LeaveGroupResponse(responses, error, 0, request.version()));
     }
 
     CompletionStage<DescribeGroupsResponse> describe(Call call, DescribeGroupsRequest request) {
@@ -156,7 +156,7 @@ record GroupRequests(LocalGroups groups) {
             return DescribeGroupsResponse.groupError(id, error);
         }
         return coordinator.describe(id, groups.partitions()).orElseGet(() -> {
-            DescribedGroup none = version < FIRST_WITH_NOT_FOUND
+            DescribedGroup none = version < MIN_VERSION_WITH_GROUP_ID_NOT_FOUND
                     ? DescribeGroupsResponse.groupError(id, Errors.NONE)
                     : DescribeGroupsResponse.groupError(id, Errors.GROUP_ID_NOT_FOUND, "Group " + id + " not found.");
             return none.setGroupState(GroupState.DEAD.toString());
@@ -170,32 +170,32 @@ record GroupRequests(LocalGroups groups) {
             data.setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
         } else {
             data.setGroups(coordinator.list().stream()
-                    .filter(group -> wanted(group, request))
+                    .filter(group -> matchesFilters(group, request))
                     .toList());
         }
         return CompletableFuture.completedFuture(new ListGroupsResponse(data));
     }
 
-    private static boolean wanted(ListedGroup group, ListGroupsRequest request) {
+    private static boolean matchesFilters(ListedGroup group, ListGroupsRequest request) {
         return matches(group.groupState(), request.data().statesFilter())
                 && matches(group.groupType(), request.data().typesFilter());
     }
 
-    private static boolean matches(String word, List<String> filter) {
-        return filter.isEmpty() || filter.stream().anyMatch(word::equalsIgnoreCase);
+    private static boolean matches(String value, List<String> filter) {
+        return filter.isEmpty() || filter.stream().anyMatch(value::equalsIgnoreCase);
     }
 
     CompletionStage<DeleteGroupsResponse> delete(Call call, DeleteGroupsRequest request) {
         DeleteGroupsResponseData data = new DeleteGroupsResponseData();
         CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
         for (String id : request.data().groupsNames()) {
-            DeletableGroupResult told = new DeletableGroupResult().setGroupId(id);
-            data.results().add(told);
-            all = all.thenCombine(groups.current().delete(id, groups.partitions()), (nothing, error) -> {
-                told.setErrorCode(error.code());
+            DeletableGroupResult result = new DeletableGroupResult().setGroupId(id);
+            data.results().add(result);
+            all = all.thenCombine(groups.current().delete(id, groups.partitions()), (ignored, error) -> {
+                result.setErrorCode(error.code());
                 return null;
             });
         }
-        return all.thenApply(nothing -> new DeleteGroupsResponse(data));
+        return all.thenApply(ignored -> new DeleteGroupsResponse(data));
     }
 }

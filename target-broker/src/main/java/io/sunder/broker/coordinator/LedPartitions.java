@@ -10,22 +10,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 
-/** Tells a coordinator which partitions of its topic this broker has come to lead, and which it leads no more. On the core thread. */
+/** Notifies a coordinator when this broker gains or loses leadership of a partition of its topic. Core thread only. */
 final class LedPartitions {
-    /** Hears of the beginning of a leadership. */
-    interface Elected {
-        void lead(int partition, int leaderEpoch, CoordinatorLog log);
+    /** Called when this broker becomes the leader of a partition. */
+    interface ElectionListener {
+        void onElection(int partition, int leaderEpoch, CoordinatorLog log);
     }
 
     private final BrokerCore core;
     private final String topic;
     private final int timeoutMs;
-    private final Elected elected;
+    private final ElectionListener elected;
     private final IntConsumer resigned;
     private final Map<Integer, ReplicatedLog> logs = new HashMap<>();
 
-    /** @param timeoutMs how long a write waits for its replication */
-    LedPartitions(BrokerCore core, String topic, int timeoutMs, Elected elected, IntConsumer resigned) {
+    /** {@code timeoutMs} is the maximum time that a write waits for replication. */
+    LedPartitions(BrokerCore core, String topic, int timeoutMs, ElectionListener elected, IntConsumer resigned) {
         this.core = core;
         this.topic = topic;
         this.timeoutMs = timeoutMs;
@@ -33,21 +33,21 @@ final class LedPartitions {
         this.resigned = resigned;
     }
 
-    /** To be called before every answer, so that nobody is answered from a lost leadership. */
+    /** Applies leadership changes. Call it before each request, so that a former leader never responds. */
     void refresh() {
         for (int number : List.copyOf(logs.keySet())) {
             ReplicatedLog log = logs.get(number);
-            if (log != null && !log.leads()) {
+            if (log != null && !log.isLeader()) {
                 logs.remove(number);
                 resigned.accept(number);
             }
         }
         for (PartitionRegistration state : core.image().partitions(topic)) {
             int number = state.id().partition();
-            Optional<Partition> led = core.replicas().partition(state.id()).filter(Partition::leads);
-            if (led.isPresent() && !logs.containsKey(number)) {
-                logs.put(number, new ReplicatedLog(core.replicas(), led.get(), timeoutMs));
-                elected.lead(number, led.get().state().leaderEpoch(), logs.get(number));
+            Optional<Partition> leader = core.replicas().partition(state.id()).filter(Partition::isLeader);
+            if (leader.isPresent() && !logs.containsKey(number)) {
+                logs.put(number, new ReplicatedLog(core.replicas(), leader.get(), timeoutMs));
+                elected.onElection(number, leader.get().state().leaderEpoch(), logs.get(number));
             }
         }
     }

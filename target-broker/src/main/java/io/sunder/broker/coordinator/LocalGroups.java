@@ -8,67 +8,65 @@ import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 
-/**
- * The groups that this broker coordinates: those of the partitions of {@code __consumer_offsets} that it leads. On the core
- * thread.
- */
+/** The groups of the {@code __consumer_offsets} partitions that this broker leads. Use it only on the core thread. */
 public final class LocalGroups {
     private static final String OFFSETS = Topic.GROUP_METADATA_TOPIC_NAME;
 
     private final BrokerCore core;
     private final GroupCoordinator coordinator;
-    private final LedPartitions led;
+    private final LedPartitions leaderships;
     private Map<String, Uuid> topics = Map.of();
-    private long topicsAsOf = -1;
+    private long topicsOffset = -1;
 
     /**
-     * Over a coordinator that leads nothing yet.
+     * Wraps a coordinator that has no partitions yet.
      *
-     * @param timeoutMs {@code offsets.commit.timeout.ms}: how long a write waits for its replication
+     * @param timeoutMs {@code offsets.commit.timeout.ms}: the maximum time that a write waits for replication
      */
     public LocalGroups(BrokerCore core, GroupCoordinator coordinator, int timeoutMs) {
         this.core = core;
         this.coordinator = coordinator;
-        this.led = new LedPartitions(core, OFFSETS, timeoutMs, coordinator::lead, coordinator::resign);
+        this.leaderships =
+                new LedPartitions(core, OFFSETS, timeoutMs, coordinator::onElection, coordinator::onResignation);
     }
 
     BrokerCore core() {
         return core;
     }
 
-    /** The coordinator, which knows what the broker leads at this moment: nobody is answered from a lost leadership. */
+    /** Applies leadership changes and returns the coordinator, so that a former leader never responds. */
     GroupCoordinator current() {
-        led.refresh();
+        leaderships.refresh();
         return coordinator;
     }
 
-    /** How many partitions {@code __consumer_offsets} has, by which groups are spread; 0 if there is no such topic. */
+    /** Returns the partition count of {@code __consumer_offsets}, or 0 if the topic does not exist. */
     int partitions() {
         return core.image().partitions(OFFSETS).size();
     }
 
-    /** Lets time pass. */
+    /** Runs the coordinator's time-based work. */
     public void tick() {
-        GroupCoordinator now = current();
-        forgetVanished(now);
-        now.tick();
+        GroupCoordinator groupCoordinator = current();
+        removeDeletedTopics(groupCoordinator);
+        groupCoordinator.tick();
     }
 
-    /** A topic of the same name with another id is another topic. */
-    private void forgetVanished(GroupCoordinator now) {
-        if (core.image().endOffset() == topicsAsOf) {
+    /** Deletes the offsets of deleted topics, including those that were recreated with a new id. */
+    private void removeDeletedTopics(GroupCoordinator groupCoordinator) {
+        if (core.image().endOffset() == topicsOffset) {
             return;
         }
-        topicsAsOf = core.image().endOffset();
-        Set<String> vanished = new HashSet<>();
+        topicsOffset = core.image().endOffset();
+        Set<String> deleted = new HashSet<>();
         topics.forEach((name, id) -> {
             if (!id.equals(core.image().topics().get(name))) {
-                vanished.add(name);
+                deleted.add(name);
             }
         });
         topics = Map.copyOf(core.image().topics());
-        if (!vanished.isEmpty()) {
-            now.forget(vanished);
+        if (!deleted.isEmpty()) {
+            groupCoordinator.onTopicsDeleted(deleted);
         }
     }
 }

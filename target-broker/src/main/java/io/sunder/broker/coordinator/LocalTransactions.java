@@ -35,18 +35,19 @@ import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
 import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 
 /**
- * This broker's part in transactions, on the core thread. As a coordinator it has those of the partitions of {@code
- * __transaction_state} that it leads, and sends their markers. As a leader it writes markers, and lets a producer begin to write only
- * once the coordinator knows of the partition (KIP-890): records that no marker will follow would hold readers back for ever.
+ * This broker's role in transactions. As a coordinator, it manages the transactions of the {@code __transaction_state}
+ * partitions that it leads, and sends their markers. As a partition leader, it appends markers, and accepts a
+ * transaction's first write only after verifying the partition with the coordinator (KIP-890). Otherwise a hanging
+ * transaction could block read_committed consumers forever. Use it only on the core thread.
  */
 public final class LocalTransactions implements TransactionPeers {
     private static final String STATE = Topic.TRANSACTION_STATE_TOPIC_NAME;
     private static final int REPLICATION_TIMEOUT_MS = 5000;
 
-    /** The way to other brokers. */
+    /** Sends requests to other brokers. */
     public interface OtherBrokers {
-        /** The answer, on the core thread; fails if none came. */
-        CompletionStage<AbstractResponse> ask(int broker, AbstractRequest request);
+        /** Sends a request. The stage completes on the core thread, and fails if there is no response. */
+        CompletionStage<AbstractResponse> sendRequest(int broker, AbstractRequest request);
     }
 
     private final BrokerCore core;
@@ -54,9 +55,9 @@ public final class LocalTransactions implements TransactionPeers {
     private final OtherBrokers brokers;
     private final Supplier<CompletionStage<Long>> producerIds;
     private final Map<Integer, TransactionCoordinator> coordinators = new TreeMap<>();
-    private final LedPartitions led;
+    private final LedPartitions leaderships;
 
-    /** Leading nothing yet. */
+    /** Creates an instance with no partitions. */
     public LocalTransactions(
             LocalGroups groups,
             TransactionSettings settings,
@@ -66,7 +67,7 @@ public final class LocalTransactions implements TransactionPeers {
         this.groups = groups;
         this.brokers = brokers;
         this.producerIds = producerIds;
-        this.led = new LedPartitions(
+        this.leaderships = new LedPartitions(
                 core,
                 STATE,
                 REPLICATION_TIMEOUT_MS,
@@ -75,25 +76,25 @@ public final class LocalTransactions implements TransactionPeers {
                 number -> coordinators.remove(number).close());
     }
 
-    /** Lets time pass. */
+    /** Runs the time-based work of all coordinators. */
     public void tick() {
         all().forEach(TransactionCoordinator::tick);
     }
 
     List<TransactionCoordinator> all() {
-        led.refresh();
+        leaderships.refresh();
         return List.copyOf(coordinators.values());
     }
 
-    /** The coordinator of a transactional id, at once; fails if it is elsewhere or not ready. */
+    /** Returns a completed stage with the coordinator of a transactional id. It fails if that is remote or loading. */
     CompletionStage<TransactionCoordinator> coordinator(String id) {
-        led.refresh();
+        leaderships.refresh();
         Optional<TransactionCoordinator> found = core.partitionOf(STATE, id)
                 .map(state -> coordinators.get(state.id().partition()));
-        Errors otherwise = found.isEmpty() ? Errors.NOT_COORDINATOR : Errors.COORDINATOR_LOAD_IN_PROGRESS;
+        Errors error = found.isEmpty() ? Errors.NOT_COORDINATOR : Errors.COORDINATOR_LOAD_IN_PROGRESS;
         return found.filter(TransactionCoordinator::loaded)
                 .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> CompletableFuture.failedFuture(otherwise.exception()));
+                .orElseGet(() -> CompletableFuture.failedFuture(error.exception()));
     }
 
     static CompletionStage<Errors> outcome(CompletionStage<?> work) {
@@ -105,15 +106,15 @@ public final class LocalTransactions implements TransactionPeers {
         return producerIds.get();
     }
 
-    /** A task of its own: the decision is told from within the replication core, which must not be entered again. */
+    /** Runs as a separate task, because the caller is inside the replication core, which is not reentrant. */
     @Override
     public CompletionStage<Void> write(TopicPartition partition, TransactionMarker marker) {
         return core.thread()
-                .ask(() -> send(partition, marker))
+                .submit(() -> send(partition, marker))
                 .thenCompose(sent -> sent)
                 .thenAcceptAsync(
                         error -> {
-                            // With a later epoch in the log the marker is there already.
+                            // If the log has a later producer epoch, the marker has already been written.
                             if (error != Errors.NONE && error != Errors.INVALID_PRODUCER_EPOCH) {
                                 throw error.exception();
                             }
@@ -124,12 +125,12 @@ public final class LocalTransactions implements TransactionPeers {
     private CompletionStage<Errors> send(TopicPartition partition, TransactionMarker marker) {
         Optional<PartitionRegistration> state = core.image().partition(partition);
         if (state.isEmpty()) {
-            return CompletableFuture.completedFuture(Errors.NONE); // its topic was deleted
+            return CompletableFuture.completedFuture(Errors.NONE); // the topic was deleted
         }
-        if (core.led(partition).isPresent()) {
+        if (core.leaderPartition(partition).isPresent()) {
             return append(partition, marker);
         }
-        WritableTxnMarker told = new WritableTxnMarker()
+        WritableTxnMarker writable = new WritableTxnMarker()
                 .setProducerId(marker.producer().producerId)
                 .setProducerEpoch(marker.producer().epoch)
                 .setTransactionResult(marker.commit())
@@ -138,14 +139,15 @@ public final class LocalTransactions implements TransactionPeers {
                 .setTopics(List.of(new WritableTxnMarkerTopic()
                         .setName(partition.topic())
                         .setPartitionIndexes(List.of(partition.partition()))));
-        return ask(
+        return sendRequest(
                 state.get().leader(),
-                new WriteTxnMarkersRequest.Builder(new WriteTxnMarkersRequestData().setMarkers(List.of(told))).build());
+                new WriteTxnMarkersRequest.Builder(new WriteTxnMarkersRequestData().setMarkers(List.of(writable)))
+                        .build());
     }
 
-    /** Of a request about one partition. */
-    private CompletionStage<Errors> ask(int broker, AbstractRequest request) {
-        return brokers.ask(broker, request)
+    /** Sends a single-partition request and returns its error. */
+    private CompletionStage<Errors> sendRequest(int broker, AbstractRequest request) {
+        return brokers.sendRequest(broker, request)
                 .handle((response, failure) -> failure != null
                         ? Errors.NETWORK_EXCEPTION
                         : response.errorCounts().keySet().stream()
@@ -154,15 +156,15 @@ public final class LocalTransactions implements TransactionPeers {
                                 .orElse(Errors.NONE));
     }
 
-    /** Appends a marker as leader; NONE once it is committed. */
+    /** Appends a marker as the leader. Completes with NONE once the marker is committed. */
     CompletionStage<Errors> append(TopicPartition id, TransactionMarker marker) {
         ProducerIdAndEpoch producer = marker.producer();
-        Optional<ProducerState> known = stateOf(id, producer);
-        if (known.isEmpty()) {
-            return CompletableFuture.completedFuture(core.whyNotLed(id));
+        Optional<ProducerState> producerState = stateOf(id, producer);
+        if (producerState.isEmpty()) {
+            return CompletableFuture.completedFuture(core.notLeaderError(id));
         }
-        if (marker.bumped() && writes(known.get(), producer)) {
-            // A copy that comes late would end the producer's next transaction (KIP-1228).
+        if (marker.bumped() && hasOpenTransaction(producerState.get(), producer)) {
+            // A delayed duplicate of the marker would end the producer's next transaction (KIP-1228).
             return CompletableFuture.completedFuture(Errors.INVALID_PRODUCER_EPOCH);
         }
         MemoryRecords batch = MemoryRecords.withEndTransactionMarker(
@@ -174,71 +176,78 @@ public final class LocalTransactions implements TransactionPeers {
         return outcome(
                 id.topic().equals(Topic.GROUP_METADATA_TOPIC_NAME)
                         ? groups.current().endTransaction(id.partition(), batch)
-                        : new ReplicatedLog(core.replicas(), core.led(id).orElseThrow(), REPLICATION_TIMEOUT_MS)
+                        : new ReplicatedLog(
+                                        core.replicas(),
+                                        core.leaderPartition(id).orElseThrow(),
+                                        REPLICATION_TIMEOUT_MS)
                                 .append(batch));
     }
 
-    /** What the log of a partition knows of a producer; empty unless it is led here. */
+    /** Returns a producer's state in a partition's log; empty unless this broker is the leader. */
     public Optional<ProducerState> stateOf(TopicPartition id, ProducerIdAndEpoch producer) {
-        return core.led(id).map(partition -> ((PartitionLog) partition.log()).producer(producer.producerId));
+        return core.leaderPartition(id)
+                .map(partition -> ((PartitionLog) partition.log()).producer(producer.producerId));
     }
 
-    private static boolean writes(ProducerState known, ProducerIdAndEpoch producer) {
-        return known.inTransaction() && known.epoch() == producer.epoch;
+    private static boolean hasOpenTransaction(ProducerState producerState, ProducerIdAndEpoch producer) {
+        return producerState.inTransaction() && producerState.epoch() == producer.epoch;
     }
 
     /**
-     * Whether a producer may write to a partition that is led here. Whoever is told NONE must append before anything else happens.
+     * Verifies that a transactional producer may write to a partition that this broker leads. On NONE, the caller must
+     * append before any other task runs.
      *
-     * @param adds whether the partition is to be added to the transaction (version 2), or must be in it already
-     * @return COORDINATOR_NOT_AVAILABLE for whatever keeps the coordinator from answering now
+     * @param addPartition whether to add the partition to the transaction (version 2) instead of only verifying it
+     * @return NONE or an error; COORDINATOR_NOT_AVAILABLE if the coordinator cannot respond now for any reason
      */
-    public CompletionStage<Errors> admit(
-            String transactionalId, ProducerIdAndEpoch producer, TopicPartition id, boolean adds) {
+    public CompletionStage<Errors> verify(
+            String transactionalId, ProducerIdAndEpoch producer, TopicPartition id, boolean addPartition) {
         Optional<ProducerState> before = stateOf(id, producer);
-        if (before.isEmpty() || writes(before.get(), producer)) {
-            return CompletableFuture.completedFuture(before.isEmpty() ? core.whyNotLed(id) : Errors.NONE);
+        if (before.isEmpty() || hasOpenTransaction(before.get(), producer)) {
+            return CompletableFuture.completedFuture(before.isEmpty() ? core.notLeaderError(id) : Errors.NONE);
         }
-        return askCoordinator(transactionalId, producer, id, adds)
+        return verifyWithCoordinator(transactionalId, producer, id, addPartition)
                 .thenComposeAsync(
                         error -> {
                             boolean marked = stateOf(id, producer)
                                     .filter(now ->
                                             now.lastMarker() == before.get().lastMarker())
                                     .isEmpty();
-                            // A marker that came meanwhile may have aborted this very transaction (KAFKA-14884).
+                            // A marker that arrived in the meantime may have aborted this transaction (KAFKA-14884).
                             return error == Errors.NONE && marked
-                                    ? admit(transactionalId, producer, id, adds)
-                                    : CompletableFuture.completedFuture(forProducers(error));
+                                    ? verify(transactionalId, producer, id, addPartition)
+                                    : CompletableFuture.completedFuture(toProducerError(error));
                         },
                         core.thread());
     }
 
-    private static Errors forProducers(Errors ofCoordinator) {
-        return switch (ofCoordinator) {
-            case NONE, INVALID_PRODUCER_ID_MAPPING -> ofCoordinator;
+    private static Errors toProducerError(Errors coordinatorError) {
+        return switch (coordinatorError) {
+            case NONE, INVALID_PRODUCER_ID_MAPPING -> coordinatorError;
             case PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;
             case TRANSACTION_ABORTABLE -> Errors.INVALID_TXN_STATE;
             default -> Errors.COORDINATOR_NOT_AVAILABLE;
         };
     }
 
-    private CompletionStage<Errors> askCoordinator(
-            String transactionalId, ProducerIdAndEpoch producer, TopicPartition id, boolean adds) {
+    private CompletionStage<Errors> verifyWithCoordinator(
+            String transactionalId, ProducerIdAndEpoch producer, TopicPartition id, boolean addPartition) {
         Optional<PartitionRegistration> state = core.partitionOf(STATE, transactionalId);
-        if (state.isEmpty() || core.led(state.get().id()).isPresent()) {
+        if (state.isEmpty() || core.leaderPartition(state.get().id()).isPresent()) {
             return outcome(coordinator(transactionalId)
-                    .thenCompose(here -> here.add(transactionalId, producer, List.of(id), !adds)));
+                    .thenCompose(local -> local.add(transactionalId, producer, List.of(id), !addPartition)));
         }
-        AddPartitionsToTxnTransaction asked = new AddPartitionsToTxnTransaction()
+        AddPartitionsToTxnTransaction transaction = new AddPartitionsToTxnTransaction()
                 .setTransactionalId(transactionalId)
                 .setProducerId(producer.producerId)
                 .setProducerEpoch(producer.epoch)
-                .setVerifyOnly(!adds);
-        asked.topics().add(new AddPartitionsToTxnTopic().setName(id.topic()).setPartitions(List.of(id.partition())));
+                .setVerifyOnly(!addPartition);
+        transaction
+                .topics()
+                .add(new AddPartitionsToTxnTopic().setName(id.topic()).setPartitions(List.of(id.partition())));
         AddPartitionsToTxnRequestData data = new AddPartitionsToTxnRequestData();
-        data.transactions().add(asked);
-        return ask(
+        data.transactions().add(transaction);
+        return sendRequest(
                 state.get().leader(),
                 new AddPartitionsToTxnRequest(data, ApiKeys.ADD_PARTITIONS_TO_TXN.latestVersion()));
     }

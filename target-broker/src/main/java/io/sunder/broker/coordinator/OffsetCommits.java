@@ -27,19 +27,22 @@ import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 import org.jspecify.annotations.Nullable;
 
-/** Commits offsets, by themselves or in a transaction; those of partitions that don't exist are refused, the others tried all the same. */
+/**
+ * Handles OffsetCommit and TxnOffsetCommit. Offsets of unknown partitions are rejected; the others are still committed.
+ */
 record OffsetCommits(LocalGroups groups) {
     CompletionStage<OffsetCommitResponse> commit(Call call, OffsetCommitRequest request) {
-        OffsetCommitRequestData asked = request.data();
+        OffsetCommitRequestData requestData = request.data();
         OffsetCommitResponseData data = new OffsetCommitResponseData();
         Pending pending = new Pending(groups);
-        for (var topic : asked.topics()) {
-            var told = new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
-            data.topics().add(told);
+        for (var topic : requestData.topics()) {
+            var topicResponse =
+                    new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
+            data.topics().add(topicResponse);
             for (var part : topic.partitions()) {
                 var outcome = new OffsetCommitResponsePartition().setPartitionIndex(part.partitionIndex());
-                told.partitions().add(outcome);
-                pending.take(
+                topicResponse.partitions().add(outcome);
+                pending.add(
                         topic.name(),
                         topic.topicId(),
                         part.partitionIndex(),
@@ -48,52 +51,56 @@ record OffsetCommits(LocalGroups groups) {
             }
         }
         return pending.commit(new CommitCall(
-                        asked.groupId(),
-                        asked.memberId(),
-                        Optional.ofNullable(asked.groupInstanceId()),
-                        asked.generationIdOrMemberEpoch(),
+                        requestData.groupId(),
+                        requestData.memberId(),
+                        Optional.ofNullable(requestData.groupInstanceId()),
+                        requestData.generationIdOrMemberEpoch(),
                         pending.offsets))
                 .thenApply(done -> new OffsetCommitResponse(data));
     }
 
     CompletionStage<TxnOffsetCommitResponse> commitInTransaction(
             TxnOffsetCommitRequest request, LocalTransactions transactions) {
-        TxnOffsetCommitRequestData asked = request.data();
-        groups.current().availability(asked.groupId(), groups.partitions()).maybeThrow();
+        TxnOffsetCommitRequestData requestData = request.data();
+        groups.current()
+                .availability(requestData.groupId(), groups.partitions())
+                .maybeThrow();
         TxnOffsetCommitResponseData data = new TxnOffsetCommitResponseData();
         Pending pending = new Pending(groups);
-        boolean knowsStale = TxnOffsetCommitRequest.supportsStaleMemberEpochError(request.version());
-        for (var topic : asked.topics()) {
-            var told = new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
-            data.topics().add(told);
+        boolean supportsStaleEpochError = TxnOffsetCommitRequest.supportsStaleMemberEpochError(request.version());
+        for (var topic : requestData.topics()) {
+            var topicResponse =
+                    new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
+            data.topics().add(topicResponse);
             for (var part : topic.partitions()) {
                 var outcome = new TxnOffsetCommitResponsePartition().setPartitionIndex(part.partitionIndex());
-                told.partitions().add(outcome);
-                pending.take(
+                topicResponse.partitions().add(outcome);
+                pending.add(
                         topic.name(),
                         topic.topicId(),
                         part.partitionIndex(),
                         offset(part.committedOffset(), part.committedLeaderEpoch(), part.committedMetadata()),
-                        error -> outcome.setErrorCode(
-                                (error == Errors.STALE_MEMBER_EPOCH && !knowsStale ? Errors.ILLEGAL_GENERATION : error)
-                                        .code()));
+                        error -> outcome.setErrorCode((error == Errors.STALE_MEMBER_EPOCH && !supportsStaleEpochError
+                                        ? Errors.ILLEGAL_GENERATION
+                                        : error)
+                                .code()));
             }
         }
-        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(asked.producerId(), asked.producerEpoch());
+        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(requestData.producerId(), requestData.producerEpoch());
         CommitCall commit = new CommitCall(
-                asked.groupId(),
-                asked.memberId(),
-                Optional.ofNullable(asked.groupInstanceId()),
-                asked.generationIdOrMemberEpoch(),
+                requestData.groupId(),
+                requestData.memberId(),
+                Optional.ofNullable(requestData.groupInstanceId()),
+                requestData.generationIdOrMemberEpoch(),
                 pending.offsets,
                 producer);
         TopicPartition log = groups.core()
-                .partitionOf(Topic.GROUP_METADATA_TOPIC_NAME, asked.groupId())
+                .partitionOf(Topic.GROUP_METADATA_TOPIC_NAME, requestData.groupId())
                 .orElseThrow()
                 .id();
-        boolean adds = request.version() > TxnOffsetCommitRequest.LAST_STABLE_VERSION_BEFORE_TRANSACTION_V2;
+        boolean addPartition = request.version() > TxnOffsetCommitRequest.LAST_STABLE_VERSION_BEFORE_TRANSACTION_V2;
         return transactions
-                .admit(asked.transactionalId(), producer, log, adds)
+                .verify(requestData.transactionalId(), producer, log, addPartition)
                 .thenAccept(
                         error -> (error == Errors.NOT_LEADER_OR_FOLLOWER ? Errors.NOT_COORDINATOR : error).maybeThrow())
                 .thenCompose(admitted -> pending.commit(commit))
@@ -104,24 +111,24 @@ record OffsetCommits(LocalGroups groups) {
         return new CommittedOffset(offset, leaderEpoch, metadata == null ? "" : metadata, System.currentTimeMillis());
     }
 
-    /** One request on its way. */
+    /** An offset commit request in progress. */
     private static final class Pending {
         private final LocalGroups groups;
         private final Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
-        private final Map<TopicPartition, Consumer<Errors>> tellers = new HashMap<>();
+        private final Map<TopicPartition, Consumer<Errors>> callbacks = new HashMap<>();
 
         Pending(LocalGroups groups) {
             this.groups = groups;
         }
 
-        void take(String topic, Uuid topicId, int number, CommittedOffset offset, Consumer<Errors> tell) {
+        void add(String topic, Uuid topicId, int number, CommittedOffset offset, Consumer<Errors> callback) {
             Optional<TopicPartition> id =
                     groups.core().nameOf(topic, topicId).map(name -> new TopicPartition(name, number));
             if (id.flatMap(groups.core().image()::partition).isPresent()) {
                 offsets.put(id.get(), offset);
-                tellers.merge(id.get(), tell, Consumer::andThen);
+                callbacks.merge(id.get(), callback, Consumer::andThen);
             } else {
-                tell.accept(
+                callback.accept(
                         id.isEmpty() && !topicId.equals(Uuid.ZERO_UUID)
                                 ? Errors.UNKNOWN_TOPIC_ID
                                 : Errors.UNKNOWN_TOPIC_OR_PARTITION);
@@ -131,7 +138,7 @@ record OffsetCommits(LocalGroups groups) {
         CompletionStage<Void> commit(CommitCall call) {
             return groups.current()
                     .commit(call, groups.partitions())
-                    .thenAccept(outcomes -> tellers.forEach((id, tell) -> tell.accept(outcomes.get(id))));
+                    .thenAccept(outcomes -> callbacks.forEach((id, callback) -> callback.accept(outcomes.get(id))));
         }
     }
 }

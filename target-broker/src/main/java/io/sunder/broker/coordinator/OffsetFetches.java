@@ -23,40 +23,40 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 
-/** Tells committed offsets: those that are asked for, or all of a group. */
+/** Handles OffsetFetch, for the requested partitions or for all partitions of a group. */
 record OffsetFetches(LocalGroups groups) {
 
     CompletionStage<OffsetFetchResponse> fetch(Call call, OffsetFetchRequest request) {
-        List<OffsetFetchResponseGroup> told = request.groups().stream()
-                .map(asked -> told(asked, request.version(), request.requireStable()))
+        List<OffsetFetchResponseGroup> responses = request.groups().stream()
+                .map(requested -> fetchGroup(requested, request.version(), request.requireStable()))
                 .toList();
-        return CompletableFuture.completedFuture(new OffsetFetchResponse.Builder(told).build(request.version()));
+        return CompletableFuture.completedFuture(new OffsetFetchResponse.Builder(responses).build(request.version()));
     }
 
-    private OffsetFetchResponseGroup told(OffsetFetchRequestGroup asked, short version, boolean stable) {
+    private OffsetFetchResponseGroup fetchGroup(OffsetFetchRequestGroup requested, short version, boolean stable) {
         GroupCoordinator coordinator = groups.current();
-        Errors error = coordinator.availability(asked.groupId(), groups.partitions());
+        Errors error = coordinator.availability(requested.groupId(), groups.partitions());
         if (error != Errors.NONE) {
-            return OffsetFetchResponse.groupError(asked, error, version);
+            return OffsetFetchResponse.groupError(requested, error, version);
         }
-        Map<TopicPartition, CommittedOffset> offsets = coordinator.offsets(asked.groupId(), groups.partitions());
-        OffsetFetchResponseGroup told = new OffsetFetchResponseGroup().setGroupId(asked.groupId());
+        Map<TopicPartition, CommittedOffset> offsets = coordinator.offsets(requested.groupId(), groups.partitions());
+        OffsetFetchResponseGroup response = new OffsetFetchResponseGroup().setGroupId(requested.groupId());
         boolean byId = OffsetFetchRequest.useTopicIds(version);
-        told.setTopics(
-                OffsetFetchRequest.requestAllOffsets(asked)
+        response.setTopics(
+                OffsetFetchRequest.requestAllOffsets(requested)
                         ? all(offsets, byId)
-                        : asked.topics().stream()
-                                .map(topic -> asked(topic, offsets, byId))
+                        : requested.topics().stream()
+                                .map(topic -> fetchTopic(topic, offsets, byId))
                                 .toList());
         if (stable) {
-            withhold(coordinator.undecided(asked.groupId(), groups.partitions()), told);
+            withhold(coordinator.pendingTransactionalPartitions(requested.groupId(), groups.partitions()), response);
         }
-        return told;
+        return response;
     }
 
-    /** Who took the old offset while a transaction is about to commit a new one would process records twice (KIP-447). */
-    private void withhold(Set<TopicPartition> undecided, OffsetFetchResponseGroup told) {
-        for (OffsetFetchResponseTopics topic : told.topics()) {
+    /** Hides offsets with a pending transactional commit; using the old one would process records twice (KIP-447). */
+    private void withhold(Set<TopicPartition> undecided, OffsetFetchResponseGroup response) {
+        for (OffsetFetchResponseTopics topic : response.topics()) {
             String name = groups.core().nameOf(topic.name(), topic.topicId()).orElse("");
             topic.setPartitions(topic.partitions().stream()
                     .map(each -> undecided.contains(new TopicPartition(name, each.partitionIndex()))
@@ -66,7 +66,7 @@ record OffsetFetches(LocalGroups groups) {
         }
     }
 
-    private OffsetFetchResponseTopics asked(
+    private OffsetFetchResponseTopics fetchTopic(
             OffsetFetchRequestTopics topic, Map<TopicPartition, CommittedOffset> offsets, boolean byId) {
         Optional<String> name = groups.core().nameOf(topic.name(), topic.topicId());
         Errors unknown = name.isEmpty() && byId ? Errors.UNKNOWN_TOPIC_ID : Errors.NONE;
@@ -79,14 +79,14 @@ record OffsetFetches(LocalGroups groups) {
                         .toList());
     }
 
-    /** Topics that are gone have no id any more, so whoever asks by ids doesn't hear of them. */
+    /** Returns all offsets. Deleted topics have no id, so they are omitted if the request uses topic ids. */
     private List<OffsetFetchResponseTopics> all(Map<TopicPartition, CommittedOffset> offsets, boolean byId) {
         BrokerCore core = groups.core();
-        Map<String, OffsetFetchResponseTopics> told = new TreeMap<>();
+        Map<String, OffsetFetchResponseTopics> response = new TreeMap<>();
         offsets.forEach((id, offset) -> {
             Uuid topicId = core.image().topics().getOrDefault(id.topic(), Uuid.ZERO_UUID);
             if (!byId || !topicId.equals(Uuid.ZERO_UUID)) {
-                told.computeIfAbsent(
+                response.computeIfAbsent(
                                 id.topic(),
                                 name -> new OffsetFetchResponseTopics()
                                         .setName(name)
@@ -95,7 +95,7 @@ record OffsetFetches(LocalGroups groups) {
                         .add(part(id.partition(), Optional.of(offset), Errors.NONE));
             }
         });
-        return new ArrayList<>(told.values());
+        return new ArrayList<>(response.values());
     }
 
     private static OffsetFetchResponsePartitions part(int number, Optional<CommittedOffset> offset, Errors error) {

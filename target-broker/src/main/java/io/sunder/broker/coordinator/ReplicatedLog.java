@@ -17,7 +17,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A partition of a coordinator's topic that this broker leads, in one leader epoch. On the core thread. */
+/** A coordinator topic partition that this broker leads, in one leader epoch. Use it only on the core thread. */
 final class ReplicatedLog implements CoordinatorLog {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedLog.class);
     private static final int READ_BYTES = 1 << 20;
@@ -26,26 +26,26 @@ final class ReplicatedLog implements CoordinatorLog {
     private final Partition partition;
     private final int leaderEpoch;
     private final int timeoutMs;
-    private final long target;
+    private final long loadEndOffset;
     private boolean unreadable;
 
     /**
-     * Everything that is in the log now will have to be read.
+     * Captures the log end offset, up to which the coordinator must load.
      *
-     * @param partition leads
-     * @param timeoutMs how long an append waits for its replication
+     * @param partition a leader replica
+     * @param timeoutMs the maximum time that an append waits for replication
      */
     ReplicatedLog(Replicas replicas, Partition partition, int timeoutMs) {
         this.replicas = replicas;
         this.partition = partition;
         this.leaderEpoch = partition.state().leaderEpoch();
         this.timeoutMs = timeoutMs;
-        this.target = partition.log().endOffset();
+        this.loadEndOffset = partition.log().endOffset();
     }
 
     @Override
     public CompletionStage<Void> append(MemoryRecords batch) {
-        if (!leads()) {
+        if (!isLeader()) {
             return CompletableFuture.failedFuture(Errors.NOT_LEADER_OR_FOLLOWER.exception());
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
@@ -64,9 +64,12 @@ final class ReplicatedLog implements CoordinatorLog {
         return done;
     }
 
-    /** What was decided in this epoch must not be written in a later one: another broker may have led between them. */
-    boolean leads() {
-        return partition.leads()
+    /**
+     * Returns whether this leader epoch is still current. A decision from this epoch must not be written in a later
+     * one, because another broker may have been the leader in between.
+     */
+    boolean isLeader() {
+        return partition.isLeader()
                 && partition.state().leaderEpoch() == leaderEpoch
                 && replicas.partition(partition.id())
                         .filter(now -> now == partition)
@@ -77,14 +80,14 @@ final class ReplicatedLog implements CoordinatorLog {
     public Chunk read(long fromOffset) {
         long from = Math.max(fromOffset, partition.log().startOffset());
         long committed = partition.highWatermark();
-        if (from >= target || from >= committed || unreadable) {
-            return new Chunk(List.of(), from, from >= target);
+        if (from >= loadEndOffset || from >= committed || unreadable) {
+            return new Chunk(List.of(), from, from >= loadEndOffset);
         }
         try {
             return chunk(from, committed);
         } catch (KafkaException | UncheckedIOException e) {
             unreadable = true;
-            LOG.error("{} can't be loaded, broken at offset {}", partition.id(), from, e);
+            LOG.error("Failed to load {} at offset {}", partition.id(), from, e);
             return new Chunk(List.of(), from, false);
         }
     }
@@ -98,6 +101,6 @@ final class ReplicatedLog implements CoordinatorLog {
             next = batch.nextOffset();
             found.add(batch);
         }
-        return new Chunk(found, next, next >= target);
+        return new Chunk(found, next, next >= loadEndOffset);
     }
 }

@@ -53,106 +53,110 @@ import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
 import org.apache.kafka.common.requests.WriteTxnMarkersResponse;
 import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 
-/** What producers, other brokers and administrators ask about transactions. */
+/** Handles transaction requests from producers, other brokers and admin clients. */
 record TransactionRequests(BrokerCore core, LocalTransactions transactions) {
-    private static final short FIRST_WITH_FENCED = 2;
-    private static final short FIRST_INIT_WITH_FENCED = 4;
-    private static final short FIRST_ADD_OF_BROKERS = 4;
-    private static final short FIRST_END_WITH_NEW_EPOCH = 5;
+    private static final short MIN_VERSION_WITH_PRODUCER_FENCED = 2;
+    private static final short MIN_INIT_VERSION_WITH_PRODUCER_FENCED = 4;
+    private static final short MIN_BROKER_ADD_PARTITIONS_VERSION = 4;
+    private static final short MIN_END_VERSION_WITH_EPOCH_BUMP = 5;
 
     CompletionStage<InitProducerIdResponse> init(Call call, InitProducerIdRequest request) {
-        InitProducerIdRequestData asked = request.data();
-        String id = asked.transactionalId();
-        if (asked.enable2Pc() || asked.keepPreparedTxn()) {
-            throw new UnsupportedVersionException("this broker takes no part in two-phase commits of others (KIP-939)");
+        InitProducerIdRequestData requestData = request.data();
+        String id = requestData.transactionalId();
+        if (requestData.enable2Pc() || requestData.keepPreparedTxn()) {
+            throw new UnsupportedVersionException("this broker does not support external two-phase commit (KIP-939)");
         }
         if ("".equals(id)) {
             throw new InvalidRequestException("the transactional id is empty");
         }
-        CompletionStage<ProducerIdAndEpoch> given = id == null
+        CompletionStage<ProducerIdAndEpoch> initialized = id == null
                 ? transactions.producerId().thenApply(fresh -> new ProducerIdAndEpoch(fresh, (short) 0))
-                : ask(
+                : withCoordinator(
                         id,
-                        request.version() >= FIRST_INIT_WITH_FENCED,
-                        here -> here.init(
+                        request.version() >= MIN_INIT_VERSION_WITH_PRODUCER_FENCED,
+                        local -> local.init(
                                 id,
-                                asked.transactionTimeoutMs(),
-                                new ProducerIdAndEpoch(asked.producerId(), asked.producerEpoch())));
-        return given.thenApply(producer -> new InitProducerIdResponse(new InitProducerIdResponseData()
+                                requestData.transactionTimeoutMs(),
+                                new ProducerIdAndEpoch(requestData.producerId(), requestData.producerEpoch())));
+        return initialized.thenApply(producer -> new InitProducerIdResponse(new InitProducerIdResponseData()
                 .setProducerId(producer.producerId)
                 .setProducerEpoch(producer.epoch)));
     }
 
-    /** @param knowsFenced whether the asker knows PRODUCER_FENCED; older clients have another word for it */
-    private <T> CompletionStage<T> ask(
-            String id, boolean knowsFenced, Function<TransactionCoordinator, CompletionStage<T>> question) {
+    /** Runs an operation on the coordinator. For old clients, maps PRODUCER_FENCED to INVALID_PRODUCER_EPOCH. */
+    private <T> CompletionStage<T> withCoordinator(
+            String id, boolean supportsProducerFenced, Function<TransactionCoordinator, CompletionStage<T>> operation) {
         return transactions
                 .coordinator(id)
-                .thenCompose(question)
+                .thenCompose(operation)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        !knowsFenced && Errors.forException(failure) == Errors.PRODUCER_FENCED
+                        !supportsProducerFenced && Errors.forException(failure) == Errors.PRODUCER_FENCED
                                 ? Errors.INVALID_PRODUCER_EPOCH.exception()
                                 : failure));
     }
 
     CompletionStage<AddPartitionsToTxnResponse> addPartitions(Call call, AddPartitionsToTxnRequest request) {
-        boolean ofClient = request.version() < FIRST_ADD_OF_BROKERS;
+        boolean fromClient = request.version() < MIN_BROKER_ADD_PARTITIONS_VERSION;
         AddPartitionsToTxnResponseData data = new AddPartitionsToTxnResponseData();
         CompletionStage<Void> all = CompletableFuture.completedFuture(null);
-        for (AddPartitionsToTxnTransaction asked :
-                (ofClient ? request.normalizeRequest() : request).data().transactions()) {
-            all = all.thenAcceptBoth(add(asked, request.version()), (nothing, errors) -> {
-                var result = AddPartitionsToTxnResponse.resultForTransaction(asked.transactionalId(), errors);
-                if (ofClient) {
+        for (AddPartitionsToTxnTransaction requestData :
+                (fromClient ? request.normalizeRequest() : request).data().transactions()) {
+            all = all.thenAcceptBoth(add(requestData, request.version()), (ignored, errors) -> {
+                var result = AddPartitionsToTxnResponse.resultForTransaction(requestData.transactionalId(), errors);
+                if (fromClient) {
                     data.setResultsByTopicV3AndBelow(result.topicResults());
                 } else {
                     data.resultsByTransaction().add(result);
                 }
             });
         }
-        return all.thenApply(nothing -> new AddPartitionsToTxnResponse(data));
+        return all.thenApply(ignored -> new AddPartitionsToTxnResponse(data));
     }
 
-    /** All of them or none. */
-    private CompletionStage<Map<TopicPartition, Errors>> add(AddPartitionsToTxnTransaction asked, short version) {
-        String id = asked.transactionalId();
-        Set<TopicPartition> partitions = Set.copyOf(AddPartitionsToTxnRequest.getPartitions(asked.topics()));
-        Predicate<TopicPartition> known =
+    /** Adds all partitions or none. */
+    private CompletionStage<Map<TopicPartition, Errors>> add(AddPartitionsToTxnTransaction requestData, short version) {
+        String id = requestData.transactionalId();
+        Set<TopicPartition> partitions = Set.copyOf(AddPartitionsToTxnRequest.getPartitions(requestData.topics()));
+        Predicate<TopicPartition> exists =
                 partition -> core.image().partition(partition).isPresent();
-        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(asked.producerId(), asked.producerEpoch());
-        CompletionStage<Errors> added = partitions.stream().allMatch(known)
-                ? LocalTransactions.outcome(ask(
+        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(requestData.producerId(), requestData.producerEpoch());
+        CompletionStage<Errors> added = partitions.stream().allMatch(exists)
+                ? LocalTransactions.outcome(withCoordinator(
                         id,
-                        version >= FIRST_WITH_FENCED,
-                        here -> here.add(id, producer, partitions, asked.verifyOnly())))
+                        version >= MIN_VERSION_WITH_PRODUCER_FENCED,
+                        local -> local.add(id, producer, partitions, requestData.verifyOnly())))
                 : CompletableFuture.completedFuture(Errors.OPERATION_NOT_ATTEMPTED);
         return added.thenApply(error -> partitions.stream()
                 .collect(Collectors.toMap(
-                        each -> each, each -> known.test(each) ? error : Errors.UNKNOWN_TOPIC_OR_PARTITION)));
+                        each -> each, each -> exists.test(each) ? error : Errors.UNKNOWN_TOPIC_OR_PARTITION)));
     }
 
     CompletionStage<AddOffsetsToTxnResponse> addOffsets(AddOffsetsToTxnRequest request, Runnable createOffsetsTopic) {
-        AddOffsetsToTxnRequestData asked = request.data();
-        Optional<PartitionRegistration> offsets = core.partitionOf(Topic.GROUP_METADATA_TOPIC_NAME, asked.groupId());
+        AddOffsetsToTxnRequestData requestData = request.data();
+        Optional<PartitionRegistration> offsets =
+                core.partitionOf(Topic.GROUP_METADATA_TOPIC_NAME, requestData.groupId());
         if (offsets.isEmpty()) {
             createOffsetsTopic.run();
             throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
         }
-        String id = asked.transactionalId();
-        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(asked.producerId(), asked.producerEpoch());
-        return ask(
+        String id = requestData.transactionalId();
+        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(requestData.producerId(), requestData.producerEpoch());
+        return withCoordinator(
                         id,
-                        request.version() >= FIRST_WITH_FENCED,
-                        here -> here.add(id, producer, List.of(offsets.get().id()), false))
+                        request.version() >= MIN_VERSION_WITH_PRODUCER_FENCED,
+                        local -> local.add(id, producer, List.of(offsets.get().id()), false))
                 .thenApply(added -> new AddOffsetsToTxnResponse(new AddOffsetsToTxnResponseData()));
     }
 
     CompletionStage<EndTxnResponse> end(Call call, EndTxnRequest request) {
-        EndTxnRequestData asked = request.data();
-        String id = asked.transactionalId();
-        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(asked.producerId(), asked.producerEpoch());
-        boolean bump = request.version() >= FIRST_END_WITH_NEW_EPOCH;
-        return ask(id, request.version() >= FIRST_WITH_FENCED, here -> here.end(id, producer, asked.committed(), bump))
+        EndTxnRequestData requestData = request.data();
+        String id = requestData.transactionalId();
+        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(requestData.producerId(), requestData.producerEpoch());
+        boolean bump = request.version() >= MIN_END_VERSION_WITH_EPOCH_BUMP;
+        return withCoordinator(
+                        id,
+                        request.version() >= MIN_VERSION_WITH_PRODUCER_FENCED,
+                        local -> local.end(id, producer, requestData.committed(), bump))
                 .thenApply(next -> new EndTxnResponse(
                         new EndTxnResponseData().setProducerId(next.producerId).setProducerEpoch(next.epoch)));
     }
@@ -160,82 +164,85 @@ record TransactionRequests(BrokerCore core, LocalTransactions transactions) {
     CompletionStage<WriteTxnMarkersResponse> writeMarkers(Call call, WriteTxnMarkersRequest request) {
         Map<Long, Map<TopicPartition, Errors>> outcomes = new HashMap<>();
         CompletionStage<Void> all = CompletableFuture.completedFuture(null);
-        for (WritableTxnMarker asked : request.data().markers()) {
+        for (WritableTxnMarker requestData : request.data().markers()) {
             TransactionMarker marker = new TransactionMarker(
-                    new ProducerIdAndEpoch(asked.producerId(), asked.producerEpoch()),
-                    asked.transactionResult(),
-                    asked.coordinatorEpoch(),
-                    asked.transactionVersion() >= 2);
-            Map<TopicPartition, Errors> told = outcomes.computeIfAbsent(asked.producerId(), id -> new HashMap<>());
-            for (WritableTxnMarkerTopic topic : asked.topics()) {
+                    new ProducerIdAndEpoch(requestData.producerId(), requestData.producerEpoch()),
+                    requestData.transactionResult(),
+                    requestData.coordinatorEpoch(),
+                    requestData.transactionVersion() >= 2);
+            Map<TopicPartition, Errors> response =
+                    outcomes.computeIfAbsent(requestData.producerId(), id -> new HashMap<>());
+            for (WritableTxnMarkerTopic topic : requestData.topics()) {
                 for (int number : topic.partitionIndexes()) {
                     TopicPartition id = new TopicPartition(topic.name(), number);
-                    all = all.thenAcceptBoth(transactions.append(id, marker), (nothing, error) -> told.put(id, error));
+                    all = all.thenAcceptBoth(
+                            transactions.append(id, marker), (ignored, error) -> response.put(id, error));
                 }
             }
         }
-        return all.thenApply(nothing -> new WriteTxnMarkersResponse(outcomes));
+        return all.thenApply(ignored -> new WriteTxnMarkersResponse(outcomes));
     }
 
     CompletionStage<DescribeTransactionsResponse> describe(Call call, DescribeTransactionsRequest request) {
         DescribeTransactionsResponseData data = new DescribeTransactionsResponseData();
         for (String id : request.data().transactionalIds()) {
-            var told = new DescribeTransactionsResponseData.TransactionState().setTransactionalId(id);
-            data.transactionStates().add(told);
+            var response = new DescribeTransactionsResponseData.TransactionState().setTransactionalId(id);
+            data.transactionStates().add(response);
             LocalTransactions.outcome(transactions
                             .coordinator(id)
-                            .thenAccept(here -> describe(
-                                    Optional.ofNullable(here.transactions().get(id))
+                            .thenAccept(local -> describe(
+                                    Optional.ofNullable(local.transactions().get(id))
                                             .orElseThrow(Errors.TRANSACTIONAL_ID_NOT_FOUND::exception),
-                                    told)))
-                    .thenAccept(error -> told.setErrorCode(error.code()));
+                                    response)))
+                    .thenAccept(error -> response.setErrorCode(error.code()));
         }
         return CompletableFuture.completedFuture(new DescribeTransactionsResponse(data));
     }
 
-    private static void describe(TransactionMetadata known, DescribeTransactionsResponseData.TransactionState told) {
-        told.setTransactionState(known.status().word())
-                .setTransactionTimeoutMs(known.timeoutMs())
-                .setTransactionStartTimeMs(known.startMs())
-                .setProducerId(known.producer().producerId)
-                .setProducerEpoch(known.producer().epoch);
-        known.byTopic()
+    private static void describe(
+            TransactionMetadata metadata, DescribeTransactionsResponseData.TransactionState response) {
+        response.setTransactionState(metadata.status().displayName())
+                .setTransactionTimeoutMs(metadata.timeoutMs())
+                .setTransactionStartTimeMs(metadata.startMs())
+                .setProducerId(metadata.producer().producerId)
+                .setProducerEpoch(metadata.producer().epoch);
+        metadata.byTopic()
                 .forEach((topic, numbers) ->
-                        told.topics().add(new TopicData().setTopic(topic).setPartitions(numbers)));
+                        response.topics().add(new TopicData().setTopic(topic).setPartitions(numbers)));
     }
 
     CompletionStage<ListTransactionsResponse> list(Call call, ListTransactionsRequest request) {
-        ListTransactionsRequestData asked = request.data();
-        Predicate<String> named = GroupCoordinator.matching(Optional.ofNullable(asked.transactionalIdPattern())
+        ListTransactionsRequestData requestData = request.data();
+        Predicate<String> named = GroupCoordinator.matching(Optional.ofNullable(requestData.transactionalIdPattern())
                 .filter(text -> !text.isEmpty())
                 .orElse(".*"));
         ListTransactionsResponseData data = new ListTransactionsResponseData()
-                .setUnknownStateFilters(asked.stateFilters().stream()
-                        .filter(word -> TransactionState.parse(word) == TransactionState.UNKNOWN)
+                .setUnknownStateFilters(requestData.stateFilters().stream()
+                        .filter(filter -> TransactionState.parse(filter) == TransactionState.UNKNOWN)
                         .toList());
         for (TransactionCoordinator coordinator : transactions.all()) {
             if (!coordinator.loaded()) {
                 throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
             }
-            coordinator.transactions().forEach((id, known) -> {
-                if (named.test(id) && wanted(known, asked)) {
+            coordinator.transactions().forEach((id, metadata) -> {
+                if (named.test(id) && matchesFilters(metadata, requestData)) {
                     data.transactionStates()
                             .add(new ListTransactionsResponseData.TransactionState()
                                     .setTransactionalId(id)
-                                    .setProducerId(known.producer().producerId)
-                                    .setTransactionState(known.status().word()));
+                                    .setProducerId(metadata.producer().producerId)
+                                    .setTransactionState(metadata.status().displayName()));
                 }
             });
         }
         return CompletableFuture.completedFuture(new ListTransactionsResponse(data));
     }
 
-    private static boolean wanted(TransactionMetadata known, ListTransactionsRequestData asked) {
-        return (asked.stateFilters().isEmpty()
-                        || asked.stateFilters().contains(known.status().word()))
-                && (asked.producerIdFilters().isEmpty()
-                        || asked.producerIdFilters().contains(known.producer().producerId))
-                && (asked.durationFilter() < 0
-                        || System.currentTimeMillis() - known.startMs() > asked.durationFilter());
+    private static boolean matchesFilters(TransactionMetadata metadata, ListTransactionsRequestData requestData) {
+        return (requestData.stateFilters().isEmpty()
+                        || requestData.stateFilters().contains(metadata.status().displayName()))
+                && (requestData.producerIdFilters().isEmpty()
+                        || requestData.producerIdFilters().contains(metadata.producer().producerId))
+                && (requestData.durationFilter() < 0
+                        || System.currentTimeMillis() - metadata.startMs() > requestData.durationFilter());
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Groups and transactions on a running broker: the requests of clients, administrators and other brokers, and the coordinators'
- * topics as the replicas keep them.
+ * Connects the group and transaction coordinators to a running broker: request handlers, and the replicated logs of the
+ * internal topics.
  */
 @NullMarked
 package io.sunder.broker.coordinator;

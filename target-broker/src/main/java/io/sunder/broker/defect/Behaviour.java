@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a broker or a controller is told to do wrong: the era of the protocol and the defects switched on.
+ * The replication protocol era and the planted defects of a broker or controller.
  *
  * @param era the replication protocol
- * @param defects the bugs to have; normally none
+ * @param defects the enabled defects; normally empty
  */
 public record Behaviour(ProtocolEra era, Set<Defect> defects) {
     /** Copies the set. */
@@ -21,39 +21,39 @@ public record Behaviour(ProtocolEra era, Set<Defect> defects) {
         defects = Collections.unmodifiableSet(copy);
     }
 
-    /** The newest protocol without any defect. */
+    /** Returns the latest protocol with no defects. */
     public static Behaviour correct() {
         return of(List.of());
     }
 
-    /** One defect, see {@link #of(Collection)}. */
+    /** Returns the behaviour with one defect enabled. See {@link #of(Collection)}. */
     public static Behaviour of(Defect defect) {
         return of(List.of(defect));
     }
 
-    /** These defects in the newest era that shows them all: newer eras repair some silently. */
+    /** Enables the given defects in the latest era that exposes all of them. Later eras mask some defects. */
     public static Behaviour of(Collection<Defect> defects) {
         ProtocolEra era =
                 defects.stream().map(Defect::era).min(Comparator.naturalOrder()).orElse(ProtocolEra.KIP_595);
         return new Behaviour(era, Set.copyOf(defects));
     }
 
-    /** Whether the defect is switched on. */
+    /** Returns whether the defect is enabled. */
     public boolean has(Defect defect) {
         return defects.contains(defect);
     }
 
-    /** Whether leaders and followers refuse each other while they live in different leader epochs (KIP-320). */
+    /** Returns whether leaders and followers in different leader epochs fence each other (KIP-320). */
     public boolean fencesFollowers() {
         return era.fencesByEpoch() && !has(Defect.KAFKA_6880) && !has(Defect.KIP_320);
     }
 
     /**
-     * Whether a log takes batches of an older leader epoch than its last. Kafka's does, too; ours only where the truncation
-     * rules from before KIP-320 could not show what they lose otherwise.
+     * Returns whether a log accepts batches with a leader epoch older than its latest. Kafka's log always does. This
+     * log does so only where that is needed to expose the data loss of the truncation rules before KIP-320.
      */
-    public boolean mixesEpochs() {
-        Set<Defect> needing = Set.of(Defect.KIP_279, Defect.KAFKA_6880, Defect.KAFKA_7164, Defect.KIP_320);
-        return era.compareTo(ProtocolEra.KIP_279) < 0 || !Collections.disjoint(defects, needing);
+    public boolean acceptsOlderEpochs() {
+        Set<Defect> affected = Set.of(Defect.KIP_279, Defect.KAFKA_6880, Defect.KAFKA_7164, Defect.KIP_320);
+        return era.compareTo(ProtocolEra.KIP_279) < 0 || !Collections.disjoint(defects, affected);
     }
 }

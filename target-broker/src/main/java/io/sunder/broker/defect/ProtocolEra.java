@@ -1,27 +1,27 @@
 package io.sunder.broker.defect;
 
 /**
- * How followers find out that their log differs from the leader's. The eras are ordered; each repairs what the one before
- * got wrong. The last two are safe, the first three are history: a cluster that runs them can lose committed data.
+ * The mechanism by which a follower detects that its log has diverged from the leader's. Each era fixes a flaw of the
+ * previous one. The last two are safe; the first three are historical and can lose committed data.
  */
 public enum ProtocolEra {
-    /** A new follower truncates to its own high watermark, which lags by one fetch round (KIP-101 tells how that loses). */
+    /** A new follower truncates to its own high watermark, which lags by one fetch. KIP-101 describes the data loss. */
     HIGH_WATERMARK,
-    /** A new follower asks where its last epoch ends; the answer is the start of the next larger epoch, asked for once. */
+    /** A new follower requests the end offset of its latest epoch once, and gets the start of the next larger epoch. */
     KIP_101,
-    /** The answer names the largest epoch up to the one asked for, and the follower asks again until both know the epoch. */
+    /** The response names the largest epoch up to the requested one. The follower repeats until both have the epoch. */
     KIP_279,
-    /** Requests carry the epoch the asker believes in, and are refused when it is another one than the leader's. */
+    /** Requests carry the sender's current leader epoch, and are rejected if it differs from the leader's. */
     KIP_320,
-    /** Fetches carry the epoch of the last record, and the answer tells a divergence: no question before the first fetch. */
+    /** Fetch requests carry the last fetched epoch and responses report divergence, replacing OffsetForLeaderEpoch. */
     KIP_595;
 
-    /** Whether fetches and epoch questions carry the current leader epoch. */
+    /** Returns whether Fetch and OffsetForLeaderEpoch requests carry the current leader epoch. */
     public boolean fencesByEpoch() {
         return compareTo(KIP_320) >= 0;
     }
 
-    /** Whether fetches carry the epoch of the last record, and answers tell a divergence. */
+    /** Returns whether fetch requests carry the last fetched epoch and responses report divergence. */
     public boolean detectsDivergenceInFetch() {
         return this == KIP_595;
     }

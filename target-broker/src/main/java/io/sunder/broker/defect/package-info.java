@@ -1,6 +1,6 @@
 /**
- * Historical bugs as switches, off by default, and the eras of the replication protocol in which they can be seen. Every
- * switch is read at the one place of the replication core or the controller where the bug once was.
+ * Historical bugs as switches that are off by default, and the replication protocol eras that expose them. Each switch
+ * is checked at the place in the broker or controller where the bug was.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.broker.defect;

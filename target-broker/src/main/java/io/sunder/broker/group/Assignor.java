@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Who of a {@link ConsumerGroup} is to have which partitions: the two ways that {@code group.remote.assignor} can name. */
+/** The server-side assignors of a {@link ConsumerGroup}, selected by {@code group.remote.assignor}. */
 enum Assignor {
-    /** As evenly as the subscriptions allow; a partition moves only to a member that has two less. */
+    /** Balances as evenly as the subscriptions allow. A partition moves only to a member with at least two fewer. */
     UNIFORM {
         @Override
         void assign(Collection<ConsumerMember> members, Map<Uuid, Integer> partitions) {
@@ -30,18 +30,18 @@ enum Assignor {
             partitions.forEach((topic, count) ->
                     IntStream.range(0, count).forEach(number -> all.add(new PartitionId(topic, number))));
             all.sort(Comparator.comparing(owners::containsKey));
-            // Each move makes the sum of the squares of the shares smaller, so this ends.
+            // The loop terminates because each move reduces the sum of the squared assignment sizes.
             boolean moved = true;
             while (moved) {
                 moved = false;
                 for (PartitionId id : all) {
-                    ConsumerMember poorest = Collections.min(
+                    ConsumerMember leastLoaded = Collections.min(
                             subscribers(members, id.topic()), Comparator.comparingInt(member -> member.target.size()));
                     Optional<ConsumerMember> owner = Optional.ofNullable(owners.get(id));
-                    if (owner.isEmpty() || owner.get().target.size() > poorest.target.size() + 1) {
+                    if (owner.isEmpty() || owner.get().target.size() > leastLoaded.target.size() + 1) {
                         owner.ifPresent(member -> member.target.remove(id));
-                        poorest.target.add(id);
-                        owners.put(id, poorest);
+                        leastLoaded.target.add(id);
+                        owners.put(id, leastLoaded);
                         moved = true;
                     }
                 }
@@ -49,7 +49,7 @@ enum Assignor {
         }
     },
 
-    /** Each topic in ranges, so that partitions of the same number go to the same member. */
+    /** Assigns each topic in ranges, so that partitions with the same number go to the same member. */
     RANGE {
         @Override
         void assign(Collection<ConsumerMember> members, Map<Uuid, Integer> partitions) {
@@ -64,22 +64,22 @@ enum Assignor {
     };
 
     /**
-     * Sets the members' targets.
+     * Sets the target assignment of each member.
      *
-     * @param partitions how many each topic has to which somebody subscribes
+     * @param partitions the partition count of each subscribed topic
      */
     abstract void assign(Collection<ConsumerMember> members, Map<Uuid, Integer> partitions);
 
-    String word() {
+    String configName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    static Assignor named(String word) {
+    static Assignor named(String name) {
         return Arrays.stream(values())
-                .filter(each -> each.word().equals(word))
+                .filter(each -> each.configName().equals(name))
                 .findFirst()
                 .orElseThrow(() -> Errors.UNSUPPORTED_ASSIGNOR.exception(
-                        "there is no assignor " + word + "; expected uniform or range"));
+                        "unknown assignor " + name + "; expected uniform or range"));
     }
 
     private static List<ConsumerMember> subscribers(Collection<ConsumerMember> members, Uuid topic) {

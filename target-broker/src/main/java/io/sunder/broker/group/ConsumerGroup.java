@@ -34,20 +34,20 @@ import org.apache.kafka.coordinator.group.generated.ConsumerGroupMetadataKey;
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupMetadataValue;
 
 /**
- * The members of a group with {@code group.protocol=consumer} (KIP-848). The coordinator assigns; each member moves towards its
- * part by its heartbeats, and nobody waits for the others. A member is answered only once all that has changed in the group is
- * committed, so the next coordinator never gives a partition to two.
+ * A group with {@code group.protocol=consumer} (KIP-848). The coordinator computes the target assignment, and each
+ * member converges to it through its heartbeats without a group-wide barrier. A response is sent only after all changes
+ * to the group are committed, so the next coordinator never assigns a partition to two members.
  */
 final class ConsumerGroup {
     private final String id;
     private final Map<String, ConsumerMember> members = new TreeMap<>();
 
-    /** Members, former ones too, whose last change is not known to be in the log, with the number of that change. */
+    /** Current and former members whose last change may not be in the log, with the sequence number of that change. */
     private final Map<String, Long> unsaved = new TreeMap<>();
 
     private Map<String, Uuid> topicIds = Map.of();
     private int epoch;
-    private long assignedAsOf = -1;
+    private long assignmentMetadataOffset = -1;
     private long changes;
     private long changesSaved;
 
@@ -60,14 +60,14 @@ final class ConsumerGroup {
     }
 
     /**
-     * Takes a heartbeat; the answer may leave after {@link #save}.
+     * Handles a heartbeat. The response must not be sent until {@link #save} has completed.
      *
-     * @throws org.apache.kafka.common.errors.ApiException what the member is to hear
+     * @throws org.apache.kafka.common.errors.ApiException the error to return to the member
      */
     ConsumerGroupHeartbeatResponseData heartbeat(
-            ConsumerCall asked, MetadataImage image, GroupSettings settings, long nowMs) {
-        ConsumerGroupHeartbeatRequestData call = asked.data();
-        ConsumerGroupHeartbeatResponseData answer = new ConsumerGroupHeartbeatResponseData()
+            ConsumerCall request, MetadataImage image, GroupSettings settings, long nowMs) {
+        ConsumerGroupHeartbeatRequestData call = request.data();
+        ConsumerGroupHeartbeatResponseData response = new ConsumerGroupHeartbeatResponseData()
                 .setMemberId(call.memberId())
                 .setHeartbeatIntervalMs(settings.consumerHeartbeatMs());
         Optional.ofNullable(call.serverAssignor()).ifPresent(Assignor::named);
@@ -77,13 +77,13 @@ final class ConsumerGroup {
                         .flatMap(topic ->
                                 topic.partitions().stream().map(number -> new PartitionId(topic.topicId(), number)))
                         .collect(Collectors.toSet()));
-        ConsumerMember member = call.memberEpoch() == 0 ? join(call, settings.maxSize()) : known(call, owned);
-        member.heardMs = nowMs;
+        ConsumerMember member = call.memberEpoch() == 0 ? join(call, settings.maxSize()) : validateMember(call, owned);
+        member.lastHeartbeatMs = nowMs;
         if (call.memberEpoch() < 0) {
             leave(call, member);
-            return answer.setMemberEpoch(call.memberEpoch());
+            return response.setMemberEpoch(call.memberEpoch());
         }
-        if (member.update(call, asked.clientId(), asked.clientHost())) {
+        if (member.update(call, request.clientId(), request.clientHost())) {
             membershipChanged(call.memberId());
         }
         assign(image);
@@ -97,22 +97,22 @@ final class ConsumerGroup {
         if (changed) {
             changed(call.memberId());
         }
-        // After an error, or without an answer, a member tells everything again.
+        // After an error or a lost response, the member sends a full request, which includes its owned partitions.
         if (changed || owned.isPresent()) {
-            answer.setAssignment(new ConsumerGroupHeartbeatResponseData.Assignment()
+            response.setAssignment(new ConsumerGroupHeartbeatResponseData.Assignment()
                     .setTopicPartitions(PartitionId.byTopic(
                             member.assigned.keySet(),
                             (topic, numbers) -> new ConsumerGroupHeartbeatResponseData.TopicPartitions()
                                     .setTopicId(topic)
                                     .setPartitions(numbers))));
         }
-        return answer.setMemberEpoch(member.epoch);
+        return response.setMemberEpoch(member.epoch);
     }
 
     private ConsumerMember join(ConsumerGroupHeartbeatRequestData call, int maxSize) {
         Optional<String> holder = otherHolder(call);
         if (holder.isPresent()) {
-            if (members.get(holder.get()).epoch != ConsumerMember.AWAY) {
+            if (members.get(holder.get()).epoch != ConsumerMember.STATIC_LEAVE_EPOCH) {
                 throw Errors.UNRELEASED_INSTANCE_ID.exception();
             }
             members.put(call.memberId(), members.remove(holder.get()));
@@ -124,32 +124,32 @@ final class ConsumerGroup {
         return member(call.memberId());
     }
 
-    /** Another member with the caller's {@code group.instance.id}. */
+    /** Returns the id of another member with the caller's {@code group.instance.id}. */
     private Optional<String> otherHolder(ConsumerGroupHeartbeatRequestData call) {
         return members.keySet().stream()
                 .filter(other -> call.instanceId() != null
                         && !other.equals(call.memberId())
-                        && call.instanceId().equals(members.get(other).told.instanceId()))
+                        && call.instanceId().equals(members.get(other).metadata.instanceId()))
                 .findFirst();
     }
 
-    private ConsumerMember known(ConsumerGroupHeartbeatRequestData call, Optional<Set<PartitionId>> owned) {
+    private ConsumerMember validateMember(ConsumerGroupHeartbeatRequestData call, Optional<Set<PartitionId>> owned) {
         ConsumerMember member = members.get(call.memberId());
         if (member == null) {
             throw (otherHolder(call).isPresent() ? Errors.FENCED_INSTANCE_ID : Errors.UNKNOWN_MEMBER_ID).exception();
         }
-        boolean missedAnAnswer = call.memberEpoch() == member.previousEpoch
-                && member.epoch != ConsumerMember.AWAY
+        boolean missedResponse = call.memberEpoch() == member.previousEpoch
+                && member.epoch != ConsumerMember.STATIC_LEAVE_EPOCH
                 && owned.filter(member.assigned.keySet()::containsAll).isPresent();
-        if (call.memberEpoch() > 0 && call.memberEpoch() != member.epoch && !missedAnAnswer) {
+        if (call.memberEpoch() > 0 && call.memberEpoch() != member.epoch && !missedResponse) {
             throw Errors.FENCED_MEMBER_EPOCH.exception();
         }
         return member;
     }
 
     private void leave(ConsumerGroupHeartbeatRequestData call, ConsumerMember member) {
-        if (call.memberEpoch() == ConsumerMember.AWAY) {
-            member.epoch = ConsumerMember.AWAY;
+        if (call.memberEpoch() == ConsumerMember.STATIC_LEAVE_EPOCH) {
+            member.epoch = ConsumerMember.STATIC_LEAVE_EPOCH;
             member.revoking.clear();
             changed(call.memberId());
         } else {
@@ -169,15 +169,15 @@ final class ConsumerGroup {
     private void membershipChanged(String memberId) {
         epoch++;
         changed(memberId);
-        assignedAsOf = -1;
+        assignmentMetadataOffset = -1;
     }
 
-    /** Anew, if members or metadata have changed. */
+    /** Recomputes the target assignment if the members or the metadata have changed. */
     private void assign(MetadataImage image) {
-        if (assignedAsOf == image.endOffset()) {
+        if (assignmentMetadataOffset == image.endOffset()) {
             return;
         }
-        assignedAsOf = image.endOffset();
+        assignmentMetadataOffset = image.endOffset();
         topicIds = Map.copyOf(image.topics());
         Map<Uuid, Integer> partitions = new LinkedHashMap<>();
         for (ConsumerMember member : members.values()) {
@@ -202,43 +202,45 @@ final class ConsumerGroup {
                 .toList();
     }
 
-    /** The one that most members name. */
+    /** Returns the assignor that most members prefer. */
     private Assignor assignor() {
         return Collections.max(
                 List.of(Assignor.values()),
                 Comparator.comparingLong(each -> members.values().stream()
-                        .filter(member -> each.word().equals(member.told.serverAssignor()))
+                        .filter(member -> each.configName().equals(member.metadata.serverAssignor()))
                         .count()));
     }
 
-    /** Takes out who has been silent for a session, or keeps partitions for longer than it said; says whether anybody was. */
+    /** Removes members whose session or revocation timeout has expired, and returns whether there were any. */
     boolean expire(long nowMs, int sessionMs) {
-        List<String> late = members.keySet().stream()
+        List<String> expired = members.keySet().stream()
                 .filter(memberId -> {
                     ConsumerMember member = members.get(memberId);
-                    return nowMs - member.heardMs >= sessionMs
+                    return nowMs - member.lastHeartbeatMs >= sessionMs
                             || (!member.revoking.isEmpty()
-                                    && nowMs - member.revokingSinceMs >= member.told.rebalanceTimeoutMs());
+                                    && nowMs - member.revokingSinceMs >= member.metadata.rebalanceTimeoutMs());
                 })
                 .toList();
-        late.forEach(this::remove);
-        return !late.isEmpty();
+        expired.forEach(this::remove);
+        return !expired.isEmpty();
     }
 
-    /** Whether a commit is a member's; an older epoch will do for partitions that it has had since then (KIP-1251). */
+    /**
+     * Validates an offset commit. An older epoch is accepted for partitions that the member has held since (KIP-1251).
+     */
     Errors check(CommitCall call) {
         ConsumerMember member = members.get(call.memberId());
         if (member == null) {
             return Errors.UNKNOWN_MEMBER_ID;
         }
-        boolean stillItsOwn = call.generation() < member.epoch
+        boolean stillOwned = call.generation() < member.epoch
                 && call.offsets().keySet().stream()
                         .allMatch(partition -> member.heldIn(
                                 new PartitionId(
                                         topicIds.getOrDefault(partition.topic(), Uuid.ZERO_UUID),
                                         partition.partition()),
                                 call.generation()));
-        return call.generation() == member.epoch || stillItsOwn ? Errors.NONE : Errors.STALE_MEMBER_EPOCH;
+        return call.generation() == member.epoch || stillOwned ? Errors.NONE : Errors.STALE_MEMBER_EPOCH;
     }
 
     boolean subscribesTo(String topic) {
@@ -246,7 +248,7 @@ final class ConsumerGroup {
                 .anyMatch(member -> member.subscription().test(topic));
     }
 
-    /** Writes what the log is not known to have. */
+    /** Writes the changes that are not known to be in the log. */
     CompletionStage<Errors> save(GroupLog log, long wallMs) {
         if (changes == changesSaved) {
             return CompletableFuture.completedFuture(Errors.NONE);
@@ -264,21 +266,21 @@ final class ConsumerGroup {
                 });
     }
 
-    /** @param own the group's own record; empty for the end of a group without members */
-    List<SimpleRecord> records(Optional<ApiMessage> own, long wallMs) {
+    /** Builds the records of all unsaved changes. {@code groupValue} is empty for the tombstone of an empty group. */
+    List<SimpleRecord> records(Optional<ApiMessage> groupValue, long wallMs) {
         List<SimpleRecord> records = new ArrayList<>();
         for (String memberId : unsaved.keySet()) {
             Optional<ConsumerMember> member = Optional.ofNullable(members.get(memberId));
             records.add(record(
                     new ConsumerGroupMemberMetadataKey().setGroupId(id).setMemberId(memberId),
-                    member.map(known -> known.told),
+                    member.map(present -> present.metadata),
                     wallMs));
             records.add(record(
                     new ConsumerGroupCurrentMemberAssignmentKey().setGroupId(id).setMemberId(memberId),
                     member.map(ConsumerMember::assignment),
                     wallMs));
         }
-        records.add(record(new ConsumerGroupMetadataKey().setGroupId(id), own, wallMs));
+        records.add(record(new ConsumerGroupMetadataKey().setGroupId(id), groupValue, wallMs));
         return records;
     }
 
@@ -290,55 +292,56 @@ final class ConsumerGroup {
                         .orElse(null));
     }
 
-    /** The member, which is added if it is not there. */
+    /** Returns a member, adding it if necessary. */
     ConsumerMember member(String memberId) {
         return members.computeIfAbsent(memberId, any -> new ConsumerMember());
     }
 
-    void restore(int itsEpoch) {
-        epoch = itsEpoch;
+    void restore(int groupEpoch) {
+        epoch = groupEpoch;
     }
 
-    void restore(String memberId, Optional<ConsumerGroupMemberMetadataValue> told) {
-        told.ifPresentOrElse(value -> member(memberId).told = value, () -> members.remove(memberId));
+    void restore(String memberId, Optional<ConsumerGroupMemberMetadataValue> metadata) {
+        metadata.ifPresentOrElse(value -> member(memberId).metadata = value, () -> members.remove(memberId));
     }
 
-    /** The log is read: everybody's time begins anew. */
+    /** Restarts the timeouts of all members after the log has been loaded. */
     void loaded(long nowMs) {
         for (ConsumerMember member : members.values()) {
-            member.heardMs = nowMs;
+            member.lastHeartbeatMs = nowMs;
             member.revokingSinceMs = nowMs;
         }
     }
 
     String state() {
-        GroupState withMembers = members.values().stream().allMatch(member -> member.settled(epoch))
+        GroupState withMembers = members.values().stream().allMatch(member -> member.isReconciled(epoch))
                 ? GroupState.STABLE
                 : GroupState.RECONCILING;
         return (members.isEmpty() ? GroupState.EMPTY : withMembers).toString();
     }
 
     DescribedGroup describe(Function<Uuid, String> names) {
-        DescribedGroup told = new DescribedGroup()
+        DescribedGroup description = new DescribedGroup()
                 .setGroupId(id)
                 .setGroupState(state())
                 .setGroupEpoch(epoch)
                 .setAssignmentEpoch(epoch)
-                .setAssignorName(assignor().word());
-        members.forEach((memberId, member) -> told.members()
+                .setAssignorName(assignor().configName());
+        members.forEach((memberId, member) -> description
+                .members()
                 .add(new ConsumerGroupDescribeResponseData.Member()
                         .setMemberId(memberId)
                         .setMemberType((byte) 1)
                         .setMemberEpoch(member.epoch)
-                        .setInstanceId(member.told.instanceId())
-                        .setRackId(member.told.rackId())
-                        .setClientId(member.told.clientId())
-                        .setClientHost(member.told.clientHost())
-                        .setSubscribedTopicNames(member.told.subscribedTopicNames())
-                        .setSubscribedTopicRegex(member.told.subscribedTopicRegex())
+                        .setInstanceId(member.metadata.instanceId())
+                        .setRackId(member.metadata.rackId())
+                        .setClientId(member.metadata.clientId())
+                        .setClientHost(member.metadata.clientHost())
+                        .setSubscribedTopicNames(member.metadata.subscribedTopicNames())
+                        .setSubscribedTopicRegex(member.metadata.subscribedTopicRegex())
                         .setAssignment(described(member.assigned.keySet(), names))
                         .setTargetAssignment(described(member.target, names))));
-        return told;
+        return description;
     }
 
     private static ConsumerGroupDescribeResponseData.Assignment described(

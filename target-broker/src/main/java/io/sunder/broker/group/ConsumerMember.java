@@ -19,14 +19,14 @@ import org.apache.kafka.coordinator.group.generated.ConsumerGroupCurrentMemberAs
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupCurrentMemberAssignmentValue.TopicPartitions;
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupMemberMetadataValue;
 
-/** A member of a {@link ConsumerGroup}: what it has told, and its way from the partitions that it has to those that it is to have. */
+/** A member of a {@link ConsumerGroup}: its metadata, and the reconciliation of its current and target assignments. */
 final class ConsumerMember {
-    /** The epoch of a static member that has left, and whose partitions wait for it. */
-    static final int AWAY = ConsumerGroupHeartbeatRequest.LEAVE_GROUP_STATIC_MEMBER_EPOCH;
+    /** The epoch of a static member that has left temporarily. Its partitions are reserved for it. */
+    static final int STATIC_LEAVE_EPOCH = ConsumerGroupHeartbeatRequest.LEAVE_GROUP_STATIC_MEMBER_EPOCH;
 
-    /** A partition as this protocol names it. */
+    /** A partition identified by topic id. */
     record PartitionId(Uuid topic, int number) {
-        /** One entry for each topic, with the numbers in order. */
+        /** Groups partitions into one entry per topic, with sorted partition numbers. */
         static <T> List<T> byTopic(Collection<PartitionId> partitions, BiFunction<Uuid, List<Integer>, T> entry) {
             Map<Uuid, List<Integer>> numbers = new TreeMap<>();
             partitions.forEach(id -> numbers.computeIfAbsent(id.topic(), topic -> new ArrayList<>())
@@ -38,60 +38,65 @@ final class ConsumerMember {
         }
     }
 
-    ConsumerGroupMemberMetadataValue told = new ConsumerGroupMemberMetadataValue()
+    ConsumerGroupMemberMetadataValue metadata = new ConsumerGroupMemberMetadataValue()
             .setInstanceId(null)
             .setRackId(null)
             .setServerAssignor(null);
     int epoch;
 
-    /** The epoch in which it spoke when it was given the present one; if that answer was lost, it speaks in it again. */
+    /** The member's previous epoch. The member sends it again if the response with the current epoch was lost. */
     int previousEpoch;
 
-    /** What it may read, each with the epoch since which. */
+    /** The assigned partitions, each with the epoch in which it was assigned. */
     final Map<PartitionId, Integer> assigned = new HashMap<>();
 
-    /** What it was asked to give up, likewise; nobody else gets it before it has. */
+    /**
+     * The partitions pending revocation, with their assignment epochs. No other member gets them until they are
+     * released.
+     */
     final Map<PartitionId, Integer> revoking = new HashMap<>();
 
     final Set<PartitionId> target = new LinkedHashSet<>();
     List<Uuid> topics = List.of();
-    long heardMs;
+    long lastHeartbeatMs;
     long revokingSinceMs;
 
-    /** Takes what a heartbeat tells, in which null stands for "as before"; says whether anything is new. */
+    /** Applies the fields of a heartbeat, where null means unchanged. Returns whether anything changed. */
     boolean update(ConsumerGroupHeartbeatRequestData call, String clientId, String clientHost) {
-        ConsumerGroupMemberMetadataValue before = told.duplicate();
-        told.setClientId(clientId).setClientHost(clientHost);
-        Optional.ofNullable(call.instanceId()).ifPresent(told::setInstanceId);
-        Optional.ofNullable(call.rackId()).ifPresent(told::setRackId);
-        Optional.ofNullable(call.serverAssignor()).ifPresent(told::setServerAssignor);
-        Optional.ofNullable(call.subscribedTopicNames()).ifPresent(told::setSubscribedTopicNames);
-        Optional.ofNullable(call.subscribedTopicRegex()).ifPresent(told::setSubscribedTopicRegex);
+        ConsumerGroupMemberMetadataValue before = metadata.duplicate();
+        metadata.setClientId(clientId).setClientHost(clientHost);
+        Optional.ofNullable(call.instanceId()).ifPresent(metadata::setInstanceId);
+        Optional.ofNullable(call.rackId()).ifPresent(metadata::setRackId);
+        Optional.ofNullable(call.serverAssignor()).ifPresent(metadata::setServerAssignor);
+        Optional.ofNullable(call.subscribedTopicNames()).ifPresent(metadata::setSubscribedTopicNames);
+        Optional.ofNullable(call.subscribedTopicRegex()).ifPresent(metadata::setSubscribedTopicRegex);
         if (call.rebalanceTimeoutMs() >= 0) {
-            told.setRebalanceTimeoutMs(call.rebalanceTimeoutMs());
+            metadata.setRebalanceTimeoutMs(call.rebalanceTimeoutMs());
         }
-        return !told.equals(before);
+        return !metadata.equals(before);
     }
 
     Predicate<String> subscription() {
-        return GroupCoordinator.matching(told.subscribedTopicRegex()).or(told.subscribedTopicNames()::contains);
+        return GroupCoordinator.matching(metadata.subscribedTopicRegex()).or(metadata.subscribedTopicNames()::contains);
     }
 
     boolean holds(PartitionId id) {
         return assigned.containsKey(id) || revoking.containsKey(id);
     }
 
-    boolean heldIn(PartitionId id, int itsEpoch) {
-        return assigned.getOrDefault(id, revoking.getOrDefault(id, Integer.MAX_VALUE)) <= itsEpoch;
+    boolean heldIn(PartitionId id, int memberEpoch) {
+        return assigned.getOrDefault(id, revoking.getOrDefault(id, Integer.MAX_VALUE)) <= memberEpoch;
     }
 
     /**
-     * One step towards its target: first it gives up what it is to lose, then it takes the group's epoch, and what is free.
+     * Moves one step towards the target assignment. The member first revokes the partitions that it must give up, then
+     * moves to the group epoch and receives the target partitions that are free.
      *
-     * @param owned what it says that it has; empty if it doesn't say
+     * @param owned the partitions that the member reports owning; empty if it did not report them
      */
     void reconcile(int groupEpoch, Optional<Set<PartitionId>> owned, Predicate<PartitionId> free, long nowMs) {
-        if (owned.filter(has -> Collections.disjoint(has, revoking.keySet())).isPresent()) {
+        if (owned.filter(partitions -> Collections.disjoint(partitions, revoking.keySet()))
+                .isPresent()) {
             revoking.clear();
         }
         if (!revoking.isEmpty()) {
@@ -102,7 +107,7 @@ final class ConsumerMember {
         assigned.keySet().retainAll(target);
         revokingSinceMs = nowMs;
         if (revoking.isEmpty()
-                || owned.filter(has -> Collections.disjoint(has, revoking.keySet()))
+                || owned.filter(partitions -> Collections.disjoint(partitions, revoking.keySet()))
                         .isPresent()) {
             revoking.clear();
             epoch = groupEpoch;
@@ -110,11 +115,14 @@ final class ConsumerMember {
         }
     }
 
-    boolean settled(int groupEpoch) {
+    boolean isReconciled(int groupEpoch) {
         return epoch == groupEpoch && assigned.keySet().equals(target);
     }
 
-    /** As the log has it; the states are Kafka's stable, unrevoked and unreleased. */
+    /**
+     * Returns the assignment record. States 0, 1 and 2 are Kafka's STABLE, UNREVOKED_PARTITIONS and
+     * UNRELEASED_PARTITIONS.
+     */
     ConsumerGroupCurrentMemberAssignmentValue assignment() {
         int state = !revoking.isEmpty() ? 1 : assigned.keySet().containsAll(target) ? 0 : 2;
         return new ConsumerGroupCurrentMemberAssignmentValue()

@@ -16,16 +16,16 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
-/** What is known of one group. The rules of its life are in {@link Rebalance}, {@link Membership}. */
+/** The state of one group. {@link Rebalance} and {@link Membership} implement its transitions. */
 final class Group {
     private final String id;
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final Map<String, String> instances = new HashMap<>();
-    private final Map<String, Long> promisedIds = new LinkedHashMap<>();
+    private final Map<String, Long> pendingMembers = new LinkedHashMap<>();
     private final Set<String> unsynced = new LinkedHashSet<>();
     private final Map<TopicPartition, CommittedOffset> offsets = new LinkedHashMap<>();
     private final RebalanceTimer timer = new RebalanceTimer();
-    private final TransactionalOffsets undecided = new TransactionalOffsets();
+    private final TransactionalOffsets transactionalOffsets = new TransactionalOffsets();
     private Optional<ConsumerGroup> consumers = Optional.empty();
     private GroupState state = GroupState.EMPTY;
     private long stateSinceMs;
@@ -41,9 +41,9 @@ final class Group {
         this.stateSinceMs = wallMs;
     }
 
-    /** Sets what a record tells of the generation. */
-    void restore(int itsGeneration, Optional<String> type, Optional<String> name, Optional<String> leader) {
-        generation = itsGeneration;
+    /** Restores the generation from a group metadata record. */
+    void restore(int generationId, Optional<String> type, Optional<String> name, Optional<String> leader) {
+        generation = generationId;
         protocolType = type;
         protocolName = name;
         leaderId = leader;
@@ -57,11 +57,11 @@ final class Group {
         return state;
     }
 
-    boolean is(GroupState which) {
-        return state == which;
+    boolean is(GroupState expected) {
+        return state == expected;
     }
 
-    void become(GroupState next, long wallMs) {
+    void transitionTo(GroupState next, long wallMs) {
         state = next;
         stateSinceMs = wallMs;
     }
@@ -86,11 +86,11 @@ final class Group {
         return leaderId;
     }
 
-    boolean leads(String memberId) {
+    boolean isLeader(String memberId) {
         return leaderId.isPresent() && leaderId.get().equals(memberId);
     }
 
-    void lead(String memberId) {
+    void setLeader(String memberId) {
         leaderId = Optional.of(memberId);
     }
 
@@ -102,7 +102,7 @@ final class Group {
         return Optional.ofNullable(members.get(memberId));
     }
 
-    /** Whether the member is the one that it says it is: NONE, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID. */
+    /** Validates a member's identity. Returns NONE, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID. */
     Errors check(String memberId, Optional<String> instanceId) {
         if (instanceId.isPresent()) {
             Optional<String> holder = memberOf(instanceId.get());
@@ -116,22 +116,22 @@ final class Group {
         return members.containsKey(memberId) ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;
     }
 
-    /** The same, and whether it speaks of this generation. */
-    Errors check(String memberId, Optional<String> instanceId, int itsGeneration) {
-        Errors unknown = check(memberId, instanceId);
-        return unknown != Errors.NONE || itsGeneration == generation ? unknown : Errors.ILLEGAL_GENERATION;
+    /** Validates a member's identity and generation. */
+    Errors check(String memberId, Optional<String> instanceId, int generationId) {
+        Errors error = check(memberId, instanceId);
+        return error != Errors.NONE || generationId == generation ? error : Errors.ILLEGAL_GENERATION;
     }
 
     Optional<String> memberOf(String instanceId) {
         return Optional.ofNullable(instances.get(instanceId));
     }
 
-    /** Ids given to new members that have not come back with them: id to the time when they are forgotten. */
-    Map<String, Long> promisedIds() {
-        return promisedIds;
+    /** Returns the ids of new members that have not yet rejoined with them, each with its expiration time. */
+    Map<String, Long> pendingMembers() {
+        return pendingMembers;
     }
 
-    /** Members of this generation that did not ask for their assignment yet. */
+    /** Returns the members of this generation that have not yet sent SyncGroup. */
     Set<String> unsynced() {
         return unsynced;
     }
@@ -140,16 +140,16 @@ final class Group {
         return offsets;
     }
 
-    TransactionalOffsets undecided() {
-        return undecided;
+    TransactionalOffsets transactionalOffsets() {
+        return transactionalOffsets;
     }
 
-    /** Its members where they have the consumer protocol; it has no classic ones then. */
+    /** Returns the consumer protocol state, if the group uses that protocol. It then has no classic members. */
     Optional<ConsumerGroup> consumers() {
         return consumers;
     }
 
-    /** The same, and it has that protocol from now on. */
+    /** Returns the consumer protocol state, converting the group to that protocol if necessary. */
     ConsumerGroup asConsumerGroup() {
         if (consumers.isEmpty()) {
             clearMembers();
@@ -159,18 +159,18 @@ final class Group {
         return consumers.get();
     }
 
-    /** Makes it a classic group without members. */
+    /** Resets the group to an empty classic group. */
     void clearMembers() {
         List.copyOf(members.values()).forEach(this::remove);
         consumers = Optional.empty();
     }
 
-    /** Whether it has no members of either protocol. */
+    /** Returns whether the group has no members of either protocol. */
     boolean isEmpty() {
         return is(GroupState.EMPTY) && consumers.map(ConsumerGroup::isEmpty).orElse(true);
     }
 
-    /** Offsets of these partitions are on their way into the log. */
+    /** Records that an offset commit for these partitions is being written to the log. */
     void commitBegins(Set<TopicPartition> ids) {
         writeBegins();
         ids.forEach(id -> pendingOffsets.merge(id, 1, Integer::sum));
@@ -181,11 +181,11 @@ final class Group {
         ids.forEach(id -> pendingOffsets.computeIfPresent(id, (key, writes) -> writes == 1 ? null : writes - 1));
     }
 
-    /** The partitions for which the log holds an offset of this group, or is about to. */
+    /** Returns the partitions with a committed, pending or transactional offset. */
     Set<TopicPartition> partitionsInLog() {
         Set<TopicPartition> ids = new HashSet<>(offsets.keySet());
         ids.addAll(pendingOffsets.keySet());
-        ids.addAll(undecided.partitions());
+        ids.addAll(transactionalOffsets.partitions());
         return ids;
     }
 
@@ -197,9 +197,9 @@ final class Group {
         pendingWrites--;
     }
 
-    /** Whether changes of its offsets are on their way into the log, or wait for a marker. */
-    boolean isChanging() {
-        return pendingWrites > 0 || !undecided.isEmpty();
+    /** Returns whether offset changes are being written or are waiting for a transaction marker. */
+    boolean hasPendingWrites() {
+        return pendingWrites > 0 || !transactionalOffsets.isEmpty();
     }
 
     RebalanceTimer timer() {
@@ -215,14 +215,14 @@ final class Group {
         }
         members.put(member.id(), member);
         member.instanceId().ifPresent(instance -> instances.put(instance, member.id()));
-        promisedIds.remove(member.id());
+        pendingMembers.remove(member.id());
     }
 
     void remove(Member member) {
         members.remove(member.id());
         member.instanceId().ifPresent(instance -> instances.remove(instance, member.id()));
         unsynced.remove(member.id());
-        if (leads(member.id())) {
+        if (isLeader(member.id())) {
             leaderId = members.values().stream()
                     .filter(Member::awaitsJoin)
                     .map(Member::id)
@@ -231,15 +231,15 @@ final class Group {
         }
     }
 
-    /** A static member came back under a new id; it keeps its place, its assignment and its leadership. */
+    /** Replaces a static member's id. The member keeps its assignment and, if it is the leader, its leadership. */
     Member replace(String instanceId, String newId) {
         Member member = members.remove(instances.get(instanceId));
         String oldId = member.id();
-        member.refuse(Errors.FENCED_INSTANCE_ID);
+        member.failPendingRequests(Errors.FENCED_INSTANCE_ID);
         member.rename(newId);
         members.put(newId, member);
         instances.put(instanceId, newId);
-        if (leads(oldId)) {
+        if (isLeader(oldId)) {
             leaderId = Optional.of(newId);
         }
         if (unsynced.remove(oldId)) {
@@ -248,17 +248,17 @@ final class Group {
         return member;
     }
 
-    /** Whether a member with these protocols finds one that all others have, too. */
+    /** Returns whether one of the given protocols is supported by all members. */
     boolean accepts(String type, List<Protocol> protocols) {
         if (type.isEmpty() || protocols.isEmpty()) {
             return false;
         }
         return members.isEmpty()
                 || (protocolType.equals(Optional.of(type))
-                        && protocols.stream().anyMatch(p -> shared().contains(p.name())));
+                        && protocols.stream().anyMatch(p -> candidateProtocols().contains(p.name())));
     }
 
-    private Set<String> shared() {
+    private Set<String> candidateProtocols() {
         Set<String> names = new LinkedHashSet<>();
         members.values().stream().limit(1).forEach(m -> m.protocols().forEach(p -> names.add(p.name())));
         for (Member member : members.values()) {
@@ -267,9 +267,9 @@ final class Group {
         return names;
     }
 
-    /** The shared protocol that most members like best. */
-    Optional<String> favourite() {
-        Set<String> candidates = shared();
+    /** Selects, among the protocols that all members support, the one that most members prefer. */
+    Optional<String> selectProtocol() {
+        Set<String> candidates = candidateProtocols();
         Map<String, Integer> votes = new LinkedHashMap<>();
         candidates.forEach(name -> votes.put(name, 0));
         members.values()
@@ -283,10 +283,10 @@ final class Group {
                 .map(Map.Entry::getKey);
     }
 
-    /** The next generation begins with those who are here. */
+    /** Starts the next generation with the current members. */
     void nextGeneration() {
         generation++;
-        protocolName = members.isEmpty() ? Optional.empty() : favourite();
+        protocolName = members.isEmpty() ? Optional.empty() : selectProtocol();
         if (members.isEmpty()) {
             leaderId = Optional.empty();
         }
@@ -299,33 +299,33 @@ final class Group {
                 .orElse(0);
     }
 
-    /** Whether a rebalance has nobody to wait for. */
-    boolean complete() {
-        return promisedIds.isEmpty() && members.values().stream().allMatch(Member::awaitsJoin);
+    /** Returns whether all members, including pending ones, have joined. */
+    boolean hasAllMembersJoined() {
+        return pendingMembers.isEmpty() && members.values().stream().allMatch(Member::awaitsJoin);
     }
 
-    /** Where a group stands in its life. */
+    /** The state of a classic group. */
     enum GroupState {
-        /** It has no members, perhaps offsets. */
+        /** The group has no members, but may have offsets. */
         EMPTY("Empty"),
-        /** Members are asked to join again; the next generation begins when all have, or when time is up. */
+        /** The group waits for its members to rejoin. The next generation starts when all have, or on timeout. */
         PREPARING_REBALANCE("PreparingRebalance"),
-        /** The generation has begun and waits for its leader's assignment. */
+        /** The generation has started, and the group waits for the leader's assignment. */
         COMPLETING_REBALANCE("CompletingRebalance"),
-        /** Every member has, or can get, its assignment. */
+        /** The assignment is available to all members. */
         STABLE("Stable"),
-        /** It was deleted, or its partition has moved to another coordinator. */
+        /** The group was deleted, or its partition has moved to another coordinator. */
         DEAD("Dead");
 
-        private final String word;
+        private final String displayName;
 
-        GroupState(String word) {
-            this.word = word;
+        GroupState(String displayName) {
+            this.displayName = displayName;
         }
 
-        /** Its name in the protocol. */
-        String word() {
-            return word;
+        /** Returns the name used in the protocol. */
+        String displayName() {
+            return displayName;
         }
     }
 }

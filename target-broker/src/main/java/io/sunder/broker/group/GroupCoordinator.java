@@ -4,7 +4,7 @@ import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.sunder.broker.group.Group.GroupState;
-import io.sunder.broker.group.Member.Answers;
+import io.sunder.broker.group.Member.Responses;
 import io.sunder.broker.replica.CoordinatorLog;
 import io.sunder.broker.replica.MetadataImage;
 import java.nio.ByteBuffer;
@@ -39,23 +39,22 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 
 /**
- * The group coordinator of one broker. Not thread-safe: all calls and the completions of {@link CoordinatorLog} come
- * from one thread, on which the answers are completed, too. Errors are in the answers, unless a method
- * says otherwise.
+ * The group coordinator of one broker. Not thread-safe: all calls and all {@link CoordinatorLog} completions must occur
+ * on one thread, which also completes the responses. Errors are returned in the responses unless documented otherwise.
  */
 public final class GroupCoordinator {
     private static final Pattern REPEAT = Pattern.compile("[)]\\{(?:\\d+,)?(\\d+),?\\}");
-    private static final int LARGEST_REGEX = 2000;
-    private static final int MOST_PARENTHESES = 100;
+    private static final int MAX_REGEX_SIZE = 2000;
+    private static final int MAX_PARENTHESES = 100;
 
     private final GroupSettings settings;
     private final GroupClock clock;
     private final Supplier<String> ids;
-    private final Map<Integer, Led> shards = new TreeMap<>();
+    private final Map<Integer, OwnedShard> shards = new TreeMap<>();
 
-    private record Led(int leaderEpoch, Shard shard) {}
+    private record OwnedShard(int leaderEpoch, Shard shard) {}
 
-    /** @param ids draws the parts of member ids that must never come twice */
+    /** Creates a coordinator with no partitions. {@code ids} generates the unique part of each member id. */
     public GroupCoordinator(GroupSettings settings, GroupClock clock, Supplier<String> ids) {
         this.settings = settings;
         this.clock = clock;
@@ -63,17 +62,17 @@ public final class GroupCoordinator {
     }
 
     /**
-     * What a client's regular expression matches as a whole, in the syntax of RE2.
+     * Compiles a client's RE2 regular expression into a predicate that matches entire strings.
      *
-     * @throws org.apache.kafka.common.errors.InvalidRegularExpression if it is none
+     * @throws org.apache.kafka.common.errors.InvalidRegularExpression if the expression is invalid or too large
      */
     public static Predicate<String> matching(String regex) {
-        // Counted repeats are written out, and those within one another multiply; nesting takes stack.
+        // RE2 expands counted repetitions, and nested ones multiply. Nested groups consume stack.
         double size = regex.length();
         for (Matcher count = REPEAT.matcher(regex); count.find(); ) {
             size *= Math.max(1, Double.parseDouble(count.group(1)));
         }
-        if (size > LARGEST_REGEX || regex.chars().filter(c -> c == '(').count() > MOST_PARENTHESES) {
+        if (size > MAX_REGEX_SIZE || regex.chars().filter(c -> c == '(').count() > MAX_PARENTHESES) {
             throw Errors.INVALID_REGULAR_EXPRESSION.exception("the regular expression is too large for this broker");
         }
         try {
@@ -83,47 +82,47 @@ public final class GroupCoordinator {
         }
     }
 
-    /** The broker leads a partition; does nothing if that is known. Its groups are loaded by {@link #tick}. */
-    public void lead(int partition, int leaderEpoch, CoordinatorLog log) {
-        Led known = shards.get(partition);
-        if (known == null || known.leaderEpoch() != leaderEpoch) {
-            resign(partition);
-            shards.put(partition, new Led(leaderEpoch, new Shard(settings, clock, ids, log)));
+    /** Becomes the coordinator of a partition, unless it already is in this epoch. {@link #tick} loads the groups. */
+    public void onElection(int partition, int leaderEpoch, CoordinatorLog log) {
+        OwnedShard existing = shards.get(partition);
+        if (existing == null || existing.leaderEpoch() != leaderEpoch) {
+            onResignation(partition);
+            shards.put(partition, new OwnedShard(leaderEpoch, new Shard(settings, clock, ids, log)));
         }
     }
 
-    /** The broker doesn't lead the partition any more. */
-    public void resign(int partition) {
-        Led led = shards.remove(partition);
-        if (led != null) {
-            led.shard().close();
+    /** Stops coordinating a partition that the broker no longer leads. */
+    public void onResignation(int partition) {
+        OwnedShard owned = shards.remove(partition);
+        if (owned != null) {
+            owned.shard().close();
         }
     }
 
-    /** Whether it has not read all groups of the partitions that it leads yet. */
+    /** Returns whether any partition is still being loaded. */
     public boolean loading() {
-        return shards.values().stream().anyMatch(led -> !led.shard().loaded());
+        return shards.values().stream().anyMatch(owned -> !owned.shard().loaded());
     }
 
-    /** Lets time pass; call it every few ms. */
+    /** Loads partitions and expires timeouts. Call it every few milliseconds. */
     public void tick() {
-        List.copyOf(shards.values()).forEach(led -> led.shard().tick());
+        List.copyOf(shards.values()).forEach(owned -> owned.shard().tick());
     }
 
-    /** NONE if this broker answers for groups of the partition, or why not. */
+    /** Returns NONE if this broker can serve the group, or else NOT_COORDINATOR or COORDINATOR_LOAD_IN_PROGRESS. */
     public Errors availability(String groupId, int partitions) {
-        Led led = partitions > 0 ? shards.get(CoordinatorLog.partitionOf(groupId, partitions)) : null;
-        if (led == null) {
+        OwnedShard owned = partitions > 0 ? shards.get(CoordinatorLog.partitionOf(groupId, partitions)) : null;
+        if (owned == null) {
             return Errors.NOT_COORDINATOR;
         }
-        return led.shard().loaded() ? Errors.NONE : Errors.COORDINATOR_LOAD_IN_PROGRESS;
+        return owned.shard().loaded() ? Errors.NONE : Errors.COORDINATOR_LOAD_IN_PROGRESS;
     }
 
     private Shard shard(String groupId, int partitions) {
         return shards.get(CoordinatorLog.partitionOf(groupId, partitions)).shard();
     }
 
-    /** JoinGroup. */
+    /** Handles JoinGroup. */
     public CompletableFuture<JoinGroupResponseData> join(JoinCall call, int partitions) {
         Errors error = call.groupId().isEmpty() ? Errors.INVALID_GROUP_ID : availability(call.groupId(), partitions);
         if (error == Errors.NONE
@@ -137,25 +136,25 @@ public final class GroupCoordinator {
             error = Errors.UNKNOWN_MEMBER_ID;
         }
         if (error != Errors.NONE) {
-            return CompletableFuture.completedFuture(Answers.join(call.memberId(), error));
+            return CompletableFuture.completedFuture(Responses.join(call.memberId(), error));
         }
         Shard shard = shard(call.groupId(), partitions);
-        return shard.membership().join(shard.created(call.groupId()), call);
+        return shard.membership().join(shard.getOrCreate(call.groupId()), call);
     }
 
-    /** SyncGroup. */
+    /** Handles SyncGroup. */
     public CompletableFuture<SyncGroupResponseData> sync(SyncGroupRequestData call, int partitions) {
         Errors error = availability(call.groupId(), partitions);
         if (error != Errors.NONE) {
-            return CompletableFuture.completedFuture(Answers.sync(error));
+            return CompletableFuture.completedFuture(Responses.sync(error));
         }
         Shard shard = shard(call.groupId(), partitions);
         return shard.group(call.groupId())
                 .map(group -> shard.membership().sync(group, call))
-                .orElseGet(() -> CompletableFuture.completedFuture(Answers.sync(Errors.UNKNOWN_MEMBER_ID)));
+                .orElseGet(() -> CompletableFuture.completedFuture(Responses.sync(Errors.UNKNOWN_MEMBER_ID)));
     }
 
-    /** Heartbeat. */
+    /** Handles Heartbeat. */
     public Errors heartbeat(HeartbeatRequestData call, int partitions) {
         Errors error = availability(call.groupId(), partitions);
         if (error != Errors.NONE) {
@@ -168,9 +167,9 @@ public final class GroupCoordinator {
     }
 
     /**
-     * ConsumerGroupHeartbeat.
+     * Handles ConsumerGroupHeartbeat.
      *
-     * @throws org.apache.kafka.common.errors.ApiException what the member is to hear
+     * @throws org.apache.kafka.common.errors.ApiException the error to return to the member
      */
     public CompletionStage<ConsumerGroupHeartbeatResponseData> consumerHeartbeat(
             ConsumerCall call, MetadataImage image, int partitions) {
@@ -178,7 +177,7 @@ public final class GroupCoordinator {
         if (data.groupId().isEmpty()
                 || (data.memberEpoch() == 0 && (data.rebalanceTimeoutMs() < 0 || data.topicPartitions() == null))) {
             throw Errors.INVALID_REQUEST.exception(
-                    "who joins tells its group, its rebalance timeout, and that it has no partitions");
+                    "a join requires a group id, a rebalance timeout and an empty partition list");
         }
         availability(data.groupId(), partitions).maybeThrow();
         if (data.memberId().isEmpty()) {
@@ -187,7 +186,7 @@ public final class GroupCoordinator {
         return shard(data.groupId(), partitions).heartbeat(call, image);
     }
 
-    /** ConsumerGroupDescribe, of one group; empty unless it has that protocol. Ask {@link #availability} first. */
+    /** Describes a group; empty unless it uses the consumer protocol. Check {@link #availability} first. */
     public Optional<ConsumerGroupDescribeResponseData.DescribedGroup> describeConsumers(
             String groupId, Function<Uuid, String> topicNames, int partitions) {
         return shard(groupId, partitions)
@@ -196,31 +195,36 @@ public final class GroupCoordinator {
                 .map(group -> group.describe(topicNames));
     }
 
-    /** Writes a transaction's marker, by which its offsets count or go. Fails with one of Kafka's API exceptions. */
+    /**
+     * Writes a transaction marker, which commits or discards the transaction's offsets. Fails with a Kafka API
+     * exception.
+     */
     public CompletionStage<Void> endTransaction(int partition, MemoryRecords marker) {
-        Led led = shards.get(partition);
-        return led != null && led.shard().loaded()
-                ? led.shard().endTransaction(marker)
+        OwnedShard owned = shards.get(partition);
+        return owned != null && owned.shard().loaded()
+                ? owned.shard().endTransaction(marker)
                 : CompletableFuture.failedFuture(Errors.NOT_LEADER_OR_FOLLOWER.exception());
     }
 
-    /** The partitions for which the group has offsets in open transactions; ask {@link #availability} first. */
-    public Set<TopicPartition> undecided(String groupId, int partitions) {
+    /**
+     * Returns the partitions for which the group has offsets in open transactions. Check {@link #availability} first.
+     */
+    public Set<TopicPartition> pendingTransactionalPartitions(String groupId, int partitions) {
         return shard(groupId, partitions)
                 .group(groupId)
-                .map(group -> group.undecided().partitions())
+                .map(group -> group.transactionalOffsets().partitions())
                 .orElse(Set.of());
     }
 
-    /** LeaveGroup, of one member; ask {@link #availability} first. */
-    public Errors leave(String groupId, MemberIdentity who, int partitions) {
+    /** Handles LeaveGroup for one member. Check {@link #availability} first. */
+    public Errors leave(String groupId, MemberIdentity identity, int partitions) {
         Shard shard = shard(groupId, partitions);
         return shard.group(groupId)
-                .map(group -> shard.membership().leave(group, who))
+                .map(group -> shard.membership().leave(group, identity))
                 .orElse(Errors.UNKNOWN_MEMBER_ID);
     }
 
-    /** OffsetCommit: an outcome per partition. */
+    /** Handles OffsetCommit and returns a result for each partition. */
     public CompletableFuture<Map<TopicPartition, Errors>> commit(CommitCall call, int partitions) {
         Errors error = availability(call.groupId(), partitions);
         if (error == Errors.NONE
@@ -236,10 +240,10 @@ public final class GroupCoordinator {
             return CompletableFuture.completedFuture(results);
         }
         Shard shard = shard(call.groupId(), partitions);
-        return shard.offsets().commit(shard.created(call.groupId()), call);
+        return shard.offsets().commit(shard.getOrCreate(call.groupId()), call);
     }
 
-    /** The group's offsets; ask {@link #availability} first. */
+    /** Returns the group's committed offsets. Check {@link #availability} first. */
     public Map<TopicPartition, CommittedOffset> offsets(String groupId, int partitions) {
         return shard(groupId, partitions)
                 .group(groupId)
@@ -247,7 +251,7 @@ public final class GroupCoordinator {
                 .orElse(Map.of());
     }
 
-    /** DeleteGroups, of one group. */
+    /** Handles DeleteGroups for one group. */
     public CompletableFuture<Errors> delete(String groupId, int partitions) {
         Errors error = availability(groupId, partitions);
         return error == Errors.NONE
@@ -255,16 +259,19 @@ public final class GroupCoordinator {
                 : CompletableFuture.completedFuture(error);
     }
 
-    /** Topics were deleted: their offsets go, too. */
-    public void forget(Set<String> topics) {
-        shards.values().stream().map(Led::shard).filter(Shard::loaded).forEach(shard -> shard.forget(topics));
+    /** Deletes the committed offsets of deleted topics. */
+    public void onTopicsDeleted(Set<String> topics) {
+        shards.values().stream()
+                .map(OwnedShard::shard)
+                .filter(Shard::loaded)
+                .forEach(shard -> shard.deleteTopicOffsets(topics));
     }
 
-    /** ListGroups: all groups of the partitions that this broker leads. */
+    /** Handles ListGroups: returns the groups of all partitions that this broker leads. */
     public List<ListedGroup> list() {
         List<ListedGroup> listed = new ArrayList<>();
         shards.values()
-                .forEach(led -> led.shard()
+                .forEach(owned -> owned.shard()
                         .groups()
                         .forEach(group -> listed.add(new ListedGroup()
                                 .setGroupId(group.id())
@@ -274,12 +281,12 @@ public final class GroupCoordinator {
                                         .orElse(""))
                                 .setGroupState(group.consumers()
                                         .map(ConsumerGroup::state)
-                                        .orElse(group.state().word()))
+                                        .orElse(group.state().displayName()))
                                 .setGroupType(group.consumers().isPresent() ? "consumer" : "classic"))));
         return listed;
     }
 
-    /** DescribeGroups, of one group; empty if there is none. Ask {@link #availability} first. */
+    /** Describes a classic group; empty if there is none. Check {@link #availability} first. */
     public Optional<DescribedGroup> describe(String groupId, int partitions) {
         return shard(groupId, partitions)
                 .group(groupId)
@@ -289,7 +296,7 @@ public final class GroupCoordinator {
                     boolean stable = group.is(GroupState.STABLE);
                     return new DescribedGroup()
                             .setGroupId(groupId)
-                            .setGroupState(group.state().word())
+                            .setGroupState(group.state().displayName())
                             .setProtocolType(group.protocolType().orElse(""))
                             .setProtocolData(stable ? protocol : "")
                             .setMembers(group.members().stream()
@@ -305,19 +312,19 @@ public final class GroupCoordinator {
     }
 
     /**
-     * A member asks to be in the next generation.
+     * A JoinGroup request.
      *
-     * @param groupId which group
-     * @param memberId its id, "" if it has none yet
-     * @param instanceId {@code group.instance.id} of a static member
-     * @param requiresKnownId a new dynamic member first gets an id and has to come back with it (KIP-394)
-     * @param canSkipAssignment whether it understands that as a leader it may have nothing to assign (KIP-814)
-     * @param clientId the client's name for itself
-     * @param clientHost where it is
-     * @param rebalanceTimeoutMs how long a rebalance waits for it
-     * @param sessionTimeoutMs how long it may be silent
+     * @param groupId the group id
+     * @param memberId the member id; "" for a new member
+     * @param instanceId the {@code group.instance.id} of a static member
+     * @param requiresKnownId whether a new dynamic member must first obtain an id and rejoin with it (KIP-394)
+     * @param canSkipAssignment whether the client, as leader, supports skipping the assignment (KIP-814)
+     * @param clientId the client id
+     * @param clientHost the client's address
+     * @param rebalanceTimeoutMs the maximum time that a rebalance waits for the member
+     * @param sessionTimeoutMs the maximum time between heartbeats
      * @param protocolType {@code consumer} for consumers
-     * @param protocols what it can do, best liked first
+     * @param protocols the supported protocols in order of preference
      */
     public record JoinCall(
             String groupId,
@@ -337,13 +344,13 @@ public final class GroupCoordinator {
         }
 
         /**
-         * One way to assign partitions.
+         * An assignment protocol.
          *
          * @param name the assignor's name
-         * @param metadata the subscription, which the coordinator doesn't understand
+         * @param metadata the subscription, which is opaque to the coordinator
          */
         public record Protocol(String name, ByteBuffer metadata) {
-            /** Keeps the bytes from being read away. */
+            /** Stores a read-only view of the metadata. */
             public Protocol {
                 metadata = metadata.asReadOnlyBuffer();
             }
@@ -354,18 +361,18 @@ public final class GroupCoordinator {
         }
     }
 
-    /** A heartbeat of the consumer protocol, with the client's name for itself and where it is. */
+    /** A ConsumerGroupHeartbeat request with the client's id and address. */
     public record ConsumerCall(ConsumerGroupHeartbeatRequestData data, String clientId, String clientHost) {}
 
     /**
-     * A commit of offsets.
+     * An offset commit request.
      *
-     * @param groupId which group
-     * @param memberId which member, "" for a consumer that assigned itself or an administrator
-     * @param instanceId {@code group.instance.id} of a static member
-     * @param generation the member's generation, negative without one
-     * @param offsets what to commit
-     * @param producer in whose transaction; {@link ProducerIdAndEpoch#NONE} in none
+     * @param groupId the group id
+     * @param memberId the member id; "" for a manually assigned consumer or an admin client
+     * @param instanceId the {@code group.instance.id} of a static member
+     * @param generation the member's generation; negative if it has none
+     * @param offsets the offsets to commit
+     * @param producer the transactional producer, or {@link ProducerIdAndEpoch#NONE}
      */
     public record CommitCall(
             String groupId,
@@ -379,7 +386,7 @@ public final class GroupCoordinator {
             offsets = Map.copyOf(offsets);
         }
 
-        /** Outside transactions. */
+        /** Creates a non-transactional commit. */
         public CommitCall(
                 String groupId,
                 String memberId,
@@ -391,21 +398,21 @@ public final class GroupCoordinator {
     }
 
     /**
-     * Where a group goes on reading in one partition.
+     * A group's committed offset for one partition.
      *
      * @param offset the next offset to read
-     * @param leaderEpoch epoch of the last record read; -1 if not told
-     * @param metadata the committer's own words
-     * @param commitTimestampMs when, in ms since 1970
+     * @param leaderEpoch the leader epoch of the last record read; -1 if not provided
+     * @param metadata arbitrary text supplied by the client
+     * @param commitTimestampMs the commit time in milliseconds since the epoch
      */
     public record CommittedOffset(long offset, int leaderEpoch, String metadata, long commitTimestampMs) {}
 
-    /** The time, as the coordinator needs it. */
+    /** The clocks used by the coordinator. */
     public interface GroupClock {
-        /** Monotonic time in ms: sessions and rebalances are measured by it. */
+        /** Returns the monotonic time in milliseconds, used for session and rebalance timeouts. */
         long nowMs();
 
-        /** Time since 1970 in ms: it is written into records. */
+        /** Returns the wall-clock time in milliseconds since the epoch, used in records. */
         long wallMs();
     }
 }

@@ -35,17 +35,9 @@ import org.apache.kafka.coordinator.group.generated.GroupMetadataValue.MemberMet
 import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
 
-/** Writes groups and offsets into the log, and tells failures in the words of the group protocol. */
-final class GroupLog {
-    private final CoordinatorLog log;
-    private final GroupClock clock;
-
-    GroupLog(CoordinatorLog log, GroupClock clock) {
-        this.log = log;
-        this.clock = clock;
-    }
-
-    /** The group as it is now, with these assignments. */
+/** Writes group metadata and offsets to the log, and maps write failures to group protocol errors. */
+record GroupLog(CoordinatorLog log, GroupClock clock) {
+    /** Writes the group's current metadata with the given assignments. */
     CompletionStage<Errors> save(Group group, Function<Member, byte[]> assignment) {
         return append(List.of(GroupRecords.group(group, assignment, clock.wallMs())), Errors.UNKNOWN_SERVER_ERROR);
     }
@@ -61,23 +53,23 @@ final class GroupLog {
         return outcome(appended, Errors.INVALID_COMMIT_OFFSET_SIZE);
     }
 
-    CompletionStage<Errors> forget(Group group, Collection<TopicPartition> offsets) {
+    CompletionStage<Errors> deleteOffsets(Group group, Collection<TopicPartition> offsets) {
         return append(tombstones(group, offsets), Errors.UNKNOWN_SERVER_ERROR);
     }
 
-    /** Removes all that is known of the group, and the offsets that are still on their way: they lie before these records. */
+    /** Writes tombstones for the group and all its offsets, including pending ones, which precede them in the log. */
     CompletionStage<Errors> remove(Group group) {
         List<SimpleRecord> records = new ArrayList<>(tombstones(group, group.partitionsInLog()));
         records.addAll(group.consumers()
                 .orElseGet(() -> new ConsumerGroup(group.id()))
                 .records(Optional.empty(), clock.wallMs()));
-        records.add(GroupRecords.noGroup(group.id(), clock.wallMs()));
+        records.add(GroupRecords.groupTombstone(group.id(), clock.wallMs()));
         return append(records, Errors.UNKNOWN_SERVER_ERROR);
     }
 
     private List<SimpleRecord> tombstones(Group group, Collection<TopicPartition> offsets) {
         return offsets.stream()
-                .map(id -> GroupRecords.noOffset(group.id(), id, clock.wallMs()))
+                .map(id -> GroupRecords.offsetTombstone(group.id(), id, clock.wallMs()))
                 .toList();
     }
 
@@ -87,32 +79,32 @@ final class GroupLog {
 
     private static CompletionStage<Errors> outcome(CompletionStage<Void> append, Errors tooLarge) {
         return append.handle((ok, failure) -> {
-            Errors error = failure == null ? Errors.NONE : CoordinatorLog.forClients(failure);
+            Errors error = failure == null ? Errors.NONE : CoordinatorLog.toClientError(failure);
             return error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE ? tooLarge : error;
         });
     }
 
     /**
-     * The records of {@code __consumer_offsets} in Kafka's format: a key of two bytes that tell its kind and the kind's fields, a
-     * value of two bytes that tell its version and that version's fields.
+     * The records of {@code __consumer_offsets} in Kafka's format. A key starts with a two-byte record type, and a
+     * value with a two-byte version.
      */
     static final class GroupRecords {
         private static final short VALUE_VERSION = 3;
 
         private GroupRecords() {}
 
-        /** What one record says. */
+        /** A parsed record. */
         sealed interface Entry {
-            /** Of a group: its metadata, or that it is gone. */
+            /** Group metadata; empty for a tombstone. */
             record OfGroup(String id, Optional<GroupMetadataValue> value) implements Entry {}
 
-            /** Of an offset: its value, or that it is gone. */
+            /** A committed offset; empty for a tombstone. */
             record OfOffset(String group, TopicPartition partition, Optional<CommittedOffset> value) implements Entry {}
 
-            /** Of a group with the consumer protocol: what it changes there. */
+            /** A change to a group that uses the consumer protocol. */
             record OfConsumers(String id, Consumer<ConsumerGroup> change) implements Entry {}
 
-            /** Of something that this coordinator doesn't know. */
+            /** A record type that this coordinator does not support. */
             record Other() implements Entry {}
         }
 
@@ -139,7 +131,7 @@ final class GroupLog {
                     wallMs, groupKey(group.id()), MessageUtil.toVersionPrefixedBytes(VALUE_VERSION, value));
         }
 
-        static SimpleRecord noGroup(String group, long wallMs) {
+        static SimpleRecord groupTombstone(String group, long wallMs) {
             return new SimpleRecord(wallMs, groupKey(group), null);
         }
 
@@ -153,7 +145,7 @@ final class GroupLog {
                     wallMs, offsetKey(group, id), MessageUtil.toVersionPrefixedBytes(VALUE_VERSION, value));
         }
 
-        static SimpleRecord noOffset(String group, TopicPartition id, long wallMs) {
+        static SimpleRecord offsetTombstone(String group, TopicPartition id, long wallMs) {
             return new SimpleRecord(wallMs, offsetKey(group, id), null);
         }
 

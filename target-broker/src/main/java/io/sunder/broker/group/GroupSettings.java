@@ -3,14 +3,16 @@ package io.sunder.broker.group;
 import io.sunder.broker.group.Offsets.Retention;
 
 /**
- * The coordinator's settings, named as in {@code server.properties}.
+ * The group coordinator's settings, with their names in {@code server.properties}.
  *
  * @param minSessionTimeoutMs {@code group.min.session.timeout.ms}
  * @param maxSessionTimeoutMs {@code group.max.session.timeout.ms}
- * @param initialRebalanceDelayMs {@code group.initial.rebalance.delay.ms}: an empty group waits so long for more members
+ * @param initialRebalanceDelayMs {@code group.initial.rebalance.delay.ms}: how long an empty group waits for more
+ *     members
  * @param maxSize {@code group.max.size}
  * @param metadataMaxBytes {@code offset.metadata.max.bytes}
- * @param retentionMs {@code offsets.retention.minutes}, in ms: how long offsets are kept that nobody uses, see {@link Retention}
+ * @param retentionMs {@code offsets.retention.minutes} in milliseconds: how long unused offsets are kept; see
+ *     {@link Retention}
  * @param retentionCheckIntervalMs {@code offsets.retention.check.interval.ms}
  * @param consumerSessionMs {@code group.consumer.session.timeout.ms}
  * @param consumerHeartbeatMs {@code group.consumer.heartbeat.interval.ms}
@@ -25,7 +27,7 @@ public record GroupSettings(
         long retentionCheckIntervalMs,
         int consumerSessionMs,
         int consumerHeartbeatMs) {
-    /** Kafka's defaults. */
+    /** Returns Kafka's defaults. */
     public static GroupSettings defaults() {
         return new GroupSettings(6000, 1_800_000, 3000, Integer.MAX_VALUE, 4096, 604_800_000, 600_000, 45_000, 5000);
     }

@@ -10,7 +10,7 @@ import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMe
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** One member of a group: what it told when it joined, its assignment, and the answers that it waits for. */
+/** A member of a classic group: its join metadata, its assignment and its pending responses. */
 final class Member {
     static final byte[] NO_ASSIGNMENT = {};
 
@@ -40,11 +40,11 @@ final class Member {
         this.protocols = protocols;
     }
 
-    /** The same member as it is told in a record. */
-    Member timed(int rebalanceMs, int sessionMs, byte[] itsAssignment) {
+    /** Restores the timeouts and the assignment from a group metadata record, and returns this member. */
+    Member restore(int rebalanceMs, int sessionMs, byte[] memberAssignment) {
         rebalanceTimeoutMs = rebalanceMs;
         sessionTimeoutMs = sessionMs;
-        assignment = itsAssignment;
+        assignment = memberAssignment;
         return this;
     }
 
@@ -88,14 +88,14 @@ final class Member {
         return protocols;
     }
 
-    /** Takes what a renewed join tells. */
+    /** Applies the protocols and timeouts of a rejoin. */
     void update(JoinCall call) {
         protocols = call.protocols();
         rebalanceTimeoutMs = call.rebalanceTimeoutMs();
         sessionTimeoutMs = call.sessionTimeoutMs();
     }
 
-    /** What it told for a protocol; empty bytes if it doesn't have it. */
+    /** Returns the member's metadata for a protocol; empty if it does not support the protocol. */
     byte[] metadata(String protocol) {
         return protocols.stream()
                 .filter(p -> p.name().equals(protocol))
@@ -104,21 +104,21 @@ final class Member {
                 .orElse(NO_ASSIGNMENT);
     }
 
-    /** Whether it told the very same protocols in the same order. */
-    boolean told(List<Protocol> others) {
+    /** Returns whether the member has the same protocols in the same order. */
+    boolean hasProtocols(List<Protocol> others) {
         return protocols.equals(others);
     }
 
-    /** It was heard of now: its session lasts on. */
-    void heard(long nowMs) {
-        lastsUntil(nowMs + sessionTimeoutMs);
+    /** Restarts the session timeout. */
+    void resetSession(long nowMs) {
+        setDeadline(nowMs + sessionTimeoutMs);
     }
 
-    void lastsUntil(long untilMs) {
+    void setDeadline(long untilMs) {
         deadlineMs = untilMs;
     }
 
-    /** Whether its session is over. Who waits for an answer is alive, though it can't send heartbeats. */
+    /** Returns whether the session has expired. A member that awaits a response cannot heartbeat, and never expires. */
     boolean expired(long nowMs) {
         return nowMs >= deadlineMs && join.isEmpty() && sync.isEmpty();
     }
@@ -131,37 +131,37 @@ final class Member {
         return join.isPresent();
     }
 
-    void awaitJoin(CompletableFuture<JoinGroupResponseData> answer) {
-        answerJoin(Answers.join(id, Errors.UNKNOWN_MEMBER_ID));
-        join = Optional.of(answer);
+    void awaitJoin(CompletableFuture<JoinGroupResponseData> response) {
+        completeJoin(Responses.join(id, Errors.UNKNOWN_MEMBER_ID));
+        join = Optional.of(response);
     }
 
-    void awaitSync(CompletableFuture<SyncGroupResponseData> answer) {
-        answerSync(Answers.sync(Errors.UNKNOWN_MEMBER_ID));
-        sync = Optional.of(answer);
+    void awaitSync(CompletableFuture<SyncGroupResponseData> response) {
+        completeSync(Responses.sync(Errors.UNKNOWN_MEMBER_ID));
+        sync = Optional.of(response);
     }
 
-    void answerJoin(JoinGroupResponseData answer) {
+    void completeJoin(JoinGroupResponseData response) {
         Optional<CompletableFuture<JoinGroupResponseData>> waiting = join;
         join = Optional.empty();
-        waiting.ifPresent(future -> future.complete(answer));
+        waiting.ifPresent(future -> future.complete(response));
     }
 
-    void answerSync(SyncGroupResponseData answer) {
+    void completeSync(SyncGroupResponseData response) {
         Optional<CompletableFuture<SyncGroupResponseData>> waiting = sync;
         sync = Optional.empty();
-        waiting.ifPresent(future -> future.complete(answer));
+        waiting.ifPresent(future -> future.complete(response));
     }
 
-    /** Ends whatever it waits for. */
-    void refuse(Errors error) {
-        answerJoin(Answers.join(id, error));
-        answerSync(Answers.sync(error));
+    /** Fails the pending JoinGroup and SyncGroup requests. */
+    void failPendingRequests(Errors error) {
+        completeJoin(Responses.join(id, error));
+        completeSync(Responses.sync(error));
     }
 
-    /** Builds the answers to members. */
-    static final class Answers {
-        private Answers() {}
+    /** Builds JoinGroup and SyncGroup responses. */
+    static final class Responses {
+        private Responses() {}
 
         static JoinGroupResponseData join(String memberId, Errors error) {
             return new JoinGroupResponseData()
@@ -172,22 +172,22 @@ final class Member {
                     .setLeader("");
         }
 
-        /** The generation that a member is in; only its leader hears of the others. */
+        /** Builds a successful JoinGroup response. Only the leader receives the member list. */
         static JoinGroupResponseData joined(Group group, Member member) {
-            JoinGroupResponseData answer = told(group, member, group.leaderId());
-            if (group.leads(member.id())) {
-                answer.setMembers(group.members().stream()
+            JoinGroupResponseData response = joinedWithoutMembers(group, member, group.leaderId());
+            if (group.isLeader(member.id())) {
+                response.setMembers(group.members().stream()
                         .map(m -> new JoinGroupResponseMember()
                                 .setMemberId(m.id())
                                 .setGroupInstanceId(m.instanceId().orElse(null))
                                 .setMetadata(m.metadata(group.protocolName().orElse(""))))
                         .toList());
             }
-            return answer;
+            return response;
         }
 
-        /** The same without the members, whoever is named as the leader. */
-        static JoinGroupResponseData told(Group group, Member member, Optional<String> leader) {
+        /** Builds a successful JoinGroup response with the given leader and no member list. */
+        static JoinGroupResponseData joinedWithoutMembers(Group group, Member member, Optional<String> leader) {
             return new JoinGroupResponseData()
                     .setMemberId(member.id())
                     .setGenerationId(group.generation())

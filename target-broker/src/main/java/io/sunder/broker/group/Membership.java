@@ -3,7 +3,7 @@ package io.sunder.broker.group;
 import io.sunder.broker.group.Group.GroupState;
 import io.sunder.broker.group.GroupCoordinator.GroupClock;
 import io.sunder.broker.group.GroupCoordinator.JoinCall;
-import io.sunder.broker.group.Member.Answers;
+import io.sunder.broker.group.Member.Responses;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,47 +17,30 @@ import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/**
- * What members ask: to be taken into a group, for their part of the leader's assignment, which they get once it is committed, to
- * be known as alive, and to go.
- */
-final class Membership {
-    /** A new member that waits for its first generation gets no heartbeats through; so long it is waited for. */
-    private static final long NEWCOMER_TIMEOUT_MS = 300_000;
-
-    private final GroupSettings settings;
-    private final GroupClock clock;
-    private final Supplier<String> ids;
-    private final Rebalance rebalance;
-    private final GroupLog log;
-
-    Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids, Rebalance rebalance, GroupLog log) {
-        this.settings = settings;
-        this.clock = clock;
-        this.ids = ids;
-        this.rebalance = rebalance;
-        this.log = log;
-    }
+/** Handles JoinGroup, SyncGroup, Heartbeat and LeaveGroup. Members receive an assignment only after it is committed. */
+record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids, Rebalance rebalance, GroupLog log) {
+    /** Timeout for a new member, which cannot send heartbeats while it waits for its first generation. */
+    private static final long NEW_MEMBER_JOIN_TIMEOUT_MS = 300_000;
 
     CompletableFuture<JoinGroupResponseData> join(Group group, JoinCall call) {
         if (group.is(GroupState.DEAD)) {
-            return refused(call, Errors.COORDINATOR_NOT_AVAILABLE);
+            return joinError(call, Errors.COORDINATOR_NOT_AVAILABLE);
         }
         if (group.consumers().isPresent()) {
             if (!group.isEmpty()) {
-                return refused(call, Errors.INCONSISTENT_GROUP_PROTOCOL);
+                return joinError(call, Errors.INCONSISTENT_GROUP_PROTOCOL);
             }
             group.clearMembers();
         }
         if (full(group, call)) {
-            group.promisedIds().remove(call.memberId());
-            group.member(call.memberId()).ifPresent(member -> rebalance.expel(group, member));
-            return CompletableFuture.completedFuture(Answers.join("", Errors.GROUP_MAX_SIZE_REACHED));
+            group.pendingMembers().remove(call.memberId());
+            group.member(call.memberId()).ifPresent(member -> rebalance.removeMember(group, member));
+            return CompletableFuture.completedFuture(Responses.join("", Errors.GROUP_MAX_SIZE_REACHED));
         }
         if (!group.accepts(call.protocolType(), call.protocols())) {
-            return refused(call, Errors.INCONSISTENT_GROUP_PROTOCOL);
+            return joinError(call, Errors.INCONSISTENT_GROUP_PROTOCOL);
         }
-        return call.memberId().isEmpty() ? first(group, call) : again(group, call);
+        return call.memberId().isEmpty() ? joinNewMember(group, call) : joinExistingMember(group, call);
     }
 
     private boolean full(Group group, JoinCall call) {
@@ -67,38 +50,38 @@ final class Membership {
         return others >= settings.maxSize();
     }
 
-    private CompletableFuture<JoinGroupResponseData> first(Group group, JoinCall call) {
+    private CompletableFuture<JoinGroupResponseData> joinNewMember(Group group, JoinCall call) {
         String id = call.instanceId().orElse(call.clientId()) + "-" + ids.get();
         if (call.instanceId().flatMap(group::memberOf).isPresent()) {
             return replace(group, call.instanceId().get(), id, call);
         }
         if (call.instanceId().isEmpty() && call.requiresKnownId()) {
-            group.promisedIds().put(id, clock.nowMs() + call.sessionTimeoutMs());
-            return CompletableFuture.completedFuture(Answers.join(id, Errors.MEMBER_ID_REQUIRED));
+            group.pendingMembers().put(id, clock.nowMs() + call.sessionTimeoutMs());
+            return CompletableFuture.completedFuture(Responses.join(id, Errors.MEMBER_ID_REQUIRED));
         }
         return add(group, id, call);
     }
 
-    private CompletableFuture<JoinGroupResponseData> again(Group group, JoinCall call) {
-        if (group.promisedIds().containsKey(call.memberId())) {
+    private CompletableFuture<JoinGroupResponseData> joinExistingMember(Group group, JoinCall call) {
+        if (group.pendingMembers().containsKey(call.memberId())) {
             return add(group, call.memberId(), call);
         }
-        Errors unknown = group.check(call.memberId(), call.instanceId());
-        if (unknown != Errors.NONE) {
-            return refused(call, unknown);
+        Errors memberError = group.check(call.memberId(), call.instanceId());
+        if (memberError != Errors.NONE) {
+            return joinError(call, memberError);
         }
         Member member = group.member(call.memberId()).orElseThrow();
-        boolean same = member.told(call.protocols());
+        boolean same = member.hasProtocols(call.protocols());
         boolean stays = switch (group.state()) {
             case PREPARING_REBALANCE, EMPTY, DEAD -> false;
-            // its answer got lost
+            // The previous response was lost.
             case COMPLETING_REBALANCE -> same;
-            // a leader that joins again wants a rebalance: it saw new partitions
-            case STABLE -> same && !group.leads(member.id());
+            // A leader rejoins to trigger a rebalance, for example after it has seen new partitions.
+            case STABLE -> same && !group.isLeader(member.id());
         };
         if (stays) {
-            member.heard(clock.nowMs());
-            return CompletableFuture.completedFuture(Answers.joined(group, member));
+            member.resetSession(clock.nowMs());
+            return CompletableFuture.completedFuture(Responses.joined(group, member));
         }
         member.update(call);
         return waitForGeneration(group, member);
@@ -107,86 +90,86 @@ final class Membership {
     private CompletableFuture<JoinGroupResponseData> add(Group group, String id, JoinCall call) {
         Member member = new Member(id, call);
         if (group.is(GroupState.PREPARING_REBALANCE) && group.generation() == 0) {
-            group.timer().newcomer();
+            group.timer().onNewMember();
         }
-        member.lastsUntil(clock.nowMs() + NEWCOMER_TIMEOUT_MS);
+        member.setDeadline(clock.nowMs() + NEW_MEMBER_JOIN_TIMEOUT_MS);
         group.add(member, Optional.of(call.protocolType()));
         return waitForGeneration(group, member);
     }
 
     private CompletableFuture<JoinGroupResponseData> waitForGeneration(Group group, Member member) {
-        CompletableFuture<JoinGroupResponseData> answer = new CompletableFuture<>();
-        member.awaitJoin(answer);
+        CompletableFuture<JoinGroupResponseData> future = new CompletableFuture<>();
+        member.awaitJoin(future);
         rebalance.prepareIfNeeded(group);
-        return answer;
+        return future;
     }
 
-    /** A static member came back under a new id (KIP-345): in a stable group that goes on as before. */
+    /** Handles a static member that rejoins with a new id (KIP-345). A stable group continues without a rebalance. */
     private CompletableFuture<JoinGroupResponseData> replace(
             Group group, String instance, String newId, JoinCall call) {
         Optional<String> leaderBefore = group.leaderId();
         Member member = group.replace(instance, newId);
         member.update(call);
-        member.heard(clock.nowMs());
-        if (!group.is(GroupState.STABLE) || !group.favourite().equals(group.protocolName())) {
+        member.resetSession(clock.nowMs());
+        if (!group.is(GroupState.STABLE) || !group.selectProtocol().equals(group.protocolName())) {
             return waitForGeneration(group, member);
         }
         int generation = group.generation();
-        CompletableFuture<JoinGroupResponseData> answer = new CompletableFuture<>();
+        CompletableFuture<JoinGroupResponseData> future = new CompletableFuture<>();
         log.save(group, Member::assignment).thenAccept(error -> {
             if (error != Errors.NONE) {
-                answer.complete(Answers.join(newId, error));
+                future.complete(Responses.join(newId, error));
             } else if (!group.is(GroupState.STABLE)
                     || group.generation() != generation
                     || group.member(newId).isEmpty()) {
-                answer.complete(Answers.join(newId, Errors.REBALANCE_IN_PROGRESS));
+                future.complete(Responses.join(newId, Errors.REBALANCE_IN_PROGRESS));
             } else {
-                answer.complete(unchanged(group, member, call, leaderBefore));
+                future.complete(unchanged(group, member, call, leaderBefore));
             }
         });
-        return answer;
+        return future;
     }
 
     private static JoinGroupResponseData unchanged(
             Group group, Member member, JoinCall call, Optional<String> leaderBefore) {
         if (call.canSkipAssignment()) {
-            return Answers.joined(group, member).setSkipAssignment(group.leads(member.id()));
+            return Responses.joined(group, member).setSkipAssignment(group.isLeader(member.id()));
         }
-        // an old client would assign if it saw its own id as the leader's
-        return Answers.told(group, member, leaderBefore).setMembers(List.of());
+        // An old client would compute an assignment if it saw its own id as the leader.
+        return Responses.joinedWithoutMembers(group, member, leaderBefore).setMembers(List.of());
     }
 
-    private static CompletableFuture<JoinGroupResponseData> refused(JoinCall call, Errors error) {
-        return CompletableFuture.completedFuture(Answers.join(call.memberId(), error));
+    private static CompletableFuture<JoinGroupResponseData> joinError(JoinCall call, Errors error) {
+        return CompletableFuture.completedFuture(Responses.join(call.memberId(), error));
     }
 
     CompletableFuture<SyncGroupResponseData> sync(Group group, SyncGroupRequestData call) {
-        Errors refusal = refusal(group, call);
-        if (refusal != Errors.NONE) {
-            return CompletableFuture.completedFuture(Answers.sync(refusal));
+        Errors syncError = validateSync(group, call);
+        if (syncError != Errors.NONE) {
+            return CompletableFuture.completedFuture(Responses.sync(syncError));
         }
         Member member = group.member(call.memberId()).orElseThrow();
         group.unsynced().remove(member.id());
-        member.heard(clock.nowMs());
+        member.resetSession(clock.nowMs());
         if (group.is(GroupState.STABLE)) {
-            return CompletableFuture.completedFuture(Answers.synced(group, member));
+            return CompletableFuture.completedFuture(Responses.synced(group, member));
         }
-        CompletableFuture<SyncGroupResponseData> answer = new CompletableFuture<>();
-        member.awaitSync(answer);
-        if (group.leads(member.id())) {
-            take(group, call);
+        CompletableFuture<SyncGroupResponseData> future = new CompletableFuture<>();
+        member.awaitSync(future);
+        if (group.isLeader(member.id())) {
+            storeAssignment(group, call);
         }
-        return answer;
+        return future;
     }
 
-    private static Errors refusal(Group group, SyncGroupRequestData call) {
+    private static Errors validateSync(Group group, SyncGroupRequestData call) {
         if (group.is(GroupState.DEAD)) {
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }
-        Errors stranger =
+        Errors memberError =
                 group.check(call.memberId(), Optional.ofNullable(call.groupInstanceId()), call.generationId());
-        if (stranger != Errors.NONE) {
-            return stranger;
+        if (memberError != Errors.NONE) {
+            return memberError;
         }
         if (differs(call.protocolType(), group.protocolType()) || differs(call.protocolName(), group.protocolName())) {
             return Errors.INCONSISTENT_GROUP_PROTOCOL;
@@ -198,11 +181,11 @@ final class Membership {
         };
     }
 
-    private static boolean differs(@org.jspecify.annotations.Nullable String told, Optional<String> own) {
-        return told != null && !own.equals(Optional.of(told));
+    private static boolean differs(@org.jspecify.annotations.Nullable String requested, Optional<String> own) {
+        return requested != null && !own.equals(Optional.of(requested));
     }
 
-    private void take(Group group, SyncGroupRequestData call) {
+    private void storeAssignment(Group group, SyncGroupRequestData call) {
         Map<String, byte[]> parts = new HashMap<>();
         call.assignments().forEach(part -> parts.put(part.memberId(), part.assignment()));
         int generation = group.generation();
@@ -212,7 +195,7 @@ final class Membership {
                         return;
                     }
                     if (error == Errors.NONE) {
-                        handOut(group, parts);
+                        propagateAssignment(group, parts);
                     } else {
                         rebalance.dropAssignments(group, error);
                         rebalance.prepareIfNeeded(group);
@@ -220,12 +203,12 @@ final class Membership {
                 });
     }
 
-    private void handOut(Group group, Map<String, byte[]> parts) {
-        group.become(GroupState.STABLE, clock.wallMs());
+    private void propagateAssignment(Group group, Map<String, byte[]> parts) {
+        group.transitionTo(GroupState.STABLE, clock.wallMs());
         for (Member member : List.copyOf(group.members())) {
             member.assign(parts.getOrDefault(member.id(), Member.NO_ASSIGNMENT));
-            member.heard(clock.nowMs());
-            member.answerSync(Answers.synced(group, member));
+            member.resetSession(clock.nowMs());
+            member.completeSync(Responses.synced(group, member));
         }
     }
 
@@ -233,30 +216,32 @@ final class Membership {
         if (group.is(GroupState.DEAD)) {
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }
-        Errors stranger =
+        Errors memberError =
                 group.check(call.memberId(), Optional.ofNullable(call.groupInstanceId()), call.generationId());
-        if (stranger != Errors.NONE) {
-            return stranger;
+        if (memberError != Errors.NONE) {
+            return memberError;
         }
-        group.member(call.memberId()).orElseThrow().heard(clock.nowMs());
+        group.member(call.memberId()).orElseThrow().resetSession(clock.nowMs());
         return group.is(GroupState.PREPARING_REBALANCE) ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
     }
 
-    Errors leave(Group group, MemberIdentity who) {
+    Errors leave(Group group, MemberIdentity identity) {
         if (group.is(GroupState.DEAD)) {
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }
-        Optional<String> instance = Optional.ofNullable(who.groupInstanceId());
-        // an administrator removes a static member by its instance alone
-        String id = who.memberId().isEmpty() ? instance.flatMap(group::memberOf).orElse("") : who.memberId();
-        if (group.promisedIds().remove(id) != null) {
-            rebalance.settle(group);
+        Optional<String> instance = Optional.ofNullable(identity.groupInstanceId());
+        // An admin client removes a static member by its instance id alone.
+        String id = identity.memberId().isEmpty()
+                ? instance.flatMap(group::memberOf).orElse("")
+                : identity.memberId();
+        if (group.pendingMembers().remove(id) != null) {
+            rebalance.maybeCompleteJoin(group);
             return Errors.NONE;
         }
-        Errors stranger = group.check(id, instance);
-        if (stranger == Errors.NONE) {
-            rebalance.expel(group, group.member(id).orElseThrow());
+        Errors memberError = group.check(id, instance);
+        if (memberError == Errors.NONE) {
+            rebalance.removeMember(group, group.member(id).orElseThrow());
         }
-        return stranger;
+        return memberError;
     }
 }

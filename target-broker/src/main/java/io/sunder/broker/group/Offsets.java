@@ -18,64 +18,55 @@ import org.apache.kafka.common.message.ConsumerProtocolSubscription;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Commits offsets: visible once they are committed in the log. */
-final class Offsets {
-    private final GroupSettings settings;
-    private final GroupClock clock;
-    private final GroupLog log;
-
-    Offsets(GroupSettings settings, GroupClock clock, GroupLog log) {
-        this.settings = settings;
-        this.clock = clock;
-        this.log = log;
-    }
-
+/** Commits and deletes offsets. An offset becomes visible once its record is committed in the log. */
+record Offsets(GroupSettings settings, GroupClock clock, GroupLog log) {
     CompletableFuture<Map<TopicPartition, Errors>> commit(Group group, CommitCall call) {
-        Errors refusal = refusal(group, call);
+        Errors validationError = validateCommit(group, call);
         Map<TopicPartition, Errors> results = new HashMap<>();
-        Map<TopicPartition, CommittedOffset> taken = new HashMap<>();
+        Map<TopicPartition, CommittedOffset> accepted = new HashMap<>();
         call.offsets().forEach((id, offset) -> {
             boolean tooLong = offset.metadata().length() > settings.metadataMaxBytes();
-            if (refusal == Errors.NONE && !tooLong) {
-                taken.put(id, offset);
+            if (validationError == Errors.NONE && !tooLong) {
+                accepted.put(id, offset);
             }
-            results.put(id, refusal == Errors.NONE && tooLong ? Errors.OFFSET_METADATA_TOO_LARGE : refusal);
+            results.put(
+                    id, validationError == Errors.NONE && tooLong ? Errors.OFFSET_METADATA_TOO_LARGE : validationError);
         });
-        if (refusal == Errors.NONE) {
-            group.member(call.memberId()).ifPresent(member -> member.heard(clock.nowMs()));
+        if (validationError == Errors.NONE) {
+            group.member(call.memberId()).ifPresent(member -> member.resetSession(clock.nowMs()));
         }
-        if (taken.isEmpty()) {
+        if (accepted.isEmpty()) {
             return CompletableFuture.completedFuture(results);
         }
 
-        // commits succeed in the order of the log, so a later one never gives way to an earlier one
-        group.commitBegins(taken.keySet());
-        long place = group.undecided().place();
+        // Commits complete in log order, so an earlier one never overwrites a later one.
+        group.commitBegins(accepted.keySet());
+        long position = group.transactionalOffsets().position();
         boolean transactional = call.producer().isValid();
         CompletableFuture<Errors> saved =
-                log.save(group, taken, call.producer()).toCompletableFuture();
-        // Unless they were refused at once they are in the log, and count with their marker whatever the producer
-        // hears.
+                log.save(group, accepted, call.producer()).toCompletableFuture();
+        // Unless the append was rejected immediately, the offsets are in the log. Their marker commits them regardless
+        // of the response that the producer receives.
         if (transactional && saved.getNow(Errors.NONE) == Errors.NONE) {
-            group.undecided().add(call.producer().producerId, taken);
+            group.transactionalOffsets().add(call.producer().producerId, accepted);
         }
         return saved.thenApply(error -> {
-            group.commitEnds(taken.keySet());
+            group.commitEnds(accepted.keySet());
             if (error == Errors.NONE && !transactional) {
-                group.offsets().putAll(taken);
-                group.undecided().supersede(taken.keySet(), place);
+                group.offsets().putAll(accepted);
+                group.transactionalOffsets().supersede(accepted.keySet(), position);
             }
-            taken.keySet().forEach(id -> results.put(id, error));
+            accepted.keySet().forEach(id -> results.put(id, error));
             return results;
         });
     }
 
-    private static Errors refusal(Group group, CommitCall call) {
+    private static Errors validateCommit(Group group, CommitCall call) {
         if (group.is(GroupState.DEAD)) {
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }
         boolean transactional = call.producer().isValid();
-        // A producer need not say for which member it commits.
+        // A transactional producer does not have to specify a member.
         if (call.generation() < 0
                 && (group.isEmpty() || (transactional && call.memberId().isEmpty()))) {
             return Errors.NONE;
@@ -83,32 +74,32 @@ final class Offsets {
         if (group.consumers().isPresent()) {
             return group.consumers().get().check(call);
         }
-        Errors stranger = group.check(call.memberId(), call.instanceId(), call.generation());
-        if (stranger != Errors.NONE) {
-            return stranger;
+        Errors memberError = group.check(call.memberId(), call.instanceId(), call.generation());
+        if (memberError != Errors.NONE) {
+            return memberError;
         }
         return group.is(GroupState.COMPLETING_REBALANCE) && !transactional ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
     }
 
-    /** Forgets the offsets of topics that are gone. */
-    void forget(Group group, Set<String> topics) {
-        Set<TopicPartition> gone = group.partitionsInLog().stream()
+    /** Deletes the offsets of deleted topics. */
+    void deleteTopicOffsets(Group group, Set<String> topics) {
+        Set<TopicPartition> deleted = group.partitionsInLog().stream()
                 .filter(id -> topics.contains(id.topic()))
                 .collect(Collectors.toSet());
-        if (!gone.isEmpty()) {
-            log.forget(group, gone);
-            group.offsets().keySet().removeAll(gone);
-            group.undecided().supersede(gone, Long.MAX_VALUE);
+        if (!deleted.isEmpty()) {
+            log.deleteOffsets(group, deleted);
+            group.offsets().keySet().removeAll(deleted);
+            group.transactionalOffsets().supersede(deleted, Long.MAX_VALUE);
         }
     }
 
-    /** Forgets offsets that have expired, once that is committed; if it can't be written, a later check tries again. */
+    /** Deletes expired offsets once their tombstones are committed. If the write fails, a later check retries. */
     void expire(Group group, Set<TopicPartition> expired) {
         if (expired.isEmpty()) {
             return;
         }
         group.writeBegins();
-        log.forget(group, expired).thenAccept(error -> {
+        log.deleteOffsets(group, expired).thenAccept(error -> {
             group.writeEnds();
             if (error == Errors.NONE) {
                 group.offsets().keySet().removeAll(expired);
@@ -117,21 +108,15 @@ final class Offsets {
     }
 
     /**
-     * Tells which of a group's offsets nobody needs any more, by Kafka's rules (KIP-211): those of a group without members when
-     * it has had none for the retention time; in a stable group those of topics that no member subscribes to, the retention
-     * time after their commit; and of consumers that assign themselves those that were not committed again for that time.
+     * Determines which offsets have expired, by Kafka's rules (KIP-211). All offsets of a group expire when it has been
+     * empty for the retention time. In a stable group, offsets of unsubscribed topics expire the retention time after
+     * their commit, as do the offsets of manually assigned consumers.
      */
-    static final class Retention {
-        /** The protocol type of consumers, whose members tell what they subscribe to. */
+    record Retention(long retentionMs) {
+        /** The protocol type whose member metadata contains topic subscriptions. */
         private static final String CONSUMER = "consumer";
 
-        private final long retentionMs;
-
-        Retention(long retentionMs) {
-            this.retentionMs = retentionMs;
-        }
-
-        /** The partitions whose offsets have expired at a time, in ms since 1970. */
+        /** Returns the partitions whose offsets have expired at the given wall-clock time. */
         Set<TopicPartition> expired(Group group, long wallMs) {
             if (group.consumers().isPresent()) {
                 Set<String> used = group.offsets().keySet().stream()
@@ -144,7 +129,7 @@ final class Offsets {
                 return expired(group, Set.of(), CommittedOffset::commitTimestampMs, wallMs);
             }
             return switch (group.state()) {
-                // a record of an old version doesn't tell since when
+                // Old record versions have no state timestamp.
                 case EMPTY ->
                     expired(
                             group,
@@ -168,20 +153,21 @@ final class Offsets {
                     .collect(Collectors.toSet());
         }
 
-        /** The topics that members subscribe to; empty if that is not known of all of them. */
+        /** Returns the subscribed topics; empty if the subscription of any member is unknown. */
         private static Optional<Set<String>> subscribed(Group group) {
             if (!group.protocolType().equals(Optional.of(CONSUMER))) {
                 return Optional.empty();
             }
             Set<String> topics = new HashSet<>();
             for (Member member : group.members()) {
-                ByteBuffer told =
+                ByteBuffer metadata =
                         ByteBuffer.wrap(member.metadata(group.protocolName().orElse("")));
                 try {
-                    told.getShort(); // the version: all begin as the first one does
-                    topics.addAll(new ConsumerProtocolSubscription(new ByteBufferAccessor(told), (short) 0).topics());
+                    metadata.getShort(); // skip the version; all versions start with the fields of version 0
+                    topics.addAll(
+                            new ConsumerProtocolSubscription(new ByteBufferAccessor(metadata), (short) 0).topics());
                 } catch (RuntimeException e) {
-                    return Optional.empty(); // an assignor may tell what it likes
+                    return Optional.empty(); // an assignor may use any format
                 }
             }
             return Optional.of(topics);

@@ -2,27 +2,17 @@ package io.sunder.broker.group;
 
 import io.sunder.broker.group.Group.GroupState;
 import io.sunder.broker.group.GroupCoordinator.GroupClock;
-import io.sunder.broker.group.Member.Answers;
+import io.sunder.broker.group.Member.Responses;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Moves a group from one generation to the next, and lets its members' time run out. */
-final class Rebalance {
-    private final GroupSettings settings;
-    private final GroupClock clock;
-    private final GroupLog log;
-
-    Rebalance(GroupSettings settings, GroupClock clock, GroupLog log) {
-        this.settings = settings;
-        this.clock = clock;
-        this.log = log;
-    }
-
-    /** Asks the members to join again, unless they are being asked. */
+/** Moves a classic group from one generation to the next, and expires its members. */
+record Rebalance(GroupSettings settings, GroupClock clock, GroupLog log) {
+    /** Starts a rebalance, or tries to complete the join phase if one is in progress. */
     void prepareIfNeeded(Group group) {
         if (group.is(GroupState.PREPARING_REBALANCE)) {
-            settle(group);
+            maybeCompleteJoin(group);
         } else if (!group.is(GroupState.DEAD)) {
             prepare(group);
         }
@@ -38,50 +28,50 @@ final class Rebalance {
             group.timer().start(clock.nowMs(), group.rebalanceTimeoutMs());
         }
         group.unsynced().clear();
-        group.become(GroupState.PREPARING_REBALANCE, clock.wallMs());
-        settle(group);
+        group.transitionTo(GroupState.PREPARING_REBALANCE, clock.wallMs());
+        maybeCompleteJoin(group);
     }
 
-    /** The generation's assignment will not come: whoever waits for it hears why. */
+    /** Discards the generation's assignment and fails the pending SyncGroup requests. */
     void dropAssignments(Group group, Errors error) {
         for (Member member : List.copyOf(group.members())) {
             member.assign(Member.NO_ASSIGNMENT);
-            member.answerSync(Answers.sync(error));
+            member.completeSync(Responses.sync(error));
         }
     }
 
-    /** Ends the preparation if nobody is missing. */
-    void settle(Group group) {
-        if (group.is(GroupState.PREPARING_REBALANCE) && group.timer().mayEndEarly() && group.complete()) {
-            finish(group);
+    /** Completes the join phase if all members have joined. */
+    void maybeCompleteJoin(Group group) {
+        if (group.is(GroupState.PREPARING_REBALANCE) && group.timer().mayEndEarly() && group.hasAllMembersJoined()) {
+            completeJoin(group);
         }
     }
 
-    private void finish(Group group) {
+    private void completeJoin(Group group) {
         long now = clock.nowMs();
-        List<Member> silent =
+        List<Member> notRejoined =
                 group.members().stream().filter(m -> !m.awaitsJoin()).toList();
-        silent.stream().filter(m -> m.instanceId().isEmpty()).forEach(group::remove);
+        notRejoined.stream().filter(m -> m.instanceId().isEmpty()).forEach(group::remove);
         if (!group.members().isEmpty() && !electLeader(group)) {
             group.timer().start(now, group.rebalanceTimeoutMs());
             return;
         }
         group.nextGeneration();
         if (group.members().isEmpty()) {
-            group.become(GroupState.EMPTY, clock.wallMs());
+            group.transitionTo(GroupState.EMPTY, clock.wallMs());
             log.save(group, member -> Member.NO_ASSIGNMENT);
             return;
         }
-        group.become(GroupState.COMPLETING_REBALANCE, clock.wallMs());
+        group.transitionTo(GroupState.COMPLETING_REBALANCE, clock.wallMs());
         group.timer().syncUntil(now + group.rebalanceTimeoutMs());
         group.members().forEach(member -> group.unsynced().add(member.id()));
         for (Member member : List.copyOf(group.members())) {
-            member.heard(now);
-            member.answerJoin(Answers.joined(group, member));
+            member.resetSession(now);
+            member.completeJoin(Responses.joined(group, member));
         }
     }
 
-    /** A leader must have joined, or nobody would assign anything. False if only silent static members are there. */
+    /** Elects a leader that has rejoined and can assign. Returns false if only static members remain and none has. */
     private static boolean electLeader(Group group) {
         if (group.leaderId().flatMap(group::member).filter(Member::awaitsJoin).isPresent()) {
             return true;
@@ -90,80 +80,81 @@ final class Rebalance {
                 .filter(Member::awaitsJoin)
                 .findFirst()
                 .map(member -> {
-                    group.lead(member.id());
+                    group.setLeader(member.id());
                     return true;
                 })
                 .orElse(false);
     }
 
-    /** Takes a member out, and the others to the next generation. */
-    void expel(Group group, Member member) {
+    /** Removes a member and rebalances the others. */
+    void removeMember(Group group, Member member) {
         group.remove(member);
-        member.refuse(Errors.UNKNOWN_MEMBER_ID);
+        member.failPendingRequests(Errors.UNKNOWN_MEMBER_ID);
         prepareIfNeeded(group);
     }
 
-    /** Lets time pass for one group. */
+    /** Expires the timeouts of one group. */
     void tick(Group group) {
         long now = clock.nowMs();
-        if (group.promisedIds().values().removeIf(until -> now >= until)) {
-            settle(group);
+        if (group.pendingMembers().values().removeIf(until -> now >= until)) {
+            maybeCompleteJoin(group);
         }
         for (Member member : List.copyOf(group.members())) {
             if (member.expired(now) && group.member(member.id()).isPresent()) {
-                expel(group, member);
+                removeMember(group, member);
             }
         }
-        if (group.is(GroupState.PREPARING_REBALANCE) && group.timer().over(now, settings.initialRebalanceDelayMs())) {
-            finish(group);
+        if (group.is(GroupState.PREPARING_REBALANCE)
+                && group.timer().joinExpired(now, settings.initialRebalanceDelayMs())) {
+            completeJoin(group);
         }
         if (group.is(GroupState.COMPLETING_REBALANCE)
                 && !group.unsynced().isEmpty()
-                && group.timer().syncOver(now)) {
+                && group.timer().syncExpired(now)) {
             List<String> late = new ArrayList<>(group.unsynced());
             late.forEach(id -> group.member(id).ifPresent(group::remove));
             prepareIfNeeded(group);
         }
     }
 
-    /** How long a rebalance in preparation still waits. */
+    /** The deadlines of a rebalance's join and sync phases. */
     static final class RebalanceTimer {
         private boolean initial;
-        private boolean newcomers;
+        private boolean newMemberAdded;
         private long deadlineMs;
         private long remainingMs;
         private long syncDeadlineMs = Long.MAX_VALUE;
 
-        /** For a group that was empty: waits a little for more members, longer if they do come. */
+        /** Starts the initial delay of a previously empty group. The delay is extended if more members join. */
         void startInitial(long nowMs, long delayMs, long rebalanceTimeoutMs) {
             initial = true;
-            newcomers = false;
+            newMemberAdded = false;
             deadlineMs = nowMs + delayMs;
             remainingMs = Math.max(0, rebalanceTimeoutMs - delayMs);
         }
 
-        /** For a group with members: waits for all of them. */
+        /** Starts waiting for the existing members to rejoin. */
         void start(long nowMs, long timeoutMs) {
             initial = false;
             deadlineMs = nowMs + timeoutMs;
         }
 
-        /** Whether a rebalance may end before its time, when nobody is missing. */
+        /** Returns whether the join phase can end before its deadline once all members have joined. */
         boolean mayEndEarly() {
             return !initial;
         }
 
-        void newcomer() {
-            newcomers = true;
+        void onNewMember() {
+            newMemberAdded = true;
         }
 
-        /** Whether time is up; a delay during which members came is followed by another one. */
-        boolean over(long nowMs, long delayMs) {
+        /** Returns whether the join deadline has passed. Extends the initial delay if members joined during it. */
+        boolean joinExpired(long nowMs, long delayMs) {
             if (nowMs < deadlineMs) {
                 return false;
             }
-            if (initial && newcomers && delayMs > 0 && remainingMs > 0) {
-                newcomers = false;
+            if (initial && newMemberAdded && delayMs > 0 && remainingMs > 0) {
+                newMemberAdded = false;
                 long next = Math.min(delayMs, remainingMs);
                 remainingMs -= next;
                 deadlineMs = nowMs + next;
@@ -176,7 +167,7 @@ final class Rebalance {
             syncDeadlineMs = untilMs;
         }
 
-        boolean syncOver(long nowMs) {
+        boolean syncExpired(long nowMs) {
             return nowMs >= syncDeadlineMs;
         }
     }

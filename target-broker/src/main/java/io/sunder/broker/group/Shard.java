@@ -27,7 +27,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.coordinator.group.generated.GroupMetadataValue;
 
-/** The groups of one partition of {@code __consumer_offsets}, from the start of a leadership to its end. */
+/** The groups of one {@code __consumer_offsets} partition during one leader epoch. */
 final class Shard {
     private final CoordinatorLog log;
     private final GroupClock clock;
@@ -38,7 +38,7 @@ final class Shard {
     private final Retention retention;
     private final GroupSettings settings;
     private final Map<String, Group> groups = new LinkedHashMap<>();
-    private final Loading loading;
+    private final Loader loader;
     private long nextOffset;
     private boolean loaded;
     private long nextCheckMs;
@@ -52,7 +52,7 @@ final class Shard {
         this.offsets = new Offsets(settings, clock, writer);
         this.retention = new Retention(settings.retentionMs());
         this.settings = settings;
-        this.loading = new Loading(groups, clock);
+        this.loader = new Loader(groups, clock);
     }
 
     boolean loaded() {
@@ -63,7 +63,7 @@ final class Shard {
         return Optional.ofNullable(groups.get(id));
     }
 
-    Group created(String id) {
+    Group getOrCreate(String id) {
         return groups.computeIfAbsent(id, name -> new Group(name, clock.wallMs()));
     }
 
@@ -81,36 +81,36 @@ final class Shard {
 
     /** See {@link GroupCoordinator#consumerHeartbeat}. */
     CompletionStage<ConsumerGroupHeartbeatResponseData> heartbeat(ConsumerCall call, MetadataImage image) {
-        Group group = created(call.data().groupId());
+        Group group = getOrCreate(call.data().groupId());
         if (group.is(GroupState.DEAD)) {
             throw Errors.COORDINATOR_NOT_AVAILABLE.exception();
         }
         if (!group.is(GroupState.EMPTY)) {
             throw Errors.GROUP_ID_NOT_FOUND.exception(
                     "Group " + group.id()
-                            + " has members with group.protocol=classic; on this broker a group changes its protocol only while it is empty");
+                            + " has members with group.protocol=classic; this broker changes the protocol of a group only while it is empty");
         }
         ConsumerGroup consumers = group.asConsumerGroup();
-        ConsumerGroupHeartbeatResponseData answer = consumers.heartbeat(call, image, settings, clock.nowMs());
+        ConsumerGroupHeartbeatResponseData result = consumers.heartbeat(call, image, settings, clock.nowMs());
         return consumers
                 .save(writer, clock.wallMs())
                 .thenApply(error -> error == Errors.NONE
-                        ? answer
+                        ? result
                         : new ConsumerGroupHeartbeatResponseData().setErrorCode(error.code()));
     }
 
     /** See {@link GroupCoordinator#endTransaction}. */
     CompletionStage<Void> endTransaction(MemoryRecords marker) {
-        Map<Group, Long> places = groups.values().stream()
-                .filter(group -> !group.undecided().isEmpty())
+        Map<Group, Long> positions = groups.values().stream()
+                .filter(group -> !group.transactionalOffsets().isEmpty())
                 .collect(Collectors.toMap(
-                        group -> group, group -> group.undecided().place()));
+                        group -> group, group -> group.transactionalOffsets().position()));
         return log.append(marker)
-                .thenRun(() -> places.forEach((group, place) ->
-                        group.offsets().putAll(group.undecided().end(marker.firstBatch(), place))));
+                .thenRun(() -> positions.forEach((group, position) ->
+                        group.offsets().putAll(group.transactionalOffsets().end(marker.firstBatch(), position))));
     }
 
-    /** Loads on, or lets the groups' time pass. */
+    /** Continues loading, or expires the timeouts of the groups. */
     void tick() {
         if (!loaded) {
             load();
@@ -121,12 +121,12 @@ final class Shard {
             group.consumers()
                     .filter(consumers -> consumers.expire(clock.nowMs(), settings.consumerSessionMs()))
                     .ifPresent(consumers -> consumers.save(writer, clock.wallMs()));
-            boolean nothing = group.is(GroupState.EMPTY)
+            boolean removable = group.is(GroupState.EMPTY)
                     && group.generation() == 0
                     && group.consumers().isEmpty()
                     && group.offsets().isEmpty()
-                    && group.promisedIds().isEmpty();
-            if (nothing && !group.isChanging()) {
+                    && group.pendingMembers().isEmpty();
+            if (removable && !group.hasPendingWrites()) {
                 groups.remove(group.id());
             }
         }
@@ -137,17 +137,17 @@ final class Shard {
     }
 
     /**
-     * Forgets expired offsets, and groups without members of which nothing else is left. A group whose commits are on their
-     * way is left for the next check: a tombstone behind them would take them away again.
+     * Deletes expired offsets, and empty groups that have no offsets left. Groups with pending commits are skipped
+     * until the next check, because a later tombstone would delete those commits.
      */
     private void expire() {
         for (Group group : groups()) {
-            if (group.isChanging()) {
+            if (group.hasPendingWrites()) {
                 continue;
             }
             Set<TopicPartition> expired = retention.expired(group, clock.wallMs());
             boolean all = expired.containsAll(group.offsets().keySet());
-            if (all && group.isEmpty() && group.promisedIds().isEmpty()) {
+            if (all && group.isEmpty() && group.pendingMembers().isEmpty()) {
                 CompletableFuture<Errors> unused = remove(group);
             } else {
                 offsets.expire(group, expired);
@@ -157,13 +157,13 @@ final class Shard {
 
     private void load() {
         CoordinatorLog.Chunk chunk = log.read(nextOffset);
-        chunk.batches().forEach(loading::take);
+        chunk.batches().forEach(loader::replay);
         nextOffset = chunk.nextOffset();
-        loaded = chunk.whole();
+        loaded = chunk.complete();
         if (loaded) {
             long now = clock.nowMs();
             nextCheckMs = now + settings.retentionCheckIntervalMs();
-            groups.values().forEach(group -> group.members().forEach(member -> member.heard(now)));
+            groups.values().forEach(group -> group.members().forEach(member -> member.resetSession(now)));
             groups.values().forEach(group -> group.consumers().ifPresent(consumers -> consumers.loaded(now)));
         }
     }
@@ -181,61 +181,54 @@ final class Shard {
 
     private CompletableFuture<Errors> remove(Group group) {
         long emptySinceMs = group.stateSinceMs();
-        group.become(GroupState.DEAD, clock.wallMs());
-        CompletableFuture<Errors> answer = new CompletableFuture<>();
+        group.transitionTo(GroupState.DEAD, clock.wallMs());
+        CompletableFuture<Errors> result = new CompletableFuture<>();
         group.writeBegins();
         writer.remove(group).thenAccept(error -> {
             group.writeEnds();
             if (error == Errors.NONE) {
                 groups.remove(group.id());
             } else {
-                group.become(GroupState.EMPTY, emptySinceMs);
+                group.transitionTo(GroupState.EMPTY, emptySinceMs);
             }
-            answer.complete(error);
+            result.complete(error);
         });
-        return answer;
+        return result;
     }
 
-    void forget(Set<String> topics) {
-        groups().forEach(group -> offsets.forget(group, topics));
+    void deleteTopicOffsets(Set<String> topics) {
+        groups().forEach(group -> offsets.deleteTopicOffsets(group, topics));
     }
 
-    /** The leadership is over: whoever waits is sent to the new coordinator. */
+    /** Unloads the groups and fails pending requests with NOT_COORDINATOR. */
     void close() {
         for (Group group : groups()) {
-            group.become(GroupState.DEAD, clock.wallMs());
-            List.copyOf(group.members()).forEach(member -> member.refuse(Errors.NOT_COORDINATOR));
+            group.transitionTo(GroupState.DEAD, clock.wallMs());
+            List.copyOf(group.members()).forEach(member -> member.failPendingRequests(Errors.NOT_COORDINATOR));
         }
         groups.clear();
     }
 
     /** Rebuilds the groups of a partition from its records. */
-    static final class Loading {
-        private final Map<String, Group> groups;
-        private final GroupClock clock;
-
-        Loading(Map<String, Group> groups, GroupClock clock) {
-            this.groups = groups;
-            this.clock = clock;
-        }
-
-        void take(RecordBatch batch) {
+    record Loader(Map<String, Group> groups, GroupClock clock) {
+        void replay(RecordBatch batch) {
             if (batch.isControlBatch()) {
                 groups.values().stream()
-                        .filter(group -> !group.undecided().isEmpty())
-                        .forEach(group ->
-                                group.offsets().putAll(group.undecided().end(batch, Long.MAX_VALUE)));
+                        .filter(group -> !group.transactionalOffsets().isEmpty())
+                        .forEach(group -> group.offsets()
+                                .putAll(group.transactionalOffsets().end(batch, Long.MAX_VALUE)));
                 return;
             }
             for (Record record : batch) {
                 Entry entry = GroupRecords.read(record);
-                if (entry instanceof Entry.OfGroup told) {
-                    told.value()
-                            .ifPresentOrElse(value -> restore(group(told.id()), value), () -> groups.remove(told.id()));
-                } else if (entry instanceof Entry.OfOffset told) {
-                    take(told, batch);
-                } else if (entry instanceof Entry.OfConsumers told) {
-                    told.change().accept(group(told.id()).asConsumerGroup());
+                if (entry instanceof Entry.OfGroup stored) {
+                    stored.value()
+                            .ifPresentOrElse(
+                                    value -> restore(group(stored.id()), value), () -> groups.remove(stored.id()));
+                } else if (entry instanceof Entry.OfOffset stored) {
+                    replay(stored, batch);
+                } else if (entry instanceof Entry.OfConsumers stored) {
+                    stored.change().accept(group(stored.id()).asConsumerGroup());
                 }
             }
         }
@@ -244,10 +237,10 @@ final class Shard {
             return groups.computeIfAbsent(id, any -> new Group(id, clock.wallMs()));
         }
 
-        private void take(Entry.OfOffset entry, RecordBatch batch) {
+        private void replay(Entry.OfOffset entry, RecordBatch batch) {
             Group group = group(entry.group());
             if (batch.isTransactional()) {
-                group.undecided()
+                group.transactionalOffsets()
                         .add(
                                 batch.producerId(),
                                 Map.of(entry.partition(), entry.value().orElseThrow()));
@@ -255,7 +248,7 @@ final class Shard {
                 group.offsets()
                         .compute(
                                 entry.partition(), (id, before) -> entry.value().orElse(null));
-                group.undecided().supersede(Set.of(entry.partition()), Long.MAX_VALUE);
+                group.transactionalOffsets().supersede(Set.of(entry.partition()), Long.MAX_VALUE);
             }
         }
 
@@ -263,24 +256,24 @@ final class Shard {
             group.clearMembers();
             Optional<String> type = Optional.ofNullable(value.protocolType()).filter(name -> !name.isEmpty());
             Optional<String> protocol = Optional.ofNullable(value.protocol());
-            for (GroupMetadataValue.MemberMetadata told : value.members()) {
+            for (GroupMetadataValue.MemberMetadata stored : value.members()) {
                 List<Protocol> protocols =
-                        List.of(new Protocol(protocol.orElse(""), ByteBuffer.wrap(told.subscription())));
+                        List.of(new Protocol(protocol.orElse(""), ByteBuffer.wrap(stored.subscription())));
                 Member member = new Member(
-                        told.memberId(),
-                        Optional.ofNullable(told.groupInstanceId()),
-                        told.clientId(),
-                        told.clientHost(),
+                        stored.memberId(),
+                        Optional.ofNullable(stored.groupInstanceId()),
+                        stored.clientId(),
+                        stored.clientHost(),
                         protocols);
                 group.add(
-                        member.timed(
-                                told.rebalanceTimeout() < 0 ? told.sessionTimeout() : told.rebalanceTimeout(),
-                                told.sessionTimeout(),
-                                told.assignment()),
+                        member.restore(
+                                stored.rebalanceTimeout() < 0 ? stored.sessionTimeout() : stored.rebalanceTimeout(),
+                                stored.sessionTimeout(),
+                                stored.assignment()),
                         type);
             }
             group.restore(value.generation(), type, protocol, Optional.ofNullable(value.leader()));
-            group.become(
+            group.transitionTo(
                     value.members().isEmpty() ? GroupState.EMPTY : GroupState.STABLE, value.currentStateTimestamp());
         }
     }

@@ -13,51 +13,52 @@ import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
- * A group's offsets that wait for the end of their transaction. Of two commits for one partition the later record in the log wins,
- * not the later marker: that is the one which compaction leaves.
+ * A group's offsets in open transactions. If a partition has two commits, the later record in the log wins, not the one
+ * with the later marker, because compaction retains the later record.
  */
 final class TransactionalOffsets {
-    private record Undecided(long place, long producerId, TopicPartition partition, CommittedOffset offset) {}
+    private record PendingOffset(long position, long producerId, TopicPartition partition, CommittedOffset offset) {}
 
-    private final List<Undecided> waiting = new ArrayList<>();
-    private long nextPlace;
+    private final List<PendingOffset> pending = new ArrayList<>();
+    private long nextPosition;
 
-    /** Stands for the log's end at this moment. */
-    long place() {
-        return nextPlace;
+    /** Returns a logical position that represents the current log end. */
+    long position() {
+        return nextPosition;
     }
 
-    /** They are in the log now. */
+    /** Adds offsets that were appended to the log. */
     void add(long producerId, Map<TopicPartition, CommittedOffset> offsets) {
-        offsets.forEach((partition, offset) -> waiting.add(new Undecided(nextPlace++, producerId, partition, offset)));
+        offsets.forEach(
+                (partition, offset) -> pending.add(new PendingOffset(nextPosition++, producerId, partition, offset)));
     }
 
-    /** A record at that place counts for these partitions; those before it never will. */
-    void supersede(Collection<TopicPartition> partitions, long place) {
-        waiting.removeIf(each -> each.place() < place && partitions.contains(each.partition()));
+    /** Discards these partitions' pending offsets before a position, because a later record supersedes them. */
+    void supersede(Collection<TopicPartition> partitions, long position) {
+        pending.removeIf(each -> each.position() < position && partitions.contains(each.partition()));
     }
 
-    /** Takes a marker at that place, and gives the offsets that count by it. */
-    Map<TopicPartition, CommittedOffset> end(RecordBatch marker, long place) {
-        List<Undecided> ended = waiting.stream()
-                .filter(each -> each.producerId() == marker.producerId() && each.place() < place)
+    /** Applies a transaction marker at a position, and returns the offsets that it commits. */
+    Map<TopicPartition, CommittedOffset> end(RecordBatch marker, long position) {
+        List<PendingOffset> ended = pending.stream()
+                .filter(each -> each.producerId() == marker.producerId() && each.position() < position)
                 .toList();
-        waiting.removeAll(ended);
+        pending.removeAll(ended);
         Map<TopicPartition, CommittedOffset> committed = new HashMap<>();
         if (ControlRecordType.parse(marker.iterator().next().key()) == ControlRecordType.COMMIT) {
-            for (Undecided each : ended) {
+            for (PendingOffset each : ended) {
                 committed.put(each.partition(), each.offset());
-                supersede(Set.of(each.partition()), each.place());
+                supersede(Set.of(each.partition()), each.position());
             }
         }
         return committed;
     }
 
     boolean isEmpty() {
-        return waiting.isEmpty();
+        return pending.isEmpty();
     }
 
     Set<TopicPartition> partitions() {
-        return waiting.stream().map(Undecided::partition).collect(Collectors.toSet());
+        return pending.stream().map(PendingOffset::partition).collect(Collectors.toSet());
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Starts the broker of the nearest {@link WithBroker} when it is first asked for; JUnit's store closes it. */
+/** Starts the broker of the nearest {@link WithBroker} on first use. JUnit's extension store closes it. */
 final class BrokerExtension implements ParameterResolver {
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -18,14 +18,14 @@ final class BrokerExtension implements ParameterResolver {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // JUnit 5 has no other way into its store
+    @SuppressWarnings("deprecation") // the replacement method does not exist in JUnit 5
     public EmbeddedBroker resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        Optional<WithBroker> wanted = AnnotationSupport.findAnnotation(context.getElement(), WithBroker.class);
-        if (wanted.isEmpty()) {
+        Optional<WithBroker> annotation = AnnotationSupport.findAnnotation(context.getElement(), WithBroker.class);
+        if (annotation.isEmpty()) {
             return resolveParameter(parameter, context.getParent().orElseThrow());
         }
         Map<String, String> overrides = new HashMap<>();
-        for (String line : wanted.get().value()) {
+        for (String line : annotation.get().value()) {
             String[] pair = line.split("=", 2);
             if (pair.length != 2) {
                 throw new ParameterResolutionException("@WithBroker takes KEY=VALUE, not '" + line + "'");

@@ -10,8 +10,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives tests an {@link EmbeddedBroker} on a free port, as a parameter of a test, a constructor or a lifecycle method. At a class,
- * its tests and those nested in it share one; at a method, the test has its own. It stops, and its data go, when they are over.
+ * Injects an {@link EmbeddedBroker} on a free port into the parameters of tests, constructors and lifecycle methods. On
+ * a class, all its tests and nested tests share one broker; on a method, the test gets its own. The broker is stopped
+ * and its data is deleted afterwards.
  *
  * <pre>
  * &#64;WithBroker("num.partitions=3")

@@ -19,14 +19,14 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
 
-/** The checks of batches before they are appended, and what a leader writes into them. */
+/** Validates batches before they are appended, and assigns offsets and epochs on the leader. */
 final class BatchValidation {
     private BatchValidation() {}
 
     /**
-     * A follower was given batches that don't continue its log: an offset below the log end, offsets that go back within
-     * the batches, or a leader epoch older than the last one. Nothing was appended. The replica must find out where its log
-     * diverges from the leader's.
+     * Thrown if a follower receives batches that do not continue its log: an offset is below the log end offset,
+     * offsets decrease, or a leader epoch is older than the latest one. Nothing is appended. The replica must determine
+     * where its log diverges from the leader's.
      */
     static final class OutOfOrderAppendException extends KafkaException {
         private static final long serialVersionUID = 1;
@@ -37,16 +37,17 @@ final class BatchValidation {
     }
 
     /**
-     * The one batch that a producer sends to a partition, checked: exactly one, magic 2, CRC, size, no control batch
-     * but a coordinator's, keys where the log is compacted, offsets 0 to n-1,
-     * a sequence if it has a producer id, timestamps in the allowed range.
+     * Validates and returns a producer's batch. There must be exactly one batch, with magic 2, a valid CRC and size,
+     * consecutive offsets, and timestamps in the allowed range. It needs keys if the log is compacted, and a sequence
+     * if it has a producer id. Only a coordinator may write control batches.
      */
-    static MutableRecordBatch fromProducer(MemoryRecords records, boolean ofCoordinator, LogConfig config, long nowMs) {
+    static MutableRecordBatch fromProducer(
+            MemoryRecords records, boolean fromCoordinator, LogConfig config, long nowMs) {
         MutableRecordBatch batch = onlyBatch(records);
         requireMagic2(batch);
         checkSize(batch, config);
         batch.ensureValid();
-        if (ofCoordinator) {
+        if (fromCoordinator) {
             return batch;
         }
         if (batch.isControlBatch()) {
@@ -61,8 +62,8 @@ final class BatchValidation {
         } catch (ApiException e) {
             throw e;
         } catch (KafkaException e) {
-            // What a decompressor throws: the producer's fault, though an IOException may be the cause.
-            throw new InvalidRecordException("batch whose records can't be read: " + e.getMessage(), e);
+            // A decompression error is the producer's fault, even if its cause is an IOException.
+            throw new InvalidRecordException("batch with unreadable records: " + e.getMessage(), e);
         }
         return batch;
     }
@@ -81,7 +82,7 @@ final class BatchValidation {
 
     private static void requireMagic2(RecordBatch batch) {
         if (batch.magic() != RecordBatch.MAGIC_VALUE_V2) {
-            throw new InvalidRecordException("batch with magic " + batch.magic() + ": only magic 2 is taken");
+            throw new InvalidRecordException("batch with magic " + batch.magic() + ": only magic 2 is supported");
         }
     }
 
@@ -105,7 +106,7 @@ final class BatchValidation {
                 Record record = records.next();
                 if (record.offset() != batch.baseOffset() + count) {
                     throw new InvalidRecordException("record " + count + " has offset " + record.offset()
-                            + " in a batch that begins at " + batch.baseOffset());
+                            + " in a batch with base offset " + batch.baseOffset());
                 }
                 if (config.cleanup().compacts() && !record.hasKey()) {
                     throw new InvalidRecordException("Compacted topic cannot accept message without key");
@@ -115,7 +116,8 @@ final class BatchValidation {
             }
         }
         if (count == 0 || count != expected) {
-            throw new InvalidRecordException("batch with " + count + " records, its offsets tell of " + expected);
+            throw new InvalidRecordException(
+                    "batch with " + count + " records, but its offset range implies " + expected);
         }
     }
 
@@ -124,13 +126,14 @@ final class BatchValidation {
             return;
         }
         if (nowMs - timestampMs > config.timestampBeforeMaxMs() || timestampMs - nowMs > config.timestampAfterMaxMs()) {
-            throw new InvalidTimestampException("record timestamp " + timestampMs + " at " + nowMs + ": allowed are "
+            throw new InvalidTimestampException("record timestamp " + timestampMs + " at " + nowMs + ": the limits are "
                     + config.timestampBeforeMaxMs() + " ms before and " + config.timestampAfterMaxMs() + " ms after");
         }
     }
 
-    /** Writes offsets, leader epoch and, with {@code LogAppendTime}, the time into a producer's batch. */
-    static void stamp(MutableRecordBatch batch, long baseOffset, int leaderEpoch, LogConfig config, long nowMs) {
+    /** Sets the offsets, the leader epoch and, with {@code LogAppendTime}, the timestamp of a producer's batch. */
+    static void assignOffsets(
+            MutableRecordBatch batch, long baseOffset, int leaderEpoch, LogConfig config, long nowMs) {
         long count = batch.lastOffset() - batch.baseOffset() + 1;
         batch.setLastOffset(baseOffset + count - 1);
         batch.setPartitionLeaderEpoch(leaderEpoch);
@@ -142,8 +145,8 @@ final class BatchValidation {
     }
 
     /**
-     * The whole batches that a leader sent, checked: CRC, magic 2, offsets that grow from the log end on (gaps are legal:
-     * compaction leaves them), leader epochs that don't go back. A last batch that is cut off is left out.
+     * Validates and returns the complete batches from a leader: CRC, magic 2, increasing offsets from the log end
+     * offset (compaction can leave gaps), and non-decreasing leader epochs. A partial last batch is ignored.
      */
     static List<MutableRecordBatch> fromLeader(
             MemoryRecords records, long endOffset, OptionalInt latestEpoch, Behaviour behaviour) {
@@ -166,9 +169,9 @@ final class BatchValidation {
     }
 
     static void checkEpoch(int epoch, int latestEpoch, Behaviour behaviour) {
-        if (epoch < latestEpoch && !behaviour.mixesEpochs()) {
+        if (epoch < latestEpoch && !behaviour.acceptsOlderEpochs()) {
             throw new OutOfOrderAppendException(
-                    "batch of leader epoch " + epoch + ": the log has epoch " + latestEpoch + " already");
+                    "batch of leader epoch " + epoch + ": the log already has epoch " + latestEpoch);
         }
     }
 }

@@ -12,16 +12,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a log directory still works. The first I/O error marks it failed for good: what its files hold is uncertain from
- * then on, and every later use is refused.
+ * Tracks whether a log directory has failed. The first I/O error fails it permanently, because the content of its files
+ * is then uncertain, and all later operations are rejected.
  */
 final class DirectoryFailure {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryFailure.class);
 
-    /** Work on the files of the directory. */
+    /** An operation on the directory's files. */
     @FunctionalInterface
-    interface FileWork<T> {
+    interface FileOperation<T> {
         T run() throws IOException;
     }
 
@@ -36,29 +36,29 @@ final class DirectoryFailure {
         return failed.get();
     }
 
-    /** Does the work; an I/O error, also one that Kafka's record classes wrapped, fails the directory. */
-    <T> T guard(String what, FileWork<T> work) {
+    /** Runs an operation. An I/O error, including one wrapped by Kafka's record classes, fails the directory. */
+    <T> T guard(String action, FileOperation<T> operation) {
         failed.get().ifPresent(reason -> {
             throw new KafkaStorageException("log directory " + directory + " has failed: " + reason);
         });
         try {
-            return work.run();
+            return operation.run();
         } catch (IOException e) {
-            throw fail(what, e);
+            throw fail(action, e);
         } catch (UncheckedIOException e) {
-            throw fail(what, e.getCause());
+            throw fail(action, e.getCause());
         } catch (KafkaException e) {
             if (!(e instanceof ApiException) && e.getCause() instanceof IOException cause) {
-                throw fail(what, cause);
+                throw fail(action, cause);
             }
             throw e;
         }
     }
 
-    private KafkaStorageException fail(String what, IOException cause) {
-        String reason = what + ": " + cause;
+    private KafkaStorageException fail(String action, IOException cause) {
+        String reason = action + ": " + cause;
         if (failed.compareAndSet(Optional.empty(), Optional.of(reason))) {
-            LOG.error("Log directory {} has failed and is used no more: {}", directory, reason, cause);
+            LOG.error("Log directory {} has failed and is now offline: {}", directory, reason, cause);
         }
         return new KafkaStorageException("log directory " + directory + " has failed: " + reason, cause);
     }

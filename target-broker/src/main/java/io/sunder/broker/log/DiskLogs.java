@@ -14,7 +14,7 @@ import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The logs of one broker in its directory, with topic ids and settings from the metadata. */
+/** The on-disk logs of a broker, with topic ids and settings taken from the metadata. */
 public final class DiskLogs implements ReplicaLogs {
     private static final Logger LOG = LoggerFactory.getLogger(DiskLogs.class);
 
@@ -24,10 +24,10 @@ public final class DiskLogs implements ReplicaLogs {
     private final Map<String, Map<String, String>> seenSettings = new HashMap<>();
 
     /**
-     * Over a directory.
+     * Creates an instance for a log directory.
      *
-     * @param defaults settings of logs whose topic has none
-     * @param image the metadata, asked for on the core's thread
+     * @param defaults the default log settings
+     * @param image supplies the metadata; called on the core thread
      */
     public DiskLogs(LogDirectory directory, LogConfig defaults, Supplier<MetadataImage> image) {
         this.directory = directory;
@@ -38,12 +38,12 @@ public final class DiskLogs implements ReplicaLogs {
     @Override
     public ReplicaLog open(TopicPartition partition) {
         Uuid topicId = Optional.ofNullable(image.get().topics().get(partition.topic()))
-                .orElseThrow(() -> new UnknownTopicIdException("no id is known of " + partition.topic()));
+                .orElseThrow(() -> new UnknownTopicIdException("unknown topic id for topic " + partition.topic()));
         Optional<PartitionLog> older =
                 directory.log(partition).filter(log -> !log.topicId().equals(topicId));
         if (older.isPresent()) {
             LOG.info(
-                    "the log of {} is of an earlier topic {} and goes",
+                    "Deleting the log of {}: it belongs to the previous topic id {}",
                     partition,
                     older.get().topicId());
             directory.delete(partition);
@@ -64,30 +64,33 @@ public final class DiskLogs implements ReplicaLogs {
         directory.delete(partition);
     }
 
-    /** Gives the logs of topics whose settings changed the new ones. */
+    /** Reconfigures the logs of topics whose settings have changed. */
     public void settingsChanged() {
         for (PartitionLog log : directory.logs()) {
             String topic = log.topicPartition().topic();
-            Map<String, String> now = image.get().settings("topic:" + topic);
-            if (!now.equals(seenSettings.getOrDefault(topic, Map.of()))) {
+            Map<String, String> current = image.get().settings("topic:" + topic);
+            if (!current.equals(seenSettings.getOrDefault(topic, Map.of()))) {
                 log.reconfigure(configOf(topic));
             }
         }
         seenSettings.clear();
         image.get().topics().keySet().forEach(topic -> {
-            Map<String, String> now = image.get().settings("topic:" + topic);
-            if (!now.isEmpty()) {
-                seenSettings.put(topic, now);
+            Map<String, String> current = image.get().settings("topic:" + topic);
+            if (!current.isEmpty()) {
+                seenSettings.put(topic, current);
             }
         });
     }
 
-    /** The defaults with what the topic sets; settings that can't be used were refused by the controller, or are left out. */
+    /**
+     * Returns the defaults with the topic's overrides. Invalid overrides, normally rejected by the controller, are
+     * ignored.
+     */
     private LogConfig configOf(String topic) {
         try {
             return defaults.overriddenBy(image.get().settings("topic:" + topic));
         } catch (ConfigException e) {
-            LOG.error("the settings of {} are left out: {}", topic, e.getMessage());
+            LOG.error("Ignoring the invalid settings of topic {}: {}", topic, e.getMessage());
             return defaults;
         }
     }

@@ -13,31 +13,31 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.Records;
 
 /**
- * Kafka's record batches: bytes that came over the network, or a part of a log's file, which stays open at least until {@code
- * file.delete.delay.ms} have passed. A part of a log begins with the batch that holds the offset asked for, so the first record may
- * lie before it. The last batch may be cut off by the size limit, as clients expect.
+ * Kafka record batches: either bytes received from the network, or a slice of a log file that stays open for at least
+ * {@code file.delete.delay.ms}. A slice starts with the batch that contains the requested offset, so its first record
+ * may precede that offset. As clients expect, the size limit may cut off the last batch.
  *
- * @param ofCoordinator whether a coordinator wrote them: they may be markers then, and have no sequence
+ * @param fromCoordinator whether a coordinator wrote the batches; they may then be markers and have no sequence
  */
-public record KafkaBatches(Records records, boolean ofCoordinator) implements LogSlice {
+public record KafkaBatches(Records records, boolean fromCoordinator) implements LogSlice {
     static final KafkaBatches NONE = new KafkaBatches(MemoryRecords.EMPTY);
-    /** Up to this size a copy costs less than a transfer of its own. */
-    private static final int COPIED_BYTES = 32 << 10;
+    /** Up to this size, copying is cheaper than a separate zero-copy transfer. */
+    private static final int MAX_COPY_BYTES = 32 << 10;
 
-    /** Of a client or a leader, or from a log. */
+    /** Wraps batches from a client, a leader or a log. */
     public KafkaBatches(Records records) {
         this(records, false);
     }
 
-    /** As a response takes them: a copy of few, a view of the file for many. */
+    /** Returns the records for a response: a copy if they are small, otherwise a view of the file. */
     public Records forResponse() {
-        return sizeInBytes() > COPIED_BYTES ? records : inMemory();
+        return sizeInBytes() > MAX_COPY_BYTES ? records : inMemory();
     }
 
     /**
-     * All of them in memory.
+     * Returns the records, read into memory if necessary.
      *
-     * @throws UncheckedIOException if the file can't be read
+     * @throws UncheckedIOException if the file cannot be read
      */
     public MemoryRecords inMemory() {
         if (!(records instanceof FileRecords file)) {

@@ -11,15 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The file {@code leader-epoch-checkpoint}, in which a log keeps its {@link LeaderEpochs}.
+ * The {@code leader-epoch-checkpoint} file, which stores the {@link LeaderEpochs} of a log.
  *
- * @param directory the log's
- * @param behaviour with KAFKA-16541 changes are written at a clean shutdown only
+ * @param directory the log's directory
+ * @param behaviour with the defect KAFKA-16541, changes are written only on a clean shutdown
  */
 record LeaderEpochFile(Path directory, Behaviour behaviour) {
     static final String NAME = "leader-epoch-checkpoint";
 
-    /** The epochs in the file, and in it all that becomes of them; throws if it is malformed or does not grow. */
+    /** Loads a cache that writes its changes back to the file. Throws if the file is malformed or out of order. */
     LeaderEpochs read() throws IOException {
         Path path = directory.resolve(NAME);
         List<EpochEntry> entries = new ArrayList<>();
@@ -33,7 +33,7 @@ record LeaderEpochFile(Path directory, Behaviour behaviour) {
         }
     }
 
-    /** No epochs yet; nothing is written before there are some. */
+    /** Returns an empty cache. The file is not written until an epoch is added. */
     LeaderEpochs empty() {
         return new LeaderEpochs(List.of(), this::changed);
     }

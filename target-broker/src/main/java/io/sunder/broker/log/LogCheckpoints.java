@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * What a log directory tells of all its logs together: recovery points, log starts and high watermarks, one {@code topic partition
- * offset} a line, and in {@code .kafka_cleanshutdown} whether the broker was shut down in order: then all is on disk.
+ * The checkpoint files of a log directory: recovery points, log start offsets and high watermarks, with one
+ * {@code topic partition offset} per line. The {@code .kafka_cleanshutdown} file marks a clean shutdown, after which
+ * all data is on disk.
  */
 final class LogCheckpoints {
     static final String HIGH_WATERMARKS = "replication-offset-checkpoint";
@@ -29,7 +30,7 @@ final class LogCheckpoints {
         this.directory = directory;
     }
 
-    /** The offsets in one of the files; none if there is no such file. */
+    /** Reads the offsets in a checkpoint file; empty if the file does not exist. */
     Map<TopicPartition, Long> read(String name) throws IOException {
         Path path = directory.resolve(name);
         Map<TopicPartition, Long> offsets = new HashMap<>();
@@ -43,7 +44,7 @@ final class LogCheckpoints {
         return offsets;
     }
 
-    /** Replaces the offsets in one of the files, if they are others than those written last. */
+    /** Replaces the offsets in a checkpoint file if they differ from those last written. */
     synchronized void write(String name, Map<TopicPartition, Long> offsets) throws IOException {
         if (!offsets.equals(written.getOrDefault(name, Map.of()))) {
             LogFiles.writeCheckpoint(
@@ -56,7 +57,7 @@ final class LogCheckpoints {
         }
     }
 
-    /** Writes recovery points and log starts. Takes no lock of a log, so a log may call it while it holds its own. */
+    /** Writes recovery points and log start offsets. Takes no log locks, so a log can call it while holding its own. */
     synchronized void write(Collection<PartitionLog> logs) throws IOException {
         Map<TopicPartition, Long> recovered = new HashMap<>();
         Map<TopicPartition, Long> starts = new HashMap<>();
@@ -70,8 +71,8 @@ final class LogCheckpoints {
         write(START_OFFSETS, starts);
     }
 
-    /** Notes that all is on disk, and the broker's epoch. */
-    void noteCleanShutdown(long brokerEpoch) throws IOException {
+    /** Writes the clean shutdown marker with the broker epoch. */
+    void writeCleanShutdownMarker(long brokerEpoch) throws IOException {
         LogFiles.replace(directory.resolve(CLEAN_SHUTDOWN), "{\"version\":0,\"brokerEpoch\":" + brokerEpoch + "}");
     }
 
@@ -79,7 +80,7 @@ final class LogCheckpoints {
         return Files.exists(directory.resolve(CLEAN_SHUTDOWN));
     }
 
-    /** The broker epoch at the last shutdown, if that was a clean one. */
+    /** Returns the broker epoch of the last shutdown, if it was clean. */
     OptionalLong previousBrokerEpoch() throws IOException {
         if (!cleanlyShutDown()) {
             return OptionalLong.empty();
@@ -88,8 +89,8 @@ final class LogCheckpoints {
         return epoch.find() ? OptionalLong.of(Long.parseLong(epoch.group(1))) : OptionalLong.empty();
     }
 
-    /** Durably, before anything is written: from now on a crash needs recovery. */
-    void forgetCleanShutdown() throws IOException {
+    /** Durably deletes the marker. Call it before any write, so that a later crash triggers recovery. */
+    void deleteCleanShutdownMarker() throws IOException {
         if (Files.deleteIfExists(directory.resolve(CLEAN_SHUTDOWN))) {
             LogFiles.syncDirectory(directory);
         }

@@ -19,24 +19,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compaction: of each key the last record stays, and nothing of aborted transactions. As Kafka's cleaner does, it notes the keys
- * of what is new, then writes each sealed segment anew. Markers always stay: a reader that missed one would take aborted records
- * for committed, or the other way round (KAFKA-13727).
+ * Log compaction: keeps the last record of each key and removes the records of aborted transactions. Like Kafka's
+ * cleaner, it builds an offset map from the dirty segments and then rewrites each sealed segment. Transaction markers
+ * are always retained: a reader that missed one would treat aborted records as committed, or vice versa (KAFKA-13727).
  *
- * <p>It reads a megabyte at a time, so that the log can go on between; a truncation makes it give up its round.
+ * <p>The cleaner reads one megabyte at a time so that it does not block the log. A truncation aborts the current round.
  */
 final class LogCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(LogCleaner.class);
     private static final int READ_BYTES = 1 << 20;
 
-    /** Keys are noted until they take so much memory; the rest is left for the next round. */
-    private static final long KEYS_BYTES = 16 << 20;
+    /** Maximum memory for the offset map. The remaining keys are left for the next round. */
+    private static final long MAX_OFFSET_MAP_BYTES = 16 << 20;
 
-    private static final int BYTES_BESIDE_A_KEY = 160;
+    private static final int ENTRY_OVERHEAD_BYTES = 160;
 
     private final Segments segments;
 
-    // Both are changed under the log's monitor.
+    // Both fields are written while holding the log's monitor.
     private volatile long cleanEnd;
     private volatile boolean truncated;
 
@@ -68,11 +68,11 @@ final class LogCleaner {
         }
     }
 
-    private static long bytes(List<Segment> some) {
-        return some.stream().mapToLong(Segment::sizeInBytes).sum();
+    private static long bytes(List<Segment> list) {
+        return list.stream().mapToLong(Segment::sizeInBytes).sum();
     }
 
-    /** Whole batches from a position on; none at the segment's end, or after a truncation. */
+    /** Reads complete batches from a position. Returns none at the end of the segment or after a truncation. */
     private MemoryRecords read(Segment segment, int position) throws IOException {
         return segments.shared(() -> {
             if (truncated || position >= segment.sizeInBytes()) {
@@ -80,7 +80,7 @@ final class LogCleaner {
             }
             int size = Math.max(READ_BYTES, segment.batchSizeAt(position));
             MemoryRecords read = new KafkaBatches(segment.records().slice(position, size)).inMemory();
-            // Written anew, a damaged batch would get a checksum that fits.
+            // Rewriting a corrupt batch would give it a valid checksum.
             read.batches().forEach(RecordBatch::ensureValid);
             return read.slice(0, read.validBytes());
         });
@@ -89,9 +89,9 @@ final class LogCleaner {
     private final class CleaningRound extends RecordFilter {
         private final PartitionLog log;
         private final Map<ByteBuffer, Long> lastOffsets = new HashMap<>();
-        private long keysBytes;
+        private long offsetMapBytes;
 
-        /** Keys are noted up to here; what follows stays as it is. */
+        /** The offset up to which the offset map is built. Later records are left unchanged. */
         private long end = cleanEnd;
 
         private boolean inAbortedBatch;
@@ -103,7 +103,7 @@ final class LogCleaner {
 
         void run(List<Segment> cleanable, List<Segment> dirty) throws IOException {
             for (Segment segment : dirty) {
-                noteKeys(segment);
+                buildOffsetMap(segment);
             }
             for (Segment segment : cleanable) {
                 if (segment.baseOffset() < end) {
@@ -112,8 +112,8 @@ final class LogCleaner {
             }
             synchronized (log) {
                 if (!truncated) {
-                    // Behind the last batch there may be a gap, which is clean too.
-                    cleanEnd = keysBytes < KEYS_BYTES
+                    // Any gap after the last batch is clean too.
+                    cleanEnd = offsetMapBytes < MAX_OFFSET_MAP_BYTES
                             ? segments.after(end - 1).stream()
                                     .mapToLong(Segment::baseOffset)
                                     .findFirst()
@@ -124,27 +124,27 @@ final class LogCleaner {
             }
         }
 
-        private void noteKeys(Segment segment) throws IOException {
+        private void buildOffsetMap(Segment segment) throws IOException {
             int position = 0;
             for (MemoryRecords part = read(segment, 0);
-                    part.sizeInBytes() > 0 && keysBytes < KEYS_BYTES;
+                    part.sizeInBytes() > 0 && offsetMapBytes < MAX_OFFSET_MAP_BYTES;
                     part = read(segment, position)) {
                 position += part.sizeInBytes();
                 for (RecordBatch batch : part.batches()) {
-                    if (batch.baseOffset() >= end && keysBytes < KEYS_BYTES) {
+                    if (batch.baseOffset() >= end && offsetMapBytes < MAX_OFFSET_MAP_BYTES) {
                         end = batch.nextOffset();
                         if (!batch.isControlBatch() && !isAborted(batch)) {
-                            batch.forEach(this::noteKey);
+                            batch.forEach(this::addToOffsetMap);
                         }
                     }
                 }
             }
         }
 
-        private void noteKey(Record record) {
+        private void addToOffsetMap(Record record) {
             if (record.hasKey()
                     && lastOffsets.put(ByteBuffer.wrap(Utils.toArray(record.key())), record.offset()) == null) {
-                keysBytes += record.keySize() + BYTES_BESIDE_A_KEY;
+                offsetMapBytes += record.keySize() + ENTRY_OVERHEAD_BYTES;
             }
         }
 
@@ -155,10 +155,10 @@ final class LogCleaner {
         }
 
         private void rewrite(Segment segment) throws IOException {
-            Path draft = LogFiles.file(log.directory(), segment.baseOffset(), ".cleaned.tmp");
-            // Not while the log is closed: its folder is renamed when its topic is deleted.
+            Path tempFile = LogFiles.file(log.directory(), segment.baseOffset(), ".cleaned.tmp");
+            // Hold the lock so that the log cannot be closed: its directory is renamed when its topic is deleted.
             try (FileChannel out = segments.shared(() -> FileChannel.open(
-                    draft,
+                    tempFile,
                     StandardOpenOption.CREATE,
                     StandardOpenOption.TRUNCATE_EXISTING,
                     StandardOpenOption.WRITE))) {
@@ -175,17 +175,20 @@ final class LogCleaner {
                 }
                 out.force(true);
                 synchronized (log) {
-                    boolean whole = !truncated && position == segment.sizeInBytes();
-                    if (whole && !segments.closed() && segments.all().contains(segment)) {
-                        segments.change(() -> segments.replace(segment, draft, log.config(), currentTime));
+                    boolean complete = !truncated && position == segment.sizeInBytes();
+                    if (complete && !segments.closed() && segments.all().contains(segment)) {
+                        segments.change(() -> segments.replace(segment, tempFile, log.config(), currentTime));
                     }
                 }
             } finally {
-                Files.deleteIfExists(draft);
+                Files.deleteIfExists(tempFile);
             }
         }
 
-        /** One at a time: Kafka's filter ends early when a batch has grown beyond its buffer. Says whether it changed. */
+        /**
+         * Filters and writes one batch, and returns whether it changed. Batches are filtered individually because
+         * Kafka's filter stops early when a batch outgrows its buffer.
+         */
         private boolean write(RecordBatch batch, FileChannel out) throws IOException {
             ByteBuffer bytes = ByteBuffer.allocate(batch.sizeInBytes());
             batch.writeTo(bytes);
@@ -203,7 +206,7 @@ final class LogCleaner {
             return !bytes.equals(before);
         }
 
-        /** An empty batch stays where it tells a producer's last sequence, or leads readers to the end of what was cleaned. */
+        /** Retains an empty batch if it holds a producer's last sequence or marks the end of the cleaned range. */
         @Override
         protected RecordFilter.BatchRetentionResult checkBatchRetention(RecordBatch batch) {
             inAbortedBatch = isAborted(batch);
@@ -216,10 +219,10 @@ final class LogCleaner {
 
         @Override
         protected boolean shouldRetainRecord(RecordBatch batch, Record record) {
-            boolean spentTombstone =
+            boolean expiredTombstone =
                     !record.hasValue() && currentTime >= batch.deleteHorizonMs().orElse(Long.MAX_VALUE);
             return !inAbortedBatch
-                    && !spentTombstone
+                    && !expiredTombstone
                     && record.hasKey()
                     && record.offset() >= lastOffsets.getOrDefault(record.key(), -1L);
         }

@@ -10,24 +10,24 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.record.TimestampType;
 
 /**
- * The settings of one partition's log, under the names of Kafka's topic configuration.
+ * The settings of a partition's log, under the names of Kafka's topic configuration.
  *
- * @param segmentBytes {@code segment.bytes}: a segment is rolled before it grows beyond this
+ * @param segmentBytes {@code segment.bytes}: a segment is rolled before it exceeds this size
  * @param segmentMs {@code segment.ms}: a segment is rolled once its first record is older than this
- * @param segmentIndexBytes {@code segment.index.bytes}: a segment is rolled once an index file has this size
- * @param indexIntervalBytes {@code index.interval.bytes}: about so many bytes of records between two index entries
- * @param retentionBytes {@code retention.bytes}; -1: no limit
- * @param retentionMs {@code retention.ms}; -1: no limit
- * @param cleanup how records go
- * @param maxMessageBytes {@code max.message.bytes}: the largest batch that a leader takes
+ * @param segmentIndexBytes {@code segment.index.bytes}: a segment is rolled once an index file reaches this size
+ * @param indexIntervalBytes {@code index.interval.bytes}: the approximate number of bytes between index entries
+ * @param retentionBytes {@code retention.bytes}; -1 for no limit
+ * @param retentionMs {@code retention.ms}; -1 for no limit
+ * @param cleanup the cleanup policy and compaction settings
+ * @param maxMessageBytes {@code max.message.bytes}: the largest batch that a leader accepts
  * @param timestampType {@code message.timestamp.type}
  * @param timestampBeforeMaxMs {@code message.timestamp.before.max.ms}
  * @param timestampAfterMaxMs {@code message.timestamp.after.max.ms}
- * @param flushMessages {@code flush.messages}: fsync after so many records
- * @param flushMs {@code flush.ms}: fsync unflushed records when they are older than this
- * @param fileDeleteDelayMs {@code file.delete.delay.ms}: time between renaming a file and removing it
- * @param producerExpirationMs {@code producer.id.expiration.ms}: a producer that was silent so long is forgotten
- * @param behaviour planted bugs, none in a correct log
+ * @param flushMessages {@code flush.messages}: the number of records after which the log is fsynced
+ * @param flushMs {@code flush.ms}: the time after which unflushed records are fsynced
+ * @param fileDeleteDelayMs {@code file.delete.delay.ms}: the time between renaming a file and deleting it
+ * @param producerExpirationMs {@code producer.id.expiration.ms}: the inactivity after which producer state is removed
+ * @param behaviour the planted defects; normally none
  */
 public record LogConfig(
         int segmentBytes,
@@ -47,7 +47,7 @@ public record LogConfig(
         long producerExpirationMs,
         Behaviour behaviour) {
 
-    /** The broker-wide settings of logs in {@code server.properties}, and the topic settings that they are defaults of. */
+    /** Maps each broker-level log setting to the topic setting for which it is the default. */
     private static final Map<String, String> BROKER_NAMES = Map.ofEntries(
             Map.entry("log.segment.bytes", "segment.bytes"),
             Map.entry("log.roll.ms", "segment.ms"),
@@ -108,16 +108,16 @@ public record LogConfig(
         }
     }
 
-    /** Kafka's defaults, without defects. */
+    /** Returns Kafka's defaults, with no defects. */
     public static LogConfig defaults() {
         return DEFAULTS;
     }
 
     /**
-     * The defaults of a broker's logs: Kafka's own, overridden by the broker's settings. As in Kafka milliseconds win over
-     * minutes and minutes over hours. Keys that concern no log are ignored.
+     * Returns Kafka's defaults, overridden by a broker's settings. As in Kafka, milliseconds take precedence over
+     * minutes, and minutes over hours. Keys that do not configure logs are ignored.
      *
-     * @throws ConfigException if a value is no number or out of its range
+     * @throws ConfigException if a value is malformed or out of range
      */
     public static LogConfig ofBroker(Map<String, String> brokerSettings) {
         Map<String, String> topicSettings = new LinkedHashMap<>();
@@ -133,8 +133,8 @@ public record LogConfig(
         return DEFAULTS.overriddenBy(topicSettings);
     }
 
-    /** Whether {@link #ofBroker} reads the key. */
-    public static boolean readsOfBroker(String key) {
+    /** Returns whether {@link #ofBroker} reads the key. */
+    public static boolean isBrokerLogSetting(String key) {
         return BROKER_NAMES.containsKey(key)
                 || key.equals("log.roll.hours")
                 || key.equals("log.retention.hours")
@@ -151,19 +151,19 @@ public record LogConfig(
             long value = Long.parseLong(text);
             to.put(topicName, Long.toString(value < 0 ? -1 : unit.toMillis(value)));
         } catch (NumberFormatException e) {
-            throw new ConfigException(key, text, "expected a whole number");
+            throw new ConfigException(key, text, "expected an integer");
         }
     }
 
-    /** The same settings with these planted bugs. */
+    /** Returns a copy with the given planted defects. */
     public LogConfig withBehaviour(Behaviour planted) {
         return read(toMap(), planted);
     }
 
     /**
-     * These settings with the given ones instead, under topic names ({@code segment.bytes}); other keys are ignored.
+     * Returns a copy with topic-level overrides such as {@code segment.bytes}. Unknown keys are ignored.
      *
-     * @throws ConfigException if a value is no number or out of its range
+     * @throws ConfigException if a value is malformed or out of range
      */
     public LogConfig overriddenBy(Map<String, String> topicSettings) {
         Map<String, String> merged = new LinkedHashMap<>(toMap());
@@ -171,7 +171,7 @@ public record LogConfig(
         return read(merged, behaviour);
     }
 
-    /** The settings under topic names, as {@code DescribeConfigs} shows them. */
+    /** Returns the settings under their topic-level names, as reported by {@code DescribeConfigs}. */
     public Map<String, String> toMap() {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("segment.bytes", Integer.toString(segmentBytes));
@@ -198,7 +198,7 @@ public record LogConfig(
             throw new ConfigException(
                     "compression.type",
                     settings.get("compression.type"),
-                    "this broker keeps batches as producers compressed them; expected producer");
+                    "this broker does not recompress batches; expected producer");
         }
         return new LogConfig(
                 integer(settings, "segment.bytes"),
@@ -242,7 +242,7 @@ public record LogConfig(
         try {
             return Long.parseLong(text.trim());
         } catch (NumberFormatException e) {
-            throw new ConfigException(key, text, "expected a whole number");
+            throw new ConfigException(key, text, "expected an integer");
         }
     }
 
@@ -253,14 +253,14 @@ public record LogConfig(
     }
 
     /**
-     * How records go.
+     * The cleanup policy and compaction settings.
      *
-     * @param deletes whether {@code cleanup.policy} holds "delete": old segments go
-     * @param compacts whether it holds "compact": older records of a key go
-     * @param minDirtyRatio {@code min.cleanable.dirty.ratio}: so much of a log must be new for a compaction
-     * @param minLagMs {@code min.compaction.lag.ms}: younger records stay
-     * @param maxLagMs {@code max.compaction.lag.ms}: older records are compacted whatever the ratio is
-     * @param deleteRetentionMs {@code delete.retention.ms}: so long a tombstone outlasts its first compaction
+     * @param deletes whether {@code cleanup.policy} includes "delete", which deletes old segments
+     * @param compacts whether {@code cleanup.policy} includes "compact", which removes the older records of a key
+     * @param minDirtyRatio {@code min.cleanable.dirty.ratio}: the uncompacted fraction that triggers compaction
+     * @param minLagMs {@code min.compaction.lag.ms}: newer records are not compacted
+     * @param maxLagMs {@code max.compaction.lag.ms}: older records are compacted regardless of the ratio
+     * @param deleteRetentionMs {@code delete.retention.ms}: how long a tombstone is kept after its first compaction
      */
     public record Cleanup(
             boolean deletes,

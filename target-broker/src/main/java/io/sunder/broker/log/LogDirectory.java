@@ -23,13 +23,13 @@ import org.apache.kafka.common.errors.InconsistentTopicIdException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 
 /**
- * A directory that holds the logs of one broker ({@code log.dirs}), with the checkpoints over all of them. Nothing runs by
- * itself: call {@link #housekeep} about once a second. Safe for use by several threads.
+ * A broker's log directory ({@code log.dirs}) with its logs and checkpoints. It starts no threads: call
+ * {@link #housekeep} about once per second. Thread-safe.
  *
- * <p>One I/O error fails the directory with all its logs, see {@link #failure}.
+ * <p>A single I/O error fails the directory and all its logs; see {@link #failure}.
  */
 public final class LogDirectory {
-    /** A deleted log that waits for its removal. */
+    /** A deleted log whose files are scheduled for removal. */
     private record Deleted(Path directory, long dueMs) {}
 
     private final Path path;
@@ -54,17 +54,17 @@ public final class LogDirectory {
         this.cleanShutdown = checkpoints.cleanlyShutDown();
         this.previousBrokerEpoch = checkpoints.previousBrokerEpoch();
         this.initialHighWatermarks = Map.copyOf(checkpoints.read(LogCheckpoints.HIGH_WATERMARKS));
-        checkpoints.forgetCleanShutdown();
+        checkpoints.deleteCleanShutdownMarker();
     }
 
     /**
-     * Opens a directory, creating it if needed, and all logs in it; recovers them if the last broker crashed.
+     * Opens or creates a directory and loads its logs, recovering them after an unclean shutdown.
      *
      * @param path the directory
-     * @param expected whose directory it is; written if the directory is new, compared without the directory id else
-     * @param configOf the settings of a topic's logs, by its name
-     * @param clock the time, ms since 1970
-     * @throws KafkaStorageException if the directory belongs to another node, is in use, or can't be read
+     * @param expected the owner; written to a new directory, or else compared (except for the directory id)
+     * @param configOf returns the log settings for a topic name
+     * @param clock the time in milliseconds since the epoch
+     * @throws KafkaStorageException if the directory belongs to another node, is in use or cannot be read
      */
     public static LogDirectory open(
             Path path, MetaProperties expected, Function<String, LogConfig> configOf, LongSupplier clock) {
@@ -80,11 +80,11 @@ public final class LogDirectory {
                 throw e;
             }
         } catch (IOException e) {
-            throw new KafkaStorageException("can't open log directory " + path + ": " + e, e);
+            throw new KafkaStorageException("cannot open log directory " + path + ": " + e, e);
         }
     }
 
-    /** By the file {@code .lock} the directory is used by one process only, until the channel is closed. */
+    /** Locks the {@code .lock} file to exclude other processes. Closing the channel releases the lock. */
     private static FileChannel takeLock(Path path) throws IOException {
         FileChannel channel =
                 FileChannel.open(path.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -94,10 +94,10 @@ public final class LogDirectory {
             }
         } catch (OverlappingFileLockException e) {
             channel.close();
-            throw new IOException("it is in use by this process already", e);
+            throw new IOException("the directory is already in use by this process", e);
         }
         channel.close();
-        throw new IOException("it is in use by another process");
+        throw new IOException("the directory is in use by another process");
     }
 
     private static MetaProperties identify(Path path, MetaProperties expected) throws IOException {
@@ -108,7 +108,7 @@ public final class LogDirectory {
         }
         MetaProperties meta = found.get();
         if (meta.nodeId() != expected.nodeId() || !meta.clusterId().equals(expected.clusterId())) {
-            throw new IOException("it belongs to node " + meta.nodeId() + " of cluster " + meta.clusterId()
+            throw new IOException("the directory belongs to node " + meta.nodeId() + " of cluster " + meta.clusterId()
                     + ", not to node " + expected.nodeId() + " of " + expected.clusterId());
         }
         return meta;
@@ -148,10 +148,10 @@ public final class LogDirectory {
         return new PartitionLog(id, topicId, loader, clock, failure, this::writeCheckpoints);
     }
 
-    /** Its absolute path, and the room on its disk in bytes. */
+    /** The directory's absolute path, and the total and usable space of its disk in bytes. */
     public record Disk(String path, long totalBytes, long usableBytes) {}
 
-    /** Where it is, and how much room there is. */
+    /** Returns the directory's path and disk space. */
     public Disk disk() {
         return new Disk(
                 path.toAbsolutePath().toString(),
@@ -159,40 +159,40 @@ public final class LogDirectory {
                 path.toFile().getUsableSpace());
     }
 
-    /** Whose directory it is. */
+    /** Returns the cluster id and node id of the directory. */
     public MetaProperties meta() {
         return meta;
     }
 
-    /** Whether the broker before this one was shut down in order; if not, its logs were recovered. */
+    /** Returns whether the previous shutdown was clean. If not, the logs were recovered. */
     public boolean wasCleanShutdown() {
         return cleanShutdown;
     }
 
-    /** The broker epoch at the last clean shutdown, for the registration (KIP-966); none after a crash. */
+    /** Returns the broker epoch saved by the last clean shutdown, for registration (KIP-966); empty after a crash. */
     public OptionalLong previousBrokerEpoch() {
         return previousBrokerEpoch;
     }
 
-    /** Why the directory can't be used any more, if it has failed. */
+    /** Returns the cause of the failure, if the directory has failed. */
     public Optional<String> failure() {
         return failure.reason();
     }
 
-    /** The logs of the directory. */
+    /** Returns all logs in the directory. */
     public Collection<PartitionLog> logs() {
         return List.copyOf(logs.values());
     }
 
-    /** The log of a partition, if there is one. */
+    /** Returns the log of a partition, if there is one. */
     public Optional<PartitionLog> log(TopicPartition partition) {
         return Optional.ofNullable(logs.get(partition));
     }
 
     /**
-     * The log of a partition, created if needed.
+     * Returns the log of a partition, creating it if necessary.
      *
-     * @throws InconsistentTopicIdException if there is a log of another topic with the same name; delete it first
+     * @throws InconsistentTopicIdException if the existing log has a different topic id; delete it first
      */
     public synchronized PartitionLog getOrCreate(TopicPartition partition, Uuid topicId, LogConfig config) {
         PartitionLog existing = logs.get(partition);
@@ -212,10 +212,10 @@ public final class LogDirectory {
     }
 
     /**
-     * Deletes a log: its directory is renamed at once, its files go after {@code file.delete.delay.ms}. A log of the same
-     * partition may be created right away.
+     * Deletes a log. Its directory is renamed immediately and its files are removed after {@code file.delete.delay.ms},
+     * so a new log for the partition can be created right away.
      *
-     * @return whether there was such a log
+     * @return whether the log existed
      */
     public synchronized boolean delete(TopicPartition partition) {
         PartitionLog log = logs.remove(partition);
@@ -232,12 +232,12 @@ public final class LogDirectory {
         });
     }
 
-    /** The high watermarks as they were last written before this start. */
+    /** Returns the high watermarks that were checkpointed before this startup. */
     public Map<TopicPartition, Long> checkpointedHighWatermarks() {
         return initialHighWatermarks;
     }
 
-    /** Writes the high watermarks of all partitions, replacing those of before. */
+    /** Replaces the high watermark checkpoint with the given offsets. */
     public void checkpointHighWatermarks(Map<TopicPartition, Long> offsets) {
         failure.guard("write high watermarks", () -> {
             checkpoints.write(LogCheckpoints.HIGH_WATERMARKS, offsets);
@@ -246,8 +246,8 @@ public final class LogDirectory {
     }
 
     /**
-     * Does what is due: flushes as {@code flush.ms} says and after rolls, removes deleted files, forgets old producers,
-     * writes recovery points and start offsets.
+     * Runs periodic maintenance: flushes logs after {@code flush.ms} or a roll, removes deleted files, expires
+     * producers, and checkpoints recovery points and log start offsets.
      */
     public void housekeep() {
         logs().forEach(this::housekeep);
@@ -271,7 +271,7 @@ public final class LogDirectory {
             if (log(log.topicPartition()).filter(l -> l == log).isPresent()) {
                 throw e;
             }
-            // Deleted meanwhile: there is nothing left to do for it.
+            // The log was deleted concurrently and needs no maintenance.
         }
     }
 
@@ -280,16 +280,16 @@ public final class LogDirectory {
     }
 
     /**
-     * Shuts down in order: all is flushed, and the next start needs no recovery.
+     * Shuts down cleanly: flushes all logs, so that the next startup needs no recovery.
      *
-     * @param brokerEpoch the broker's epoch, which the next registration tells the controller
+     * @param brokerEpoch the broker epoch, sent to the controller in the next registration
      */
     public synchronized void close(long brokerEpoch) {
         try {
             logs.values().forEach(PartitionLog::close);
             failure.guard("shut down", () -> {
                 writeCheckpoints();
-                checkpoints.noteCleanShutdown(brokerEpoch);
+                checkpoints.writeCleanShutdownMarker(brokerEpoch);
                 lock.close();
                 return path;
             });
@@ -298,7 +298,7 @@ public final class LogDirectory {
         }
     }
 
-    /** Lets go of all files without writing anything, as a crash would; the next start recovers. */
+    /** Releases all files without writing anything, as in a crash. The next startup runs recovery. */
     public synchronized void abandon() {
         try {
             for (PartitionLog log : logs.values()) {
@@ -306,7 +306,7 @@ public final class LogDirectory {
             }
             lock.close();
         } catch (IOException e) {
-            throw new KafkaStorageException("can't close the files of " + path + ": " + e, e);
+            throw new KafkaStorageException("cannot close the files of " + path + ": " + e, e);
         }
     }
 }

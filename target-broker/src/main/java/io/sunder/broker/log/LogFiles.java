@@ -17,9 +17,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The files of a log. Their names are twenty digits of the first offset, and then what the file holds. Small files are replaced
- * whole, so that a crash leaves the old or the new content, never a mixture. Checkpoints are such files in Kafka's format: a version
- * line ({@code 0}), a line with the number of entries, then one entry a line.
+ * Names, reads and writes the files of a log. A segment file is named by its 20-digit base offset and a suffix. Small
+ * files are replaced atomically, so a crash leaves either the old or the new content. Checkpoints are such files in
+ * Kafka's format: a version line ({@code 0}), the number of entries, then one entry per line.
  */
 final class LogFiles {
     static final String LOG = ".log";
@@ -35,7 +35,7 @@ final class LogFiles {
         return directory.resolve(String.format(Locale.ROOT, "%020d", offset) + suffix);
     }
 
-    /** The offset in a file's name if it ends as asked, and consists of digits else. */
+    /** Returns the offset in a file name that consists of digits and the given suffix. */
     static OptionalLong offsetOf(Path path, String suffix) {
         String name = path.getFileName().toString();
         if (!name.endsWith(suffix)) {
@@ -45,7 +45,7 @@ final class LogFiles {
         return digits.matches("\\d{1,19}|0\\d{19}") ? OptionalLong.of(Long.parseLong(digits)) : OptionalLong.empty();
     }
 
-    /** The offsets in the names of all files of a kind, ascending. */
+    /** Returns the offsets of all files with the given suffix, in ascending order. */
     static NavigableSet<Long> offsets(Path directory, String suffix) throws IOException {
         NavigableSet<Long> offsets = new TreeSet<>();
         try (Stream<Path> files = Files.list(directory)) {
@@ -58,25 +58,25 @@ final class LogFiles {
         replace(path, content.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Writes beside, fsyncs, renames, and fsyncs the directory. */
+    /** Replaces a file atomically: writes and fsyncs a temporary file, renames it, and fsyncs the directory. */
     static void replace(Path path, byte[] content) throws IOException {
-        Path draft = path.resolveSibling(path.getFileName() + ".tmp");
+        Path tempFile = path.resolveSibling(path.getFileName() + ".tmp");
         try (FileChannel channel = FileChannel.open(
-                draft, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+                tempFile, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
             ByteBuffer bytes = ByteBuffer.wrap(content);
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }
             channel.force(true);
         }
-        Files.move(draft, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(tempFile, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         Path parent = path.toAbsolutePath().getParent();
         if (parent != null) {
             syncDirectory(parent);
         }
     }
 
-    /** Makes the names in a directory durable: new, renamed and removed files. */
+    /** Fsyncs a directory, making file creations, renames and deletions durable. */
     static void syncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
@@ -89,7 +89,7 @@ final class LogFiles {
         replace(path, text.toString());
     }
 
-    /** The fields of each entry; none if there is no such file. Throws if the format is not as it must be. */
+    /** Returns the fields of each entry; empty if the file does not exist. Throws if the file is malformed. */
     static List<String[]> readCheckpoint(Path path, int fields) throws IOException {
         if (!Files.exists(path)) {
             return List.of();

@@ -19,20 +19,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the files of a log. After a clean shutdown they are taken as they are, except indexes that are missing or unsound.
- * After a crash every segment with offsets behind the recovery point is recovered; at the first bad batch the log ends.
+ * Loads a log from disk. After a clean shutdown the files are trusted, except for missing or invalid indexes. After a
+ * crash, every segment with offsets above the recovery point is recovered, and the log is truncated at the first
+ * invalid batch.
  *
  * @param directory the partition's directory
  * @param config the log's settings
- * @param startOffset the checkpointed log start offset, 0 if none
- * @param recoveryPoint all before this offset is known to be on disk
- * @param clean whether the broker that wrote the files was shut down in order
- * @param nowMs the time
+ * @param startOffset the checkpointed log start offset, or 0 if there is none
+ * @param recoveryPoint the offset below which all records are known to be on disk
+ * @param clean whether the previous shutdown was clean
+ * @param nowMs the current time
  */
 record LogLoader(Path directory, LogConfig config, long startOffset, long recoveryPoint, boolean clean, long nowMs) {
     private static final Logger LOG = LoggerFactory.getLogger(LogLoader.class);
 
-    /** A log as found on disk. */
+    /** The state loaded from disk. */
     record Loaded(Segments segments, LeaderEpochs epochs, ProducerStates producers, long recoveryPoint) {}
 
     Loaded load() throws IOException {
@@ -52,7 +53,7 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
         long end = found.isEmpty() ? start : found.get(found.size() - 1).endOffset();
         if (end < start || found.isEmpty()) {
             if (!found.isEmpty()) {
-                LOG.info("{} holds no record at or behind its start offset {}", directory, start);
+                LOG.info("{} has no records at or after its start offset {}", directory, start);
             }
             for (Segment segment : found) {
                 segment.delete();
@@ -95,12 +96,12 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
             leftovers = files.filter(LogLoader::isLeftover).toList();
         }
         for (Path leftover : leftovers) {
-            LOG.info("Removing {}, which the last broker left", leftover);
+            LOG.info("Removing the stray file {}", leftover);
             Files.delete(leftover);
         }
     }
 
-    /** Drafts, files about to be deleted, and indexes whose segment is gone. */
+    /** Returns whether a file is temporary, marked for deletion, or an index without a segment. */
     private static boolean isLeftover(Path file) {
         String name = file.getFileName().toString();
         if (name.endsWith(LogFiles.DELETED) || name.endsWith(".tmp")) {
@@ -114,14 +115,14 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
     private List<Segment> openSegments(LeaderEpochs epochs) throws IOException {
         NavigableSet<Long> bases = LogFiles.offsets(directory, LogFiles.LOG);
         List<Segment> found = new ArrayList<>();
-        boolean ended = false;
+        boolean truncated = false;
         for (long base : bases) {
-            boolean sound = Segment.indexesAreSound(directory, base);
-            if (!sound) {
+            boolean indexesValid = Segment.indexesAreValid(directory, base);
+            if (!indexesValid) {
                 Segment.deleteIndexes(directory, base);
             }
             Segment segment = Segment.open(directory, base, nowMs);
-            if (ended) {
+            if (truncated) {
                 LOG.warn(
                         "Dropping {}: the log ends before it", segment.records().file());
                 segment.delete();
@@ -130,10 +131,10 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
             found.add(segment);
             Optional<Long> next = Optional.ofNullable(bases.higher(base));
             boolean flushed = next.filter(offset -> offset <= recoveryPoint).isPresent();
-            if (!sound || (!clean && !flushed)) {
-                ended = recover(segment, epochs);
+            if (!indexesValid || (!clean && !flushed)) {
+                truncated = recover(segment, epochs);
             }
-            if (next.isPresent() && !ended) {
+            if (next.isPresent() && !truncated) {
                 segment.seal();
             }
         }
@@ -141,9 +142,9 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
     }
 
     /**
-     * Checks a segment batch by batch, cuts it before the first bad one, and builds its indexes and epochs anew.
+     * Validates a segment, truncates it at the first invalid batch, and rebuilds its indexes and epochs.
      *
-     * @return whether something was cut off: all that follows the segment is invalid then
+     * @return whether the segment was truncated, in which case all later segments are invalid
      */
     private boolean recover(Segment segment, LeaderEpochs epochs) throws IOException {
         segment.clearIndexes();
@@ -160,16 +161,16 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
         } catch (CorruptRecordException | InvalidRecordException e) {
             LOG.warn("Segment {} is corrupt at byte {}: {}", segment.records().file(), validBytes, e.getMessage());
         }
-        int cut = segment.sizeInBytes() - validBytes;
-        if (cut > 0) {
+        int invalidBytes = segment.sizeInBytes() - validBytes;
+        if (invalidBytes > 0) {
             LOG.warn(
-                    "Cutting {} bytes from {}, which now ends at offset {}",
-                    cut,
+                    "Removing {} invalid bytes from {}, which now ends at offset {}",
+                    invalidBytes,
                     segment.records().file(),
                     next);
             segment.records().truncateTo(validBytes);
         }
-        return cut > 0;
+        return invalidBytes > 0;
     }
 
     private void check(Segment segment, RecordBatch batch, long next) {

@@ -10,11 +10,11 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
 
 /**
- * To whom a log directory belongs: the file {@code meta.properties}, version 1.
+ * The {@code meta.properties} file (version 1), which identifies the owner of a log directory.
  *
- * @param clusterId the cluster
- * @param nodeId the broker
- * @param directoryId the directory, a random id
+ * @param clusterId the cluster id
+ * @param nodeId the node id
+ * @param directoryId the directory's random id
  */
 public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
 
@@ -27,9 +27,9 @@ public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
     }
 
     /**
-     * What the file of a directory says, or, in a new one, what it is to say.
+     * Returns the expected properties: this node id, with the stored cluster and directory ids if the file exists.
      *
-     * @throws KafkaStorageException if it can't be read
+     * @throws KafkaStorageException if the file cannot be read
      */
     public static MetaProperties of(Path directory, String clusterIdIfNew, int nodeId) {
         try {
@@ -42,9 +42,9 @@ public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
     }
 
     /**
-     * Reads the file of a directory, if there is one.
+     * Reads the file of a directory, if it exists.
      *
-     * @throws IOException if it is not of version 1, or lacks an id
+     * @throws IOException if its version is not 1 or an id is missing
      */
     static Optional<MetaProperties> read(Path directory) throws IOException {
         Path path = directory.resolve(FILE);

@@ -15,8 +15,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /**
- * The directory of one log. Its name is {@code topic-partition}, and {@code topic-partition.id-delete} once the log is deleted;
- * the file {@code partition.metadata} in it tells the id of the topic.
+ * The directory of one log, named {@code topic-partition}, or {@code topic-partition.id-delete} after deletion. Its
+ * {@code partition.metadata} file stores the topic id.
  */
 final class PartitionDirectory {
     private static final Pattern NAME = Pattern.compile("([a-zA-Z0-9._-]{1,249})-(\\d{1,9})");
@@ -26,7 +26,7 @@ final class PartitionDirectory {
 
     private PartitionDirectory() {}
 
-    /** Makes the directory of a new log. */
+    /** Creates the directory of a new log. */
     static Path create(Path parent, TopicPartition partition, Uuid topicId) throws IOException {
         Path directory = parent.resolve(partition.topic() + "-" + partition.partition());
         Files.createDirectories(directory);
@@ -35,7 +35,7 @@ final class PartitionDirectory {
         return directory;
     }
 
-    /** The partition in a directory's name, if it is the name of a log's. */
+    /** Parses the partition from a directory name; empty if it is not the name of a log directory. */
     static Optional<TopicPartition> partitionOf(Path directory) {
         Matcher name = NAME.matcher(directory.getFileName().toString());
         return name.matches()
@@ -43,7 +43,7 @@ final class PartitionDirectory {
                 : Optional.empty();
     }
 
-    /** The id of the topic that the log belongs to; empty if the file isn't there. */
+    /** Reads the topic id of a log; empty if the metadata file does not exist. */
     static Optional<Uuid> topicIdOf(Path directory) throws IOException {
         Path path = directory.resolve(METADATA);
         if (!Files.exists(path)) {
@@ -62,7 +62,7 @@ final class PartitionDirectory {
         }
     }
 
-    /** Gives a log that is to be removed its new name, different for every topic of the same name. */
+    /** Renames the directory of a deleted log. The new name is unique even among topics with the same name. */
     static Path renameDeleted(Path directory, Uuid topicId, long nowMs) throws IOException {
         String seed = directory.getFileName() + " " + topicId + " " + nowMs;
         String id = UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8))
@@ -78,7 +78,7 @@ final class PartitionDirectory {
         return DELETED.matcher(directory.getFileName().toString()).matches();
     }
 
-    /** Removes a deleted log with all its files. */
+    /** Removes the directory of a deleted log and all its files. */
     static void remove(Path directory) throws IOException {
         List<Path> files;
         try (Stream<Path> tree = Files.walk(directory)) {

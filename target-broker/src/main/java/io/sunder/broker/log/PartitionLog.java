@@ -24,16 +24,17 @@ import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
- * The log of one partition on one broker.
+ * The on-disk log of one partition.
  *
- * <p>Offsets: records lie in [{@link #startOffset}, {@link #endOffset}); all before {@link #recoveryPoint} is fsynced.
- * The log knows no high watermark: whoever reads or deletes says how far it may go.
+ * <p>Offsets: the log holds the records in [{@link #startOffset}, {@link #endOffset}), and all records below
+ * {@link #recoveryPoint} are fsynced. The log does not track the high watermark; reads and deletions take it as a
+ * parameter.
  *
- * <p>Threads: any number may read while one appends; appends, truncations and deletions exclude one another. A thread
- * that is interrupted while it is in here closes the file it uses, so don't.
+ * <p>Threads: any number of threads can read while one appends. Appends, truncations and deletions are mutually
+ * exclusive. Do not interrupt a thread that is using the log, because that closes the file channel.
  *
- * <p>Errors: an I/O error fails the whole log directory; this call and all later ones on any of its logs throw {@link
- * KafkaStorageException}.
+ * <p>Errors: an I/O error fails the entire log directory. The failed call and all later calls on any of its logs throw
+ * {@link KafkaStorageException}.
  */
 public final class PartitionLog implements ReplicaLog {
     private final TopicPartition topicPartition;
@@ -46,16 +47,17 @@ public final class PartitionLog implements ReplicaLog {
     private final LeaderEpochs epochs;
     private final ProducerStates producers;
     private final LogCleaner cleaner;
-    private final Object recovering = new Object();
+    private final Object recoveryPointLock = new Object();
     private long truncations;
     private volatile LogConfig config;
     private volatile long recoveryPoint;
     private volatile long lastFlushMs;
 
     /**
-     * Opens the files.
+     * Loads the log.
      *
-     * @param checkpoint writes recovery points and start offsets of all logs of the directory; it takes no log's monitor
+     * @param checkpoint writes the recovery points and start offsets of all logs in the directory; takes no log's
+     *     monitor
      */
     PartitionLog(
             TopicPartition topicPartition,
@@ -80,17 +82,17 @@ public final class PartitionLog implements ReplicaLog {
         this.recoveryPoint = loaded.recoveryPoint();
     }
 
-    /** The partition. */
+    /** Returns the partition. */
     public TopicPartition topicPartition() {
         return topicPartition;
     }
 
-    /** The id of the partition's topic. */
+    /** Returns the topic id. */
     public Uuid topicId() {
         return topicId;
     }
 
-    /** The directory of the log's files. */
+    /** Returns the directory of the log's files. */
     public Path directory() {
         return directory;
     }
@@ -115,76 +117,76 @@ public final class PartitionLog implements ReplicaLog {
         return epochs;
     }
 
-    /** All records before this offset survive a crash of the machine. */
+    /** Returns the offset below which all records survive a machine crash. */
     public long recoveryPoint() {
         return recoveryPoint;
     }
 
-    /** Size of the records on disk, in bytes. */
+    /** Returns the size of the records on disk, in bytes. */
     public long sizeInBytes() {
         return segments.sizeInBytes();
     }
 
-    /** The settings in force. */
+    /** Returns the current settings. */
     public LogConfig config() {
         return config;
     }
 
-    /** Changes the settings; they hold from the next append on. Defects stay as the log was opened with. */
+    /** Changes the settings from the next append onwards. The planted defects do not change. */
     public synchronized void reconfigure(LogConfig changed) {
         config = changed.withBehaviour(config.behaviour());
     }
 
     /**
-     * Appends the batch of a producer. Offsets, leader epoch and, with {@code LogAppendTime}, the timestamp are written
-     * into the given buffer. Sequences of idempotent producers are checked; a batch that is one of the producer's last
-     * ones is not appended again.
+     * Appends a producer's batch, writing the offsets, the leader epoch and (with {@code LogAppendTime}) the timestamp
+     * into the given buffer. Validates the sequences of idempotent producers, and does not append a retry of a recent
+     * batch.
      *
-     * @param sent exactly one batch of magic 2; its bytes are changed
-     * @throws org.apache.kafka.common.errors.ApiException in all cases of {@link BatchValidation#fromProducer} and {@link
-     *     ProducerStates#check}: the error that the producer gets
+     * @param sent exactly one batch with magic 2; its bytes are modified
+     * @throws org.apache.kafka.common.errors.ApiException the error for the producer, if
+     *     {@link BatchValidation#fromProducer} or {@link ProducerStates#check} fails
      * @throws org.apache.kafka.common.InvalidRecordException if the batch is malformed
      */
     @Override
     public synchronized Appended appendAsLeader(LogSlice sent, int leaderEpoch) {
         return guarded("append to", () -> {
-            MemoryRecords records = fromItsBeginning(sent);
+            MemoryRecords records = rebased(sent);
             long nowMs = clock.getAsLong();
-            boolean ofCoordinator = ((KafkaBatches) sent).ofCoordinator();
-            MutableRecordBatch batch = BatchValidation.fromProducer(records, ofCoordinator, config, nowMs);
-            Optional<ProducerBatch> earlier = ofCoordinator ? Optional.empty() : producers.duplicateOf(batch);
+            boolean fromCoordinator = ((KafkaBatches) sent).fromCoordinator();
+            MutableRecordBatch batch = BatchValidation.fromProducer(records, fromCoordinator, config, nowMs);
+            Optional<ProducerBatch> earlier = fromCoordinator ? Optional.empty() : producers.duplicateOf(batch);
             if (earlier.isPresent()) {
                 ProducerBatch first = earlier.get();
-                return new Appended(first.firstOffset(), first.lastOffset(), timeGiven(first.timestampMs()), true);
+                return new Appended(first.firstOffset(), first.lastOffset(), logAppendTime(first.timestampMs()), true);
             }
-            producers.check(batch, ofCoordinator);
+            producers.check(batch, fromCoordinator);
             BatchValidation.checkEpoch(leaderEpoch, epochs.latest().orElse(-1), config.behaviour());
-            BatchValidation.stamp(batch, endOffset(), leaderEpoch, config, nowMs);
+            BatchValidation.assignOffsets(batch, endOffset(), leaderEpoch, config, nowMs);
             append(records.slice(0, batch.sizeInBytes()), List.of(batch));
-            return new Appended(batch.baseOffset(), batch.lastOffset(), timeGiven(nowMs), false);
+            return new Appended(batch.baseOffset(), batch.lastOffset(), logAppendTime(nowMs), false);
         });
     }
 
-    /** The same bytes, at position 0 of a buffer: slices of records count from the buffer's beginning. */
-    private static MemoryRecords fromItsBeginning(LogSlice batches) {
+    /** Returns the batches at position 0 of a buffer, because record slices are relative to the start of the buffer. */
+    private static MemoryRecords rebased(LogSlice batches) {
         return MemoryRecords.readableRecords(
                 ((KafkaBatches) batches).inMemory().buffer().slice());
     }
 
-    private long timeGiven(long timestampMs) {
+    private long logAppendTime(long timestampMs) {
         return config.timestampType() == TimestampType.LOG_APPEND_TIME ? timestampMs : RecordBatch.NO_TIMESTAMP;
     }
 
     /**
-     * Appends batches fetched from the leader as they are. A last batch that is cut off is left out. Offsets must not go
-     * back (gaps are legal), nor leader epochs; nothing is appended if one batch is wrong.
+     * Appends batches from the leader unchanged, ignoring a partial last batch. Offsets and leader epochs must not
+     * decrease, but offsets may have gaps. Nothing is appended if any batch is invalid.
      *
-     * @throws org.apache.kafka.common.errors.CorruptRecordException if a CRC is wrong
+     * @throws org.apache.kafka.common.errors.CorruptRecordException if a CRC does not match
      */
     @Override
     public synchronized void appendAsFollower(LogSlice fetched) {
         run("append to", () -> {
-            MemoryRecords records = fromItsBeginning(fetched);
+            MemoryRecords records = rebased(fetched);
             List<MutableRecordBatch> batches =
                     BatchValidation.fromLeader(records, endOffset(), epochs.latest(), config.behaviour());
             int bytes = batches.stream().mapToInt(RecordBatch::sizeInBytes).sum();
@@ -205,7 +207,7 @@ public final class PartitionLog implements ReplicaLog {
         long timestampMs =
                 batches.stream().mapToLong(RecordBatch::maxTimestamp).max().orElse(-1);
         if (segments.active()
-                .mustRoll(config, records.sizeInBytes(), timestampMs, last.lastOffset(), clock.getAsLong())) {
+                .shouldRoll(config, records.sizeInBytes(), timestampMs, last.lastOffset(), clock.getAsLong())) {
             roll(Math.max(endOffset(), batches.get(0).baseOffset()));
         }
         for (MutableRecordBatch batch : batches) {
@@ -226,26 +228,25 @@ public final class PartitionLog implements ReplicaLog {
     }
 
     /**
-     * Reads whole batches from the one on that holds the offset; only the last one may be cut off by the size limit.
+     * Reads batches, starting with the one that contains the offset. The size limit can cut off the last batch.
      *
-     * @param fromOffset between start and end offset
-     * @param maxBytes size limit
-     * @param upperBound records at or behind this offset are not read: the high watermark for consumers, {@link
-     *     #endOffset} for followers
-     * @param atLeastOneBatch whether the first batch is read even if it is larger than the limit
-     * @throws org.apache.kafka.common.errors.OffsetOutOfRangeException if the offset is before the start or behind the end
+     * @param fromOffset an offset between the log start offset and the log end offset
+     * @param maxBytes the size limit
+     * @param upperBound the exclusive upper bound: the high watermark for consumers, {@link #endOffset} for followers
+     * @param atLeastOneBatch whether to return the first batch even if it exceeds the size limit
+     * @throws org.apache.kafka.common.errors.OffsetOutOfRangeException if the offset is outside the log
      */
     @Override
     public KafkaBatches read(long fromOffset, int maxBytes, long upperBound, boolean atLeastOneBatch) {
         return guarded("read from", () -> segments.read(fromOffset, maxBytes, upperBound, atLeastOneBatch));
     }
 
-    /** The first record with at least this timestamp, if there is one; it may lie above the high watermark. */
+    /** Returns the first record with a timestamp at or after the given one. It may be above the high watermark. */
     public Optional<TimestampAndOffset> offsetForTimestamp(long timestampMs) {
         return guarded("search", () -> segments.find(timestampMs));
     }
 
-    /** The first record with the largest timestamp of the log, if any has one. */
+    /** Returns the first record with the log's largest timestamp, if any record has a timestamp. */
     public Optional<TimestampAndOffset> offsetOfLargestTimestamp() {
         long largestMs = segments.all().stream()
                 .mapToLong(Segment::largestTimestampMs)
@@ -260,8 +261,8 @@ public final class PartitionLog implements ReplicaLog {
     }
 
     /**
-     * Removes all batches that hold the offset or follow it, with their index entries, epochs and producer state.
-     * Batches are not split: the log may end before the offset.
+     * Removes the batch that contains the offset and all later ones, with their index entries, epochs and producer
+     * state. Batches are not split, so the log may end before the offset.
      */
     @Override
     public synchronized void truncateTo(long offset) {
@@ -269,7 +270,7 @@ public final class PartitionLog implements ReplicaLog {
             if (offset >= endOffset()) {
                 epochs.truncateFromEnd(offset);
             } else if (offset < segments.firstBaseOffset()) {
-                startAnewAt(offset);
+                resetTo(offset);
             } else {
                 lowerRecoveryPoint(offset, Math.min(startOffset(), offset));
                 segments.change(() -> {
@@ -279,7 +280,7 @@ public final class PartitionLog implements ReplicaLog {
                     segments.endAt(Math.min(offset, last.endOffset()));
                 });
                 segments.startAt(Math.min(startOffset(), endOffset()));
-                synchronized (recovering) {
+                synchronized (recoveryPointLock) {
                     recoveryPoint = Math.min(recoveryPoint, endOffset());
                 }
                 epochs.truncateFromEnd(endOffset());
@@ -289,35 +290,37 @@ public final class PartitionLog implements ReplicaLog {
         });
     }
 
-    /** Written before anything is cut: what will be appended at these offsets is not on disk yet. */
+    /**
+     * Checkpoints before truncating, because the records that will be appended at these offsets are not yet on disk.
+     */
     private void lowerRecoveryPoint(long offset, long newStartOffset) throws IOException {
         cleaner.truncatedTo(offset);
-        synchronized (recovering) {
+        synchronized (recoveryPointLock) {
             truncations++;
             recoveryPoint = Math.min(recoveryPoint, offset);
         }
         segments.startAt(newStartOffset);
-        checkpoint.make();
+        checkpoint.run();
     }
 
     private long deletionMs() {
         return clock.getAsLong() + config.fileDeleteDelayMs();
     }
 
-    /** Removes everything; the log goes on, empty, at an offset. A follower does so when the leader's log begins later. */
+    /** Removes all records and restarts the log at an offset. A follower does this if the leader's log starts later. */
     @Override
     public synchronized void truncateFullyAndStartAt(long offset) {
-        run("truncate", () -> startAnewAt(offset));
+        run("truncate", () -> resetTo(offset));
     }
 
-    private void startAnewAt(long offset) throws IOException {
+    private void resetTo(long offset) throws IOException {
         lowerRecoveryPoint(offset, offset);
         segments.change(() -> {
             segments.remove(List.copyOf(segments.all()), deletionMs());
             segments.add(Segment.create(directory, offset, clock.getAsLong()));
             segments.endAt(offset);
         });
-        synchronized (recovering) {
+        synchronized (recoveryPointLock) {
             recoveryPoint = offset;
         }
         epochs.clear();
@@ -325,7 +328,7 @@ public final class PartitionLog implements ReplicaLog {
         LogFiles.syncDirectory(directory);
     }
 
-    /** Moves the log start forward, never beyond the high watermark. Segments wholly before it are deleted. */
+    /** Advances the log start offset, but not beyond the high watermark, and deletes the segments below it. */
     @Override
     public synchronized void advanceStartOffset(long offset, long highWatermark) {
         long to = Math.min(offset, Math.min(highWatermark, endOffset()));
@@ -336,25 +339,25 @@ public final class PartitionLog implements ReplicaLog {
 
     private void deleteBefore(long offset) throws IOException {
         segments.startAt(offset);
-        checkpoint.make();
+        checkpoint.run();
         segments.change(() -> segments.remove(segments.before(offset), deletionMs()));
         epochs.truncateFromStart(offset);
         producers.deleteSnapshotsBefore(segments.firstBaseOffset());
         if (config.behaviour().has(Defect.KAFKA_7190)) {
-            producers.forgetBefore(offset);
+            producers.removeBefore(offset);
         }
     }
 
     /**
-     * Deletes the oldest segments as {@code retention.ms} and {@code retention.bytes} say, never behind the high
-     * watermark. The active segment is rolled first if it has to go, too.
+     * Deletes the oldest segments according to {@code retention.ms} and {@code retention.bytes}, but none above the
+     * high watermark. Rolls first if the active segment must be deleted too.
      *
      * @return the number of segments deleted
      */
     public synchronized int enforceRetention(long highWatermark) {
         return guarded("delete from", () -> {
             long bound = config.behaviour().has(Defect.KAFKA_5634) ? endOffset() : highWatermark;
-            int count = segments.obsolete(config, bound, clock.getAsLong());
+            int count = segments.countDeletable(config, bound, clock.getAsLong());
             if (count > 0 && count == segments.all().size()) {
                 roll(endOffset());
             }
@@ -366,26 +369,28 @@ public final class PartitionLog implements ReplicaLog {
         });
     }
 
-    /** Forces all records to disk. Appends go on meanwhile; they are not covered. */
+    /** Flushes all records to disk. Concurrent appends are allowed, but are not covered. */
     public void flush() {
         run("flush", this::flushFiles);
     }
 
-    /** Needs no monitor: a truncation that comes between makes it void. */
+    /** Flushes without holding the monitor. If a truncation intervenes, the recovery point is not advanced. */
     private void flushFiles() throws IOException {
         long seenTruncations;
-        synchronized (recovering) {
+        synchronized (recoveryPointLock) {
             seenTruncations = truncations;
         }
         long flushed = segments.flush(recoveryPoint);
-        synchronized (recovering) {
+        synchronized (recoveryPointLock) {
             if (truncations == seenTruncations) {
                 recoveryPoint = Math.max(recoveryPoint, flushed);
             }
         }
     }
 
-    /** Does what is due: flushes as {@code flush.ms} says and after a roll, removes files, forgets old producers. */
+    /**
+     * Runs periodic maintenance: flushes after {@code flush.ms} or a roll, removes deleted files, expires producers.
+     */
     void housekeep() {
         long nowMs = clock.getAsLong();
         boolean due = recoveryPoint < endOffset() && nowMs - lastFlushMs >= config.flushMs();
@@ -401,12 +406,12 @@ public final class PartitionLog implements ReplicaLog {
         }
     }
 
-    /** The idempotent producers that the log knows, by id. */
+    /** Returns the state of all idempotent producers, by producer id. */
     public synchronized Map<Long, ProducerState> producers() {
         return producers.all();
     }
 
-    /** What the log knows of a producer, which may be nothing. */
+    /** Returns the state of a producer; see {@link ProducerState#isUnknown}. */
     public synchronized ProducerState producer(long id) {
         return producers.stateOf(id);
     }
@@ -416,7 +421,7 @@ public final class PartitionLog implements ReplicaLog {
         return Math.max(startOffset(), producers.transactions().lastStableOffset(highWatermark));
     }
 
-    /** The aborted transactions that reach into what was read from an offset on. */
+    /** Returns the aborted transactions that overlap the batches read from an offset. */
     public synchronized List<AbortedRange> abortedIn(KafkaBatches read, long fromOffset) {
         if (!producers.transactions().hasAbortedFrom(fromOffset)) {
             return List.of();
@@ -430,15 +435,18 @@ public final class PartitionLog implements ReplicaLog {
         return producers.transactions().aborted(from, to);
     }
 
-    /** Compacts the sealed segments before the last stable offset, if that is due; only flushed ones, or a power loss could take a
-     * key's new value after its old one. Appends go on meanwhile. One thread at a time. */
+    /**
+     * Compacts the sealed segments below the last stable offset, if compaction is due. Only flushed segments are
+     * compacted; otherwise a power loss could lose a key's new value after the old one was removed. Appends can run
+     * concurrently, but only one thread may compact at a time.
+     */
     public void compact(long lastStableOffset) {
         if (config.cleanup().compacts()) {
             run("compact", () -> cleaner.clean(this, Math.min(lastStableOffset, recoveryPoint), clock.getAsLong()));
         }
     }
 
-    /** Flushes, writes producer state and epochs, and closes; the files need no recovery. */
+    /** Flushes the log, writes producer state and epochs, and closes the files, so that no recovery is needed. */
     synchronized void close() {
         if (!segments.closed()) {
             run("close", () -> {
@@ -451,24 +459,24 @@ public final class PartitionLog implements ReplicaLog {
         }
     }
 
-    /** Closes without flushing or writing anything, as a crash does. */
+    /** Closes the files without flushing or writing anything, as in a crash. */
     synchronized void abandon() throws IOException {
         if (!segments.closed()) {
             segments.closeFiles();
         }
     }
 
-    private void run(String what, Segments.Change change) {
-        guarded(what, () -> {
-            change.make();
+    private void run(String action, Segments.Change change) {
+        guarded(action, () -> {
+            change.run();
             return topicPartition;
         });
     }
 
-    private <T> T guarded(String what, DirectoryFailure.FileWork<T> work) {
+    private <T> T guarded(String action, DirectoryFailure.FileOperation<T> operation) {
         if (segments.closed()) {
             throw new KafkaStorageException("the log of " + topicPartition + " is closed");
         }
-        return failure.guard(what + " the log of " + topicPartition, work);
+        return failure.guard(action + " the log of " + topicPartition, operation);
     }
 }

@@ -16,17 +16,18 @@ import java.util.zip.CRC32C;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
- * Reads and writes {@code .snapshot} files: version 1, CRC-32C of what follows it, and entries of a producer, its epoch and a
- * batch. The offset in the name is the first one that the snapshot does not cover.
+ * Reads and writes {@code .snapshot} files: version 1, a CRC-32C of the rest, and entries that each hold a producer id,
+ * its epoch and one batch. The file name is the first offset that the snapshot does not cover.
  *
- * <p>Kafka writes only a producer's last batch, so after a restart it takes the retry of an earlier one for out of order, and the
- * producer writes it again (KAFKA-12207). Here each remembered batch has an entry, the oldest first.
+ * <p>Kafka writes only the last batch of each producer. After a restart it therefore rejects the retry of an earlier
+ * batch as out of order, and the producer writes that batch again (KAFKA-12207). This class writes an entry for every
+ * retained batch, oldest first.
  */
 final class ProducerSnapshot {
 
     private static final short VERSION = 1;
     private static final int HEADER_BYTES = 10;
-    private static final int CHECKED_FROM = 6;
+    private static final int CRC_START_POSITION = 6;
     private static final int ENTRY_BYTES = 46;
     private static final ProducerBatch NO_BATCH =
             new ProducerBatch(RecordBatch.NO_SEQUENCE, RecordBatch.NO_SEQUENCE, -1, 0, RecordBatch.NO_TIMESTAMP);
@@ -59,7 +60,7 @@ final class ProducerSnapshot {
                 .putLong(producer.transactionStart());
     }
 
-    /** Throws if version, checksum or length are wrong. */
+    /** Reads a snapshot. Throws if its version, checksum or length is invalid. */
     static List<ProducerState> read(Path path) throws IOException {
         byte[] content = Files.readAllBytes(path);
         ByteBuffer bytes = ByteBuffer.wrap(content);
@@ -78,11 +79,11 @@ final class ProducerSnapshot {
             }
             return List.copyOf(producers.values());
         } catch (BufferUnderflowException e) {
-            throw new IOException("corrupt snapshot " + path + ": " + content.length + " bytes are too few", e);
+            throw new IOException("corrupt snapshot " + path + ": " + content.length + " bytes is too short", e);
         }
     }
 
-    /** A producer as of its next entry. */
+    /** Reads the next entry and returns the updated state of its producer. */
     private static ProducerState get(ByteBuffer bytes, Map<Long, ProducerState> before) {
         long producerId = bytes.getLong();
         short epoch = bytes.getShort();
@@ -108,7 +109,7 @@ final class ProducerSnapshot {
 
     private static long checksum(byte[] content) {
         CRC32C crc = new CRC32C();
-        crc.update(content, CHECKED_FROM, Math.max(0, content.length - CHECKED_FROM));
+        crc.update(content, CRC_START_POSITION, Math.max(0, content.length - CRC_START_POSITION));
         return crc.getValue();
     }
 }

@@ -21,9 +21,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The idempotent producers of one log with their transactions, and their snapshots on disk. Not safe for use by several threads at once.
- */
+/** The state of a log's idempotent producers and their transactions, with snapshots on disk. Not thread-safe. */
 public final class ProducerStates {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProducerStates.class);
@@ -33,8 +31,8 @@ public final class ProducerStates {
     private final TransactionIndex transactions;
     private final Map<Long, ProducerState> producers = new HashMap<>();
 
-    /** Whether a producer may have written here and be unknown all the same. */
-    private boolean hasForgotten;
+    /** Whether state may have been lost or expired, so that an unknown producer may have written to this log. */
+    private boolean stateMayBeLost;
 
     ProducerStates(Path directory, Behaviour behaviour) {
         this.directory = directory;
@@ -58,7 +56,7 @@ public final class ProducerStates {
         return producers.getOrDefault(producerId, ProducerState.unknown(producerId));
     }
 
-    /** The batch as stored before, if it is one of the last of its producer. */
+    /** Returns the original batch if the given one is a retry of one of the producer's retained batches. */
     Optional<ProducerBatch> duplicateOf(RecordBatch batch) {
         return batch.hasProducerId() && !behaviour.has(Defect.RP_3039)
                 ? stateOf(batch).duplicateOf(batch)
@@ -66,16 +64,16 @@ public final class ProducerStates {
     }
 
     /**
-     * Checks a producer's batch. A producer that the log does not know must begin with sequence 0: else its
-     * second batch could overtake a first one that was refused (KAFKA-15591). Where producers were forgotten, any will do (KIP-360).
-     * A known one must go on where it stopped, or begin a new epoch with sequence 0.
+     * Validates a producer's batch. An unknown producer must start with sequence 0; otherwise its second batch could
+     * overtake a rejected first one (KAFKA-15591). If producer state may have been lost, any sequence is accepted
+     * (KIP-360). A known producer must continue its sequence, or start a new epoch with sequence 0.
      *
-     * @throws InvalidProducerEpochException if a newer epoch of the producer has written
-     * @throws OutOfOrderSequenceException if the sequence is not the next one; a coordinator's batches have none
-     * @throws TransactionCoordinatorFencedException if it is a marker, and a later coordinator has written one
-     * @throws InvalidTxnStateException if it is not transactional, and its producer has a transaction open
+     * @throws InvalidProducerEpochException if the producer has written with a newer epoch
+     * @throws OutOfOrderSequenceException if the sequence is not the next one; not checked for a coordinator's batches
+     * @throws TransactionCoordinatorFencedException if the batch is a marker and a newer coordinator has written one
+     * @throws InvalidTxnStateException if the batch is not transactional and its producer has an open transaction
      */
-    void check(RecordBatch batch, boolean ofCoordinator) {
+    void check(RecordBatch batch, boolean fromCoordinator) {
         if (!batch.hasProducerId()) {
             return;
         }
@@ -86,22 +84,22 @@ public final class ProducerStates {
         }
         if (batch.isControlBatch() && marker(batch).coordinatorEpoch() < state.coordinatorEpoch()) {
             throw new TransactionCoordinatorFencedException(
-                    "the coordinator of epoch " + state.coordinatorEpoch() + " has taken over");
+                    "fenced by the coordinator with epoch " + state.coordinatorEpoch());
         }
         if (state.inTransaction() && !batch.isTransactional()) {
-            throw new InvalidTxnStateException("producer " + batch.producerId() + " has a transaction open");
+            throw new InvalidTxnStateException("producer " + batch.producerId() + " has an open transaction");
         }
         boolean inOrder = batch.producerEpoch() == state.epoch()
                 ? state.isNext(batch.baseSequence())
-                : (state.isUnknown() && hasForgotten) || batch.baseSequence() == 0;
-        if (!inOrder && !ofCoordinator) {
+                : (state.isUnknown() && stateMayBeLost) || batch.baseSequence() == 0;
+        if (!inOrder && !fromCoordinator) {
             throw new OutOfOrderSequenceException("producer " + batch.producerId() + " with epoch "
                     + batch.producerEpoch() + ": sequence " + batch.baseSequence() + " follows " + state.lastSequence()
                     + " of epoch " + state.epoch());
         }
     }
 
-    /** Takes an appended batch into account. */
+    /** Updates the state with an appended batch. */
     void update(RecordBatch batch) {
         if (!batch.hasProducerId()) {
             return;
@@ -124,34 +122,34 @@ public final class ProducerStates {
         return EndTransactionMarker.deserialize(batch.iterator().next());
     }
 
-    /** Forgets all, in memory and on disk. */
+    /** Removes all state, in memory and on disk. */
     void clear() throws IOException {
-        hasForgotten = true;
+        stateMayBeLost = true;
         producers.clear();
         deleteSnapshotsAfter(-1);
         transactions.load(0);
     }
 
     void expire(long nowMs, long expirationMs) {
-        hasForgotten |=
+        stateMayBeLost |=
                 producers.values().removeIf(p -> !p.inTransaction() && nowMs - p.lastTimestampMs() >= expirationMs);
     }
 
-    /** Only the defect KAFKA-7190 does this. */
-    void forgetBefore(long startOffset) {
-        hasForgotten |= producers.values().removeIf(p -> !p.inTransaction() && p.lastOffset() < startOffset);
+    /** Removes producers whose last batch is below the log start offset. Used only by the defect KAFKA-7190. */
+    void removeBefore(long startOffset) {
+        stateMayBeLost |= producers.values().removeIf(p -> !p.inTransaction() && p.lastOffset() < startOffset);
     }
 
-    /** Writes the state up to the log end, durable when the call returns. */
+    /** Durably writes a snapshot of the state at the log end offset. */
     void snapshot(Segments.End end) throws IOException {
         transactions.write(end.segment().baseOffset());
         ProducerSnapshot.write(LogFiles.file(directory, end.offset(), LogFiles.SNAPSHOT), producers.values());
     }
 
-    /** Begins again with the newest readable snapshot that fits the log, and replays the batches behind it. */
+    /** Rebuilds the state from the newest readable snapshot within the log, then replays the later batches. */
     void restore(Segments segments, long nowMs, long expirationMs) throws IOException {
         long end = segments.end().offset();
-        hasForgotten |= segments.firstBaseOffset() > 0;
+        stateMayBeLost |= segments.firstBaseOffset() > 0;
         long from = load(segments.firstBaseOffset(), end, nowMs, expirationMs);
         transactions.load(from);
         producers.values().stream()
@@ -165,18 +163,18 @@ public final class ProducerStates {
         }
     }
 
-    /** Returns the offset from which on the log must be replayed; corrupt snapshots are removed. */
+    /** Loads the newest snapshot and returns the offset to replay from. Deletes corrupt snapshots. */
     private long load(long firstOffset, long endOffset, long nowMs, long expirationMs) throws IOException {
         producers.clear();
-        NavigableSet<Long> fitting =
+        NavigableSet<Long> candidates =
                 LogFiles.offsets(directory, LogFiles.SNAPSHOT).subSet(firstOffset, true, endOffset, true);
-        for (long offset : fitting.descendingSet()) {
+        for (long offset : candidates.descendingSet()) {
             Optional<List<ProducerState>> read = read(LogFiles.file(directory, offset, LogFiles.SNAPSHOT));
             if (read.isPresent()) {
                 read.get().stream()
                         .filter(p -> p.inTransaction() || nowMs - p.lastTimestampMs() < expirationMs)
                         .forEach(p -> producers.put(p.producerId(), p));
-                hasForgotten |= producers.size() < read.get().size();
+                stateMayBeLost |= producers.size() < read.get().size();
                 return offset;
             }
             delete(offset);
@@ -211,15 +209,15 @@ public final class ProducerStates {
     }
 
     /**
-     * An idempotent producer as a log knows it: its epoch and its last batches, oldest first.
+     * The state of an idempotent producer in one log.
      *
-     * @param producerId the producer's id
-     * @param epoch the producer's epoch, -1 if the log knows none
-     * @param batches the last batches of this epoch
-     * @param coordinatorEpoch the epoch of the last transaction marker's coordinator, -1 without one
-     * @param lastTimestampMs largest timestamp of its last batch
-     * @param transactionStart first offset of the transaction that it has open, -1 without one
-     * @param lastMarker offset of its last marker, -1 if none was seen since the last snapshot was read
+     * @param producerId the producer id
+     * @param epoch the producer epoch; -1 if unknown
+     * @param batches the most recent batches of this epoch, oldest first
+     * @param coordinatorEpoch the coordinator epoch of the last transaction marker; -1 if there is none
+     * @param lastTimestampMs the largest timestamp of the last batch
+     * @param transactionStart the first offset of the open transaction; -1 if there is none
+     * @param lastMarker the offset of the last marker; -1 if there was none since the snapshot was loaded
      */
     public record ProducerState(
             long producerId,
@@ -231,11 +229,12 @@ public final class ProducerStates {
             long lastMarker) {
 
         /**
-         * Five requests may be in flight on a connection, and after elections a producer has one to each former leader. Kafka remembers
-         * five batches; it takes an older retry for a gap, and all are written again (KAFKA-9199). These are enough for five replicas.
-         * A retry can be older still if a later batch was acknowledged, but then the producer writes nothing anew.
+         * Number of batches retained for deduplication. A connection can have five requests in flight, and after
+         * elections a producer has a connection to each former leader. Kafka retains five batches and treats an older
+         * retry as a sequence gap, so that the batches are written again (KAFKA-9199). 25 is enough for five replicas.
+         * A retry can be even older if a later batch was acknowledged, but the producer then does not rewrite it.
          */
-        static final int REMEMBERED_BATCHES = 25;
+        static final int NUM_BATCHES_TO_RETAIN = 25;
 
         public ProducerState {
             batches = List.copyOf(batches);
@@ -264,7 +263,7 @@ public final class ProducerStates {
             return batches.isEmpty() ? -1 : batches.get(batches.size() - 1).lastOffset();
         }
 
-        /** The same batch, if it was stored before. */
+        /** Returns the retained batch with the same epoch and sequences, if there is one. */
         Optional<ProducerBatch> duplicateOf(RecordBatch batch) {
             if (batch.producerEpoch() != epoch) {
                 return Optional.empty();
@@ -274,13 +273,15 @@ public final class ProducerStates {
                     .findFirst();
         }
 
-        /** Whether the sequence is the next one; sequences begin again at 0 behind the largest int. */
+        /** Returns whether a sequence is the next one. Sequences wrap around to 0 after {@code Integer.MAX_VALUE}. */
         boolean isNext(int sequence) {
             int last = lastSequence();
             return sequence == last + 1L || (sequence == 0 && last == Integer.MAX_VALUE);
         }
 
-        /** The state behind a batch. A new epoch forgets the batches of the old one; control batches have no sequence. */
+        /**
+         * Returns the state after a batch. A new epoch clears the retained batches. Control batches have no sequence.
+         */
         ProducerState after(RecordBatch batch) {
             List<ProducerBatch> next = new ArrayList<>(batch.producerEpoch() == epoch ? batches : List.of());
             if (batch.isControlBatch()) {
@@ -299,7 +300,7 @@ public final class ProducerStates {
                     batch.lastOffset(),
                     (int) (batch.lastOffset() - batch.baseOffset()),
                     batch.maxTimestamp()));
-            if (next.size() > REMEMBERED_BATCHES) {
+            if (next.size() > NUM_BATCHES_TO_RETAIN) {
                 next.remove(0);
             }
             long start = batch.isTransactional() && !inTransaction() ? batch.baseOffset() : transactionStart;
@@ -309,13 +310,13 @@ public final class ProducerStates {
     }
 
     /**
-     * What the log remembers of one batch of an idempotent producer.
+     * The retained metadata of an idempotent producer's batch.
      *
-     * @param firstSequence sequence of its first record
-     * @param lastSequence sequence of its last record
-     * @param lastOffset offset of its last record
-     * @param offsetDelta last offset minus first offset
-     * @param timestampMs largest timestamp in it
+     * @param firstSequence the sequence of the first record
+     * @param lastSequence the sequence of the last record
+     * @param lastOffset the offset of the last record
+     * @param offsetDelta the last offset minus the first offset
+     * @param timestampMs the largest timestamp in the batch
      */
     public record ProducerBatch(
             int firstSequence, int lastSequence, long lastOffset, int offsetDelta, long timestampMs) {

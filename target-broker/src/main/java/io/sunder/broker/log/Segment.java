@@ -11,8 +11,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
- * A part of a log: the records from a base offset on in one file, with an offset and a time index beside it. One writer at
- * a time; readers at any time, except while it is truncated.
+ * A log segment: a file of records from a base offset, with an offset index and a time index. It supports one writer at
+ * a time, and concurrent readers except during truncation.
  */
 final class Segment {
     private final Path directory;
@@ -22,7 +22,7 @@ final class Segment {
     private final SegmentIndex offsets;
     private final SegmentIndex times;
     private int bytesSinceIndexEntry;
-    /** As the time index will have it: the timestamp, and the last offset of the batch that brought it. */
+    /** The largest timestamp and the last offset of its batch, in the form of a time index entry. */
     private volatile SegmentIndex.Entry largestTimestamp;
 
     private volatile long firstTimestampMs;
@@ -39,21 +39,21 @@ final class Segment {
         this.firstTimestampMs = firstTimestampIn(records);
     }
 
-    /** Opens or creates the files. Indexes that are missing come back empty: rebuild them. */
+    /** Opens or creates the files. Missing indexes are created empty, and the caller must rebuild them. */
     static Segment open(Path directory, long baseOffset, long nowMs) throws IOException {
         return new Segment(directory, baseOffset, nowMs);
     }
 
-    /** A new segment; index files that a crash may have left under its name go first. */
+    /** Creates a segment, first deleting any index files with its name that a crash left behind. */
     static Segment create(Path directory, long baseOffset, long nowMs) throws IOException {
         deleteIndexes(directory, baseOffset);
         return open(directory, baseOffset, nowMs);
     }
 
-    /** Whether both index files exist and fit the records; if not, remove them before opening. */
-    static boolean indexesAreSound(Path directory, long baseOffset) throws IOException {
-        return SegmentIndex.isSound(Kind.OFFSETS, directory, baseOffset)
-                && SegmentIndex.isSound(Kind.TIMES, directory, baseOffset);
+    /** Returns whether both indexes exist and are consistent with the records. If not, delete them before opening. */
+    static boolean indexesAreValid(Path directory, long baseOffset) throws IOException {
+        return SegmentIndex.isValid(Kind.OFFSETS, directory, baseOffset)
+                && SegmentIndex.isValid(Kind.TIMES, directory, baseOffset);
     }
 
     static void deleteIndexes(Path directory, long baseOffset) throws IOException {
@@ -81,8 +81,8 @@ final class Segment {
         return largestTimestamp.key();
     }
 
-    /** Whether the next batch must go to a new segment. */
-    boolean mustRoll(LogConfig config, int batchBytes, long batchTimestampMs, long lastOffset, long nowMs) {
+    /** Returns whether the next batch must be written to a new segment. */
+    boolean shouldRoll(LogConfig config, int batchBytes, long batchTimestampMs, long lastOffset, long nowMs) {
         if (sizeInBytes() == 0) {
             return !fits(lastOffset);
         }
@@ -99,7 +99,7 @@ final class Segment {
         return offset - baseOffset >= 0 && offset - baseOffset <= Integer.MAX_VALUE;
     }
 
-    /** Appends whole batches in one write, then their index entries. */
+    /** Appends complete batches in one write, then updates the indexes. */
     void append(MemoryRecords batches, int indexIntervalBytes) throws IOException {
         int position = records.sizeInBytes();
         records.append(batches);
@@ -109,12 +109,12 @@ final class Segment {
         }
     }
 
-    /** Notes a batch, and now and then in the indexes; after {@link #clearIndexes} this builds them anew. */
+    /** Tracks a batch and adds index entries at the index interval. Also rebuilds them after {@link #clearIndexes}. */
     void index(RecordBatch batch, int position, int indexIntervalBytes) throws IOException {
         if (firstTimestampMs < 0) {
             firstTimestampMs = batch.maxTimestamp();
         }
-        noteTimestamp(batch);
+        updateLargestTimestamp(batch);
         if (bytesSinceIndexEntry > indexIntervalBytes) {
             offsets.append(batch.lastOffset(), position);
             seal();
@@ -123,13 +123,13 @@ final class Segment {
         bytesSinceIndexEntry += batch.sizeInBytes();
     }
 
-    private void noteTimestamp(RecordBatch batch) {
+    private void updateLargestTimestamp(RecordBatch batch) {
         if (batch.maxTimestamp() > largestTimestamp.key()) {
             largestTimestamp = new SegmentIndex.Entry(batch.maxTimestamp(), batch.lastOffset());
         }
     }
 
-    /** Where the first batch lies that holds the offset or follows it; the end of the file if there is none. */
+    /** Returns the position of the first batch that contains or follows the offset; the file size if there is none. */
     int positionOf(long offset) throws IOException {
         FileRecords.LogOffsetPosition found = records.searchForOffsetFromPosition(offset, indexedPosition(offset));
         return found == null ? records.sizeInBytes() : found.position;
@@ -139,7 +139,7 @@ final class Segment {
         return (int) offsets.lookup(offset).value();
     }
 
-    /** The size of the batch at a position, which must be the beginning of one. */
+    /** Returns the size of the batch that starts at a position. */
     int batchSizeAt(int position) {
         for (RecordBatch batch : records.batchesFrom(position)) {
             return batch.sizeInBytes();
@@ -147,14 +147,14 @@ final class Segment {
         return 0;
     }
 
-    /** The first record at or behind an offset with at least this timestamp. */
+    /** Returns the first record at or after an offset whose timestamp is at least the given one. */
     Optional<TimestampAndOffset> find(long timestampMs, long fromOffset) throws IOException {
         long offset = Math.max(fromOffset, times.lookup(timestampMs).value());
         return Optional.ofNullable(
                 records.searchForTimestamp(timestampMs, indexedPosition(offset), fromOffset, Integer.MAX_VALUE));
     }
 
-    /** The offset behind the last batch; the base offset if there is none. */
+    /** Returns the offset after the last batch, or the base offset if the segment is empty. */
     long endOffset() throws IOException {
         long end = baseOffset;
         for (RecordBatch batch : records.batchesFrom(indexedPosition(Long.MAX_VALUE))) {
@@ -163,7 +163,7 @@ final class Segment {
         return end;
     }
 
-    /** Cuts the file before the first batch that holds the offset or follows it; whole batches stay or go. */
+    /** Truncates the file before the first batch that contains or follows the offset. */
     void truncateTo(long offset) throws IOException {
         int position = positionOf(offset);
         offsets.truncateTo(offset);
@@ -172,14 +172,14 @@ final class Segment {
         restoreTimestamps();
     }
 
-    /** Reads what the indexes do not tell: the timestamps behind the last index entry. */
+    /** Restores the timestamps by scanning the batches after the last index entry. */
     void restoreTimestamps() throws IOException {
         firstTimestampMs = firstTimestampIn(records);
         largestTimestamp = times.last();
         bytesSinceIndexEntry = 0;
         for (RecordBatch batch : records.batchesFrom(indexedPosition(Long.MAX_VALUE))) {
             bytesSinceIndexEntry += batch.sizeInBytes();
-            noteTimestamp(batch);
+            updateLargestTimestamp(batch);
         }
     }
 
@@ -198,7 +198,7 @@ final class Segment {
         bytesSinceIndexEntry = 0;
     }
 
-    /** The largest timestamp gets its entry; called, too, when no more records come. */
+    /** Adds the largest timestamp to the time index. Also called when the segment becomes inactive. */
     void seal() throws IOException {
         SegmentIndex.Entry largest = largestTimestamp;
         times.append(largest.key(), largest.value());
@@ -210,14 +210,14 @@ final class Segment {
         times.force();
     }
 
-    /** Closes without a flush: what a crash or a removal leaves. */
+    /** Closes the files without flushing, for a simulated crash or a deletion. */
     void closeFiles() throws IOException {
         offsets.close();
         times.close();
         records.channel().close();
     }
 
-    /** Closes and removes the files, durably. */
+    /** Closes and durably deletes the files. */
     void delete() throws IOException {
         closeFiles();
         deleteIndexes(directory, baseOffset);

@@ -12,15 +12,15 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
- * An index beside a segment, in one of Kafka's two formats. {@code .index} holds for some batches the last offset and the
- * position, {@code .timeindex} the largest timestamp so far and the last offset of the batch that brought it; offsets are
- * written relative to the segment's first one. Both columns grow.
+ * A segment index in one of Kafka's two formats. An {@code .index} entry holds the last offset and position of a batch.
+ * A {@code .timeindex} entry holds the largest timestamp so far and the last offset of its batch. Offsets are relative
+ * to the base offset, and both columns increase.
  *
- * <p>The file is never longer than its entries, so a reader needs no length from elsewhere. Entries are read one by one: a
- * lookup costs about log2(entries) small reads, answered by the page cache. One writer; readers at any time.
+ * <p>The file is not preallocated, so its size gives the number of entries. A lookup costs about log2(entries) small
+ * reads from the page cache. Supports one writer and concurrent readers.
  */
 final class SegmentIndex implements Closeable {
-    /** Which index it is. */
+    /** The index type. */
     enum Kind {
         OFFSETS(LogFiles.OFFSET_INDEX, 8),
         TIMES(LogFiles.TIME_INDEX, 12);
@@ -34,7 +34,7 @@ final class SegmentIndex implements Closeable {
         }
     }
 
-    /** What is looked up, an offset or a timestamp, and what is found: a position or an offset. */
+    /** An index entry: an offset and its position, or a timestamp and its offset. */
     record Entry(long key, long value) {}
 
     private final Kind kind;
@@ -60,8 +60,8 @@ final class SegmentIndex implements Closeable {
                 FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
     }
 
-    /** Whether there is an index that does not contradict itself or its segment; if not, it must be built anew. */
-    static boolean isSound(Kind kind, Path directory, long baseOffset) throws IOException {
+    /** Returns whether the index exists and passes a sanity check. If not, it must be rebuilt. */
+    static boolean isValid(Kind kind, Path directory, long baseOffset) throws IOException {
         Path path = LogFiles.file(directory, baseOffset, kind.suffix);
         if (!Files.exists(path) || Files.size(path) % kind.entryBytes != 0) {
             return false;
@@ -75,17 +75,17 @@ final class SegmentIndex implements Closeable {
         }
     }
 
-    /** Whether the file would be longer than the limit with one more entry; the last entry is kept for sealing. */
+    /** Returns whether the index has reached the size limit. One entry is reserved for sealing the segment. */
     boolean isFull(int limitBytes) {
         return (entries + 2L) * kind.entryBytes > Math.max(limitBytes, 2L * kind.entryBytes);
     }
 
-    /** The last entry; before any, the segment's beginning: position 0, or no timestamp at the base offset. */
+    /** Returns the last entry. An empty index returns position 0, or no timestamp, at the base offset. */
     Entry last() {
         return last;
     }
 
-    /** Appends an entry, unless it does not grow. */
+    /** Appends an entry, unless its key is not larger or its value is smaller than that of the last entry. */
     void append(long key, long value) throws IOException {
         if (key <= last.key() || value < last.value()) {
             return;
@@ -106,13 +106,13 @@ final class SegmentIndex implements Closeable {
         last = new Entry(key, value);
     }
 
-    /** The last entry with at most this key; the segment's beginning if there is none. */
+    /** Returns the last entry whose key is at most the given one, or the start of the segment if there is none. */
     Entry lookup(long key) throws IOException {
         Entry latest = last;
         return key >= latest.key() ? latest : entryBefore(countWhile(entry -> entry.key() <= key));
     }
 
-    /** Removes the entries at or behind an offset. */
+    /** Removes the entries at or after an offset. */
     void truncateTo(long offset) throws IOException {
         int kept = countWhile(entry -> offsetOf(entry) < offset);
         if (kept < entries) {
@@ -122,7 +122,10 @@ final class SegmentIndex implements Closeable {
         last = entryBefore(kept);
     }
 
-    /** The number of leading entries for which the condition holds; it must hold for a prefix only. */
+    /**
+     * Counts the leading entries that satisfy the condition, by binary search. The condition must hold for a prefix
+     * only.
+     */
     private int countWhile(Predicate<Entry> condition) throws IOException {
         int low = 0;
         int high = entries;

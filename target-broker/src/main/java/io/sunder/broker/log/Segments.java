@@ -19,35 +19,35 @@ import org.apache.kafka.common.record.internal.FileRecords.TimestampAndOffset;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
- * The segments of a log by base offset, and where the log starts and ends. One writer at a time, which the caller sees to. Reads
- * and flushes may run beside it, but not beside {@link #change}.
+ * The segments of a log by base offset, with the log start and end offsets. The caller must ensure a single writer.
+ * Reads and flushes can run concurrently with the writer, except during {@link #change}.
  *
- * <p>A removed segment's files are renamed at once and stay open, because somebody may be reading them; {@link #deleteDue}
+ * <p>The files of a removed segment are renamed immediately but stay open for concurrent readers. {@link #deleteDue}
  * closes and deletes them later.
  */
 final class Segments {
     private static final List<String> SUFFIXES = List.of(LogFiles.LOG, LogFiles.OFFSET_INDEX, LogFiles.TIME_INDEX);
 
-    /** The log end, with the segment that is written to and its size then; published as one. */
+    /** The log end offset with the active segment and its size, published atomically. */
     record End(long offset, Segment segment, int position) {}
 
     private record Removed(Segment segment, long dueMs) {}
 
-    /** A change of the segments, or of their files. */
+    /** An operation that modifies the segments or their files. */
     @FunctionalInterface
     interface Change {
-        void make() throws IOException;
+        void run() throws IOException;
     }
 
     private final Path directory;
     private final ConcurrentNavigableMap<Long, Segment> byBase = new ConcurrentSkipListMap<>();
     private final Queue<Removed> removed = new ArrayDeque<>();
-    private final ReentrantReadWriteLock structure = new ReentrantReadWriteLock();
+    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
     private volatile long startOffset;
     private volatile End end;
     private volatile boolean closed;
 
-    /** @param found at least one */
+    /** {@code found} must contain at least one segment. */
     Segments(Path directory, Collection<Segment> found, long startOffset, long endOffset) {
         this.directory = directory;
         this.startOffset = startOffset;
@@ -67,7 +67,7 @@ final class Segments {
         return end;
     }
 
-    /** The log ends at an offset, in the last segment as it is now. */
+    /** Publishes the log end offset together with the current size of the active segment. */
     void endAt(long offset) {
         Segment active = active();
         end = new End(offset, active, active.sizeInBytes());
@@ -85,18 +85,18 @@ final class Segments {
         return byBase.firstKey();
     }
 
-    /** From the segment that may hold the offset on. */
+    /** Returns the segment that may contain the offset, and all later ones. */
     Collection<Segment> from(long offset) {
         Long floor = byBase.floorKey(offset);
         return (floor == null ? byBase : byBase.tailMap(floor, true)).values();
     }
 
-    /** The segments that begin behind an offset. */
+    /** Returns the segments whose base offset is above the given offset. */
     List<Segment> after(long offset) {
         return List.copyOf(byBase.tailMap(offset, false).values());
     }
 
-    /** The segments that end at an offset or before; never the last one. */
+    /** Returns the segments that end at or before an offset, never including the active segment. */
     List<Segment> before(long offset) {
         return byBase.values().stream()
                 .takeWhile(segment ->
@@ -104,7 +104,7 @@ final class Segments {
                 .toList();
     }
 
-    /** The first offset behind a segment's, as the next segment tells; none for the last. */
+    /** Returns the base offset of the next segment; empty for the active segment. */
     private Optional<Long> nextBase(Segment segment) {
         return Optional.ofNullable(byBase.higherKey(segment.baseOffset()));
     }
@@ -113,36 +113,36 @@ final class Segments {
         return byBase.values().stream().mapToLong(Segment::sizeInBytes).sum();
     }
 
-    /** Appends whole batches to the last segment; readers see them once all is done. */
+    /** Appends complete batches to the active segment. They become visible to readers when the append has finished. */
     void append(MemoryRecords batches, long nextOffset, int indexIntervalBytes) throws IOException {
         active().append(batches, indexIntervalBytes);
         endAt(nextOffset);
     }
 
-    /** Makes a change that nobody may read or flush beside. */
+    /** Runs an operation under the write lock, which excludes reads and flushes. */
     void change(Change change) throws IOException {
-        structure.writeLock().lock();
+        lock.writeLock().lock();
         try {
-            change.make();
+            change.run();
         } finally {
-            structure.writeLock().unlock();
+            lock.writeLock().unlock();
         }
     }
 
-    /** Does work beside which no segment is cut, removed or closed. */
-    <T> T shared(DirectoryFailure.FileWork<T> work) throws IOException {
-        structure.readLock().lock();
+    /** Runs an operation under the read lock, so that no segment is truncated, removed or closed meanwhile. */
+    <T> T shared(DirectoryFailure.FileOperation<T> operation) throws IOException {
+        lock.readLock().lock();
         try {
             if (closed) {
                 throw new KafkaStorageException("the log in " + directory + " is closed");
             }
-            return work.run();
+            return operation.run();
         } finally {
-            structure.readLock().unlock();
+            lock.readLock().unlock();
         }
     }
 
-    /** Seals the last segment and begins the next one; an empty one makes way. */
+    /** Seals the active segment and creates the next one. An empty active segment is removed. */
     void roll(long baseOffset, long nowMs) throws IOException {
         Segment active = active();
         active.seal();
@@ -161,8 +161,9 @@ final class Segments {
     }
 
     /**
-     * Puts a file in the place of a sealed segment's. The indexes go first, so that a crash leaves the old records or the new,
-     * and never an index that doesn't fit them. An empty segment goes, but for the first, which tells where the log starts.
+     * Replaces the file of a sealed segment. The indexes are deleted first, so a crash leaves the old or the new
+     * records but never a mismatched index. An empty segment is removed, except for the first, which marks the log
+     * start.
      */
     synchronized void replace(Segment old, Path records, LogConfig config, long nowMs) throws IOException {
         long base = old.baseOffset();
@@ -212,16 +213,19 @@ final class Segments {
         });
     }
 
-    /** Up to where a segment may be read; not the file's size, which grows before the end offset does. */
+    /**
+     * Returns the read limit within a segment. The file size cannot be used, because it grows before the end offset.
+     */
     private int positionOf(long bound, Segment segment, End seen) throws IOException {
         if (segment == seen.segment() && bound == seen.offset()) {
             return seen.position();
         }
-        boolean whole = nextBase(segment).filter(next -> next <= bound).isPresent();
-        return whole ? segment.sizeInBytes() : segment.positionOf(bound);
+        boolean entirelyBelowBound =
+                nextBase(segment).filter(next -> next <= bound).isPresent();
+        return entirelyBelowBound ? segment.sizeInBytes() : segment.positionOf(bound);
     }
 
-    /** The first record from the log start on with at least this timestamp. */
+    /** Returns the first record from the log start offset whose timestamp is at least the given one. */
     Optional<TimestampAndOffset> find(long timestampMs) throws IOException {
         return shared(() -> {
             for (Segment segment : all()) {
@@ -236,7 +240,7 @@ final class Segments {
         });
     }
 
-    /** Forces the segments from an offset on to disk; returns the log end that is covered. */
+    /** Flushes the segments from an offset onwards, and returns the log end offset that the flush covers. */
     long flush(long fromOffset) throws IOException {
         return shared(() -> {
             End flushed = end;
@@ -248,10 +252,10 @@ final class Segments {
     }
 
     /**
-     * The number of segments, from the oldest on, that may go: each is expired, or the log is still at least {@code
-     * retention.bytes} long without it, and ends at or before the bound.
+     * Counts the oldest segments that can be deleted. Each must end at or before the bound, and must either be expired
+     * or leave at least {@code retention.bytes} in the log.
      */
-    int obsolete(LogConfig config, long bound, long nowMs) {
+    int countDeletable(LogConfig config, long bound, long nowMs) {
         if (!config.cleanup().deletes()) {
             return 0;
         }
@@ -260,9 +264,9 @@ final class Segments {
         for (Segment segment : all()) {
             boolean active = segment == active();
             long next = nextBase(segment).orElse(end.offset());
-            boolean tooMany = !active && excess >= segment.sizeInBytes() && excess > 0;
+            boolean sizeBreached = !active && excess >= segment.sizeInBytes() && excess > 0;
             boolean idle = active && segment.sizeInBytes() == 0;
-            if (idle || next > bound || !(tooMany || isExpired(segment, config, nowMs))) {
+            if (idle || next > bound || !(sizeBreached || isExpired(segment, config, nowMs))) {
                 break;
             }
             excess -= segment.sizeInBytes();
@@ -301,7 +305,8 @@ final class Segments {
             Segment segment = removed.remove().segment();
             segment.closeFiles();
             for (String suffix : SUFFIXES) {
-                // May be gone: a later segment with the same base offset was removed, too, and took the name.
+                // The file may not exist if a later segment with the same base offset was also removed and reused the
+                // name.
                 Files.deleteIfExists(renamed(LogFiles.file(directory, segment.baseOffset(), suffix)));
             }
         }
@@ -311,7 +316,7 @@ final class Segments {
         return closed;
     }
 
-    /** Closes without writing anything, once nobody reads or flushes any more; later uses are refused. */
+    /** Waits for running reads and flushes, then closes the files without writing. Later operations fail. */
     void closeFiles() throws IOException {
         change(() -> {
             closed = true;

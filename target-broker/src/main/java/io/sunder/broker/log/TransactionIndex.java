@@ -14,26 +14,26 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The transactions of one log as readers need them: where the first one begins that is not decided, and which were aborted.
- * A segment's aborted ones are written to its {@code .txnindex}, in Kafka's format, with each snapshot of the producers; later
- * ones are found again when the log is replayed. Not safe for use by several threads at once.
+ * Tracks the transactions of a log for readers: the first undecided offset and the aborted ranges. With each producer
+ * snapshot, a segment's aborted transactions are written to its {@code .txnindex} in Kafka's format. Later ones are
+ * recovered by replaying the log. Not thread-safe.
  */
 public final class TransactionIndex {
     private static final short VERSION = 0;
     private static final int ENTRY_BYTES = 34;
 
     /**
-     * A transaction that was aborted.
+     * An aborted transaction.
      *
-     * @param lastOffset of its marker
-     * @param stableOffset all transactions that began before this offset had ended by then
+     * @param lastOffset the offset of the abort marker
+     * @param stableOffset all transactions that started below this offset had ended when the marker was written
      */
     public record AbortedRange(long producerId, long firstOffset, long lastOffset, long stableOffset) {}
 
     private final Path directory;
     private final NavigableSet<Long> open = new TreeSet<>();
 
-    /** First offsets by the offsets of markers that are not known to be below the high watermark. */
+    /** Maps the offset of each marker that may be above the high watermark to its transaction's first offset. */
     private final NavigableMap<Long, Long> unreplicated = new TreeMap<>();
 
     private final NavigableMap<Long, AbortedRange> aborted = new TreeMap<>();
@@ -65,7 +65,7 @@ public final class TransactionIndex {
         return unreplicated.isEmpty() ? stable : Math.min(stable, Collections.min(unreplicated.values()));
     }
 
-    /** Those that reach into the offsets from one on and before another. */
+    /** Returns the aborted transactions that overlap the offset range [from, to). */
     List<AbortedRange> aborted(long from, long to) {
         List<AbortedRange> found = new ArrayList<>();
         for (AbortedRange range : aborted.tailMap(from, true).values()) {
@@ -83,7 +83,7 @@ public final class TransactionIndex {
         return aborted.ceilingKey(offset) != null;
     }
 
-    /** Writes the file of the last segment. */
+    /** Writes the index file of the active segment. */
     void write(long baseOffset) throws IOException {
         Collection<AbortedRange> ranges = aborted.tailMap(baseOffset, true).values();
         if (ranges.isEmpty()) {
@@ -99,7 +99,7 @@ public final class TransactionIndex {
         LogFiles.replace(file(baseOffset), bytes.array());
     }
 
-    /** Begins again with what was aborted before an offset. Files of segments that are gone go, too. */
+    /** Reloads the transactions that were aborted before an offset, and deletes index files without a segment. */
     void load(long before) throws IOException {
         open.clear();
         unreplicated.clear();
@@ -110,7 +110,7 @@ public final class TransactionIndex {
             while (bytes.hasRemaining()) {
                 if (bytes.remaining() < ENTRY_BYTES || bytes.getShort() != VERSION) {
                     throw new IOException(
-                            "corrupt index " + file(base) + ": without it aborted records would be shown");
+                            "corrupt index " + file(base) + ": aborted records cannot be filtered without it");
                 }
                 AbortedRange range =
                         new AbortedRange(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
@@ -121,7 +121,7 @@ public final class TransactionIndex {
         }
     }
 
-    /** Forgets what ended before an offset, and removes the files of segments that are gone. */
+    /** Removes the transactions that ended before an offset, and deletes index files without a segment. */
     void deleteBefore(long offset) throws IOException {
         aborted.headMap(offset).clear();
         for (long base : LogFiles.offsets(directory, LogFiles.TRANSACTION_INDEX)) {

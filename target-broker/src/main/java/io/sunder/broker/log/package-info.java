@@ -1,12 +1,11 @@
 /**
- * The storage of a broker: one log per partition in Kafka's own on-disk formats, so that Kafka's dump tool reads the
- * files without a complaint.
+ * Broker storage: one log per partition in Kafka's on-disk formats, readable by Kafka's dump tool.
  *
- * <p>{@link io.sunder.broker.log.LogDirectory} owns a directory with its checkpoints and opens a {@link
- * io.sunder.broker.log.PartitionLog} per partition. A log is a row of segments (records, offset index, time index), the
- * replication core's {@link io.sunder.broker.replica.LeaderEpochs} and the state of idempotent producers. After a crash everything
- * behind the recovery point is checked again, a torn tail is cut and the indexes are rebuilt. Time is always handed in; nothing here
- * starts a thread.
+ * <p>{@link io.sunder.broker.log.LogDirectory} owns a directory and its checkpoints, and opens a
+ * {@link io.sunder.broker.log.PartitionLog} per partition. A log consists of segments (records, offset index, time
+ * index), the {@link io.sunder.broker.replica.LeaderEpochs} and the state of idempotent producers. After a crash, all
+ * data above the recovery point is validated, a torn write is truncated and the indexes are rebuilt. The clock is
+ * always passed in, and this package starts no threads.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.broker.log;

@@ -14,18 +14,18 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
 
-/** The APIs that a server answers, with the versions: nothing else is advertised, and nothing else is answered. */
+/** The APIs and versions that a server supports. No others are advertised or handled. */
 public final class ApiTable {
     private final Map<ApiKeys, RequestHandler> handlers = new EnumMap<>(ApiKeys.class);
 
     private final Map<String, Short> features;
 
-    /** These, and ApiVersions. */
+    /** Creates a table of the given handlers plus ApiVersions. */
     public ApiTable(Map<ApiKeys, RequestHandler> offered) {
         this(offered, Map.of());
     }
 
-    /** The same with the levels of features, such as {@code transaction.version}, by which clients choose a protocol. */
+    /** Also advertises feature levels, such as {@code transaction.version}, which clients use to select a protocol. */
     public ApiTable(Map<ApiKeys, RequestHandler> offered, Map<String, Short> features) {
         this.features = Map.copyOf(features);
         handlers.putAll(offered);
@@ -35,7 +35,7 @@ public final class ApiTable {
                         Optional.of(apiVersions((ApiVersionsRequest) call.request()))));
     }
 
-    /** The handler of an API in a version, if it is answered. */
+    /** Returns the handler of an API version, if it is supported. */
     Optional<RequestHandler> handler(ApiKeys api, short version) {
         return Optional.ofNullable(handlers.get(api))
                 .filter(handler -> version >= oldestVersion(api, handler) && version <= api.latestVersion());
@@ -45,7 +45,7 @@ public final class ApiTable {
         return (short) Math.max(api.oldestVersion(), handler.oldestVersion());
     }
 
-    /** Tells which APIs this server answers. A version that it doesn't know is answered in version 0, as clients expect. */
+    /** Handles ApiVersions. As clients expect, an unsupported request version gets a version 0 response. */
     private AbstractResponse apiVersions(ApiVersionsRequest request) {
         ApiVersionsResponseData data = new ApiVersionsResponseData();
         if (!request.hasUnsupportedRequestVersion() && request.isValid()) {

@@ -18,68 +18,68 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 
-/** The broker's state machine and the thread that owns it. What it gives out may be touched on that thread alone. */
+/** The broker's state machine and the core thread that owns it. Use the returned objects only on that thread. */
 public final class BrokerCore {
     private final CoreThread thread;
     private final BrokerNode node;
     private Map<Uuid, String> names = Map.of();
-    private long namesAsOf = -1;
+    private long namesOffset = -1;
 
-    /** Over a broker that belongs to the thread. */
+    /** Wraps a broker that is owned by the given thread. */
     public BrokerCore(CoreThread thread, BrokerNode node) {
         this.thread = thread;
         this.node = node;
     }
 
-    /** Runs a step on the thread; it completes the answer, now or later. */
-    public <T> CompletionStage<T> begin(Consumer<CompletableFuture<T>> step) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    /** Runs a task on the core thread. The task completes the future, immediately or later. */
+    public <T> CompletionStage<T> submit(Consumer<CompletableFuture<T>> task) {
+        CompletableFuture<T> future = new CompletableFuture<>();
         thread.execute(() -> {
             try {
-                step.accept(answer);
+                task.accept(future);
             } catch (RuntimeException e) {
-                answer.completeExceptionally(e);
+                future.completeExceptionally(e);
             }
         });
-        return answer;
+        return future;
     }
 
-    /** Makes a response on the thread, at once. */
+    /** Builds a response on the core thread. */
     public CompletionStage<Optional<AbstractResponse>> respond(Supplier<AbstractResponse> response) {
-        return thread.ask(() -> Optional.of(response.get()));
+        return thread.submit(() -> Optional.of(response.get()));
     }
 
-    /** Its replicas. */
+    /** Returns the replicas hosted by this broker. */
     public Replicas replicas() {
         return node.replicas();
     }
 
-    /** The metadata as the broker knows them; to be read only. */
+    /** Returns this broker's view of the metadata. Callers must not modify it. */
     public MetadataImage image() {
         return node.image();
     }
 
-    /** The broker itself. */
+    /** Returns the broker's state machine. */
     public BrokerNode node() {
         return node;
     }
 
-    /** The thread that owns it. */
+    /** Returns the core thread. */
     public CoreThread thread() {
         return thread;
     }
 
-    /** The replica of a partition, if it leads. */
-    public Optional<Partition> led(TopicPartition id) {
-        return replicas().partition(id).filter(Partition::leads);
+    /** Returns the local replica of a partition if it is the leader. */
+    public Optional<Partition> leaderPartition(TopicPartition id) {
+        return replicas().partition(id).filter(Partition::isLeader);
     }
 
-    /** What somebody is told who takes this broker for the leader of a partition, and is wrong. */
-    public Errors whyNotLed(TopicPartition id) {
+    /** Returns the error for a request to a partition that this broker does not lead. */
+    public Errors notLeaderError(TopicPartition id) {
         return image().partition(id).isPresent() ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
-    /** The partition of a coordinators' topic to which a group or a transactional id belongs; empty if there is no such topic. */
+    /** Returns the internal topic partition for a group id or transactional id; empty if the topic does not exist. */
     public Optional<PartitionRegistration> partitionOf(String topic, String key) {
         int partitions = image().partitions(topic).size();
         return partitions == 0
@@ -87,18 +87,18 @@ public final class BrokerCore {
                 : image().partition(new TopicPartition(topic, CoordinatorLog.partitionOf(key, partitions)));
     }
 
-    /** The name of a topic; "" if there is none of this id. */
+    /** Returns the name of the topic with the given id, or "" if there is none. */
     public String nameOf(Uuid id) {
-        if (namesAsOf != image().endOffset()) {
+        if (namesOffset != image().endOffset()) {
             Map<Uuid, String> now = new HashMap<>();
             image().topics().forEach((name, topic) -> now.put(topic, name));
             names = now;
-            namesAsOf = image().endOffset();
+            namesOffset = image().endOffset();
         }
         return names.getOrDefault(id, "");
     }
 
-    /** A topic's name from what a request says of it: its name, or its id. */
+    /** Resolves the name of a topic that a request identifies by name or by id. */
     public Optional<String> nameOf(String name, Uuid id) {
         String found = name == null || name.isEmpty() ? nameOf(id) : name;
         return found.isEmpty() ? Optional.empty() : Optional.of(found);

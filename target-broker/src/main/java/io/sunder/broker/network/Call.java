@@ -12,18 +12,18 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /**
- * A request as it came in.
+ * A received request and its context.
  *
- * @param header its API, version, correlation id and client id
+ * @param header the API key, version, correlation id and client id
  * @param request the parsed request
- * @param address where it came from
- * @param listener the name of the listener that it came in by
+ * @param address the client's address
+ * @param listener the name of the listener that received the request
  */
 public record Call(RequestHeader header, AbstractRequest request, InetAddress address, String listener) {
     /**
-     * A request from its bytes, without the size before them.
+     * Parses a request from a frame without its size prefix.
      *
-     * @throws org.apache.kafka.common.errors.InvalidRequestException if they are none, or of an unknown API
+     * @throws org.apache.kafka.common.errors.InvalidRequestException if the frame is malformed or the API is unknown
      * @throws org.apache.kafka.common.errors.UnsupportedVersionException if the API has no such version
      */
     public static Call parse(ByteBuffer frame, InetAddress from, String listener) {
@@ -32,7 +32,7 @@ public record Call(RequestHeader header, AbstractRequest request, InetAddress ad
         return new Call(header, context.parseRequest(frame).request, from, listener);
     }
 
-    /** The bytes of a response to this call with its header, without the size before them. */
+    /** Serializes a response to this request, with its header but without the size prefix. */
     public ByteBuffer serialized(AbstractResponse response) {
         return context(header, address, listener).buildResponseEnvelopePayload(response);
     }

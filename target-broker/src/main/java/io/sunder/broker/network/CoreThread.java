@@ -13,45 +13,45 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread that owns a state machine. Tasks run in the order in which they were handed in. Whoever hands in one
- * wakes the thread only if it sleeps, so a busy thread takes its tasks in runs without being woken for each.
+ * The single thread that owns a state machine. Tasks run in submission order. Submitting a task wakes the thread only
+ * if it is parked, so a busy thread processes tasks in batches without a wakeup for each.
  */
 public final class CoreThread implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CoreThread.class);
-    private static final int RUN = 256;
+    private static final int MAX_BATCH_SIZE = 256;
 
-    /** What the state machine does between the tasks. */
+    /** The work that the state machine does between tasks. */
     public interface Machine {
-        /** After each run of tasks, before the thread sleeps. */
-        void afterRun();
+        /** Called after each batch of tasks, before the thread parks. */
+        void afterBatch();
 
-        /** Lets time pass. */
+        /** Runs time-based work. */
         void tick();
 
-        /** Nanoseconds until {@link #tick} is wanted again, asked after each tick. */
+        /** Returns the nanoseconds until the next {@link #tick}. Called after each tick. */
         long nanosToNextTick();
     }
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Machine machine;
-    private final Consumer<Throwable> fatal;
+    private final Consumer<Throwable> onFatalError;
     private final Thread thread;
     private volatile boolean asleep;
     private volatile boolean stopped;
 
     /**
-     * Not started yet.
+     * Creates the thread without starting it.
      *
-     * @param fatal hears of an exception that left the machine in an unknown state; the thread ends then
+     * @param onFatalError called with an exception that left the state machine in an unknown state; the thread then exits
      */
-    public CoreThread(String name, Machine machine, Consumer<Throwable> fatal) {
+    public CoreThread(String name, Machine machine, Consumer<Throwable> onFatalError) {
         this.machine = machine;
-        this.fatal = fatal;
+        this.onFatalError = onFatalError;
         this.thread = new Thread(this::run, name);
         this.thread.setDaemon(true);
     }
 
-    /** Begins to work. */
+    /** Starts the thread. */
     public void start() {
         thread.start();
     }
@@ -64,45 +64,45 @@ public final class CoreThread implements Executor, AutoCloseable {
         }
     }
 
-    /** Asks something on the thread. */
-    public <T> CompletionStage<T> ask(Supplier<T> question) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    /** Computes a value on the thread. */
+    public <T> CompletionStage<T> submit(Supplier<T> supplier) {
+        CompletableFuture<T> future = new CompletableFuture<>();
         execute(() -> {
             try {
-                answer.complete(question.get());
+                future.complete(supplier.get());
             } catch (RuntimeException e) {
-                answer.completeExceptionally(e);
+                future.completeExceptionally(e);
             }
         });
-        return answer;
+        return future;
     }
 
     private void run() {
         try {
             long nextTick = System.nanoTime();
             while (!stopped) {
-                for (int i = 0; i < RUN; i++) {
+                for (int i = 0; i < MAX_BATCH_SIZE; i++) {
                     Runnable task = tasks.poll();
                     if (task == null) {
                         break;
                     }
                     runOne(task);
                 }
-                machine.afterRun();
+                machine.afterBatch();
                 if (System.nanoTime() - nextTick >= 0) {
                     machine.tick();
-                    machine.afterRun();
+                    machine.afterBatch();
                     nextTick = System.nanoTime() + Math.max(0, machine.nanosToNextTick());
                 }
                 sleepUntil(nextTick);
             }
         } catch (RuntimeException | Error e) {
-            LOG.error("{} ends", thread.getName(), e);
-            fatal.accept(e);
+            LOG.error("{} is exiting after a fatal error", thread.getName(), e);
+            onFatalError.accept(e);
         }
     }
 
-    /** A task that fails has told its asker; the machine goes on with the next one. */
+    /** Runs a task and logs any failure. A task reports errors to its own caller, so the thread can continue. */
     private void runOne(Runnable task) {
         try {
             task.run();
@@ -113,14 +113,14 @@ public final class CoreThread implements Executor, AutoCloseable {
 
     private void sleepUntil(long nanoTime) {
         asleep = true;
-        long left = nanoTime - System.nanoTime();
-        if (tasks.isEmpty() && left > 0 && !stopped) {
-            LockSupport.parkNanos(left);
+        long remainingNanos = nanoTime - System.nanoTime();
+        if (tasks.isEmpty() && remainingNanos > 0 && !stopped) {
+            LockSupport.parkNanos(remainingNanos);
         }
         asleep = false;
     }
 
-    /** Ends it after the task that it is at; later tasks are never run. */
+    /** Stops the thread after its current batch of tasks. Later tasks are never run. */
     @Override
     public void close() {
         stopped = true;

@@ -12,10 +12,7 @@ import java.util.List;
 import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.network.TransferableChannel;
 
-/**
- * Takes what one of Kafka's {@link Send}s writes and hands it to Netty: buffers as they are, parts of files as regions that
- * the kernel sends without a copy in this process.
- */
+/** Passes the output of a Kafka {@link Send} to Netty: buffers unchanged, and file ranges as zero-copy file regions. */
 final class FrameCollector implements TransferableChannel {
     private final List<Object> parts = new ArrayList<>();
     private final List<ByteBuffer> buffers = new ArrayList<>();
@@ -23,16 +20,16 @@ final class FrameCollector implements TransferableChannel {
     private FrameCollector() {}
 
     /**
-     * Writes a frame to a channel, without flushing it. The channel is closed if a part can't be written.
+     * Writes a frame to a channel without flushing. Closes the channel if a part cannot be written.
      *
-     * @throws IOException if a file that it is to be sent from is gone or was cut
+     * @throws IOException if a source file was deleted or truncated
      */
     static void write(Send send, Channel channel) throws IOException {
         FrameCollector collector = new FrameCollector();
         while (!send.completed()) {
             send.writeTo(collector);
         }
-        collector.endRun();
+        collector.flushBuffers();
         for (Object part : collector.parts) {
             channel.write(part).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
         }
@@ -64,12 +61,12 @@ final class FrameCollector implements TransferableChannel {
 
     @Override
     public long transferFrom(FileChannel file, long position, long count) {
-        endRun();
+        flushBuffers();
         parts.add(new BorrowedRegion(file, position, count));
         return count;
     }
 
-    private void endRun() {
+    private void flushBuffers() {
         if (!buffers.isEmpty()) {
             parts.add(Unpooled.wrappedBuffer(buffers.size(), buffers.toArray(ByteBuffer[]::new)));
             buffers.clear();
@@ -88,10 +85,10 @@ final class FrameCollector implements TransferableChannel {
 
     @Override
     public void close() {
-        // There is nothing to close: the parts are the channel's.
+        // Nothing to close: the channel owns the parts.
     }
 
-    /** A region of a file that belongs to a log, which stays open when the region was sent. */
+    /** A region of a log file. The file stays open after the region is sent. */
     private static final class BorrowedRegion extends DefaultFileRegion {
         BorrowedRegion(FileChannel file, long position, long count) {
             super(file, position, count);
@@ -99,7 +96,7 @@ final class FrameCollector implements TransferableChannel {
 
         @Override
         protected void deallocate() {
-            // The log closes its file.
+            // The log closes its own file.
         }
     }
 }

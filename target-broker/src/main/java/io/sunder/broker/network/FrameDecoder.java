@@ -7,8 +7,8 @@ import io.netty.handler.codec.TooLongFrameException;
 import java.nio.ByteBuffer;
 
 /**
- * Cuts the stream into frames: four bytes of size, then so many bytes. Each frame becomes a heap buffer of its own, which
- * Kafka's classes parse without copying again and the log may write into.
+ * Splits the stream into frames with a four-byte size prefix. Each frame gets its own heap buffer, which Kafka's
+ * classes parse without another copy and which the log may modify.
  */
 final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private static final int SIZE_BYTES = 4;
@@ -17,7 +17,7 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private ByteBuffer size = ByteBuffer.allocate(SIZE_BYTES);
     private ByteBuffer frame = ByteBuffer.allocate(0);
 
-    /** Refuses frames of more than {@code maxBytes} by an exception. */
+    /** Creates a decoder that throws on frames larger than {@code maxBytes}. */
     FrameDecoder(int maxBytes) {
         this.maxBytes = maxBytes;
     }
@@ -36,9 +36,9 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
                 if (!size.hasRemaining()) {
                     fill(frame, bytes);
                     if (!frame.hasRemaining()) {
-                        ByteBuffer whole = frame.flip();
+                        ByteBuffer complete = frame.flip();
                         size = ByteBuffer.allocate(SIZE_BYTES);
-                        context.fireChannelRead(whole);
+                        context.fireChannelRead(complete);
                     }
                 }
             }
@@ -55,10 +55,10 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
         target.limit(end);
     }
 
-    private int checked(int asked) {
-        if (asked < 0 || asked > maxBytes) {
-            throw new TooLongFrameException("a frame of " + asked + " bytes came; at most " + maxBytes + " are taken");
+    private int checked(int frameSize) {
+        if (frameSize < 0 || frameSize > maxBytes) {
+            throw new TooLongFrameException("received a frame of " + frameSize + " bytes; the maximum is " + maxBytes);
         }
-        return asked;
+        return frameSize;
     }
 }

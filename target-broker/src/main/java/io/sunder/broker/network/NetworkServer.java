@@ -3,6 +3,8 @@ package io.sunder.broker.network;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -21,7 +23,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.KafkaException;
 
-/** Listens for Kafka's requests. Ports are taken by {@link #bind}, connections only from {@link #accept} on. */
+/** Listens for Kafka requests. {@link #bind} binds the ports; connections are accepted only after {@link #accept}. */
 public final class NetworkServer implements AutoCloseable {
     private final EventLoopGroup loops;
     private final int maxRequestBytes;
@@ -31,9 +33,9 @@ public final class NetworkServer implements AutoCloseable {
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
     /**
-     * A server without a listener.
+     * Creates a server with no listeners.
      *
-     * @param loops the network threads; the caller ends them
+     * @param loops the network threads; the caller must shut them down
      * @param maxRequestBytes {@code socket.request.max.bytes}
      * @param maxIdleMs {@code connections.max.idle.ms}
      */
@@ -44,11 +46,11 @@ public final class NetworkServer implements AutoCloseable {
     }
 
     /**
-     * Takes a port.
+     * Binds a listener.
      *
-     * @param listener where to listen: host "" for all addresses, port 0 for any
-     * @return the port
-     * @throws KafkaException if it can't be had
+     * @param listener the address; host "" means all interfaces and port 0 means any free port
+     * @return the bound port
+     * @throws KafkaException if the address cannot be bound
      */
     public int bind(Endpoint listener) {
         ServerBootstrap bootstrap = new ServerBootstrap()
@@ -65,7 +67,7 @@ public final class NetworkServer implements AutoCloseable {
                         connections.add(channel);
                         channel.pipeline()
                                 .addLast(new IdleStateHandler(0, 0, maxIdleMs, TimeUnit.MILLISECONDS))
-                                .addLast(new IdleEnd())
+                                .addLast(new IdleConnectionCloser())
                                 .addLast(new FrameDecoder(maxRequestBytes))
                                 .addLast(new ServerConnection(table, listener.listener()));
                     }
@@ -76,7 +78,7 @@ public final class NetworkServer implements AutoCloseable {
         var bound = bootstrap.bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new KafkaException(
-                    "listener " + listener.listener() + " can't bind " + listener.host() + ":" + listener.port() + ": "
+                    "listener " + listener.listener() + " cannot bind " + listener.host() + ":" + listener.port() + ": "
                             + bound.cause().getMessage()
                             + "; free the port, or set another one in listeners",
                     bound.cause());
@@ -85,7 +87,7 @@ public final class NetworkServer implements AutoCloseable {
         return ((InetSocketAddress) bound.channel().localAddress()).getPort();
     }
 
-    /** Lets connections in, whose requests these handlers answer. */
+    /** Starts accepting connections and dispatching their requests to the given handlers. */
     public void accept(ApiTable handlers) {
         table = handlers;
         listening.forEach(channel -> channel.config().setAutoRead(true));
@@ -98,14 +100,14 @@ public final class NetworkServer implements AutoCloseable {
         connections.close().awaitUninterruptibly();
     }
 
-    /** Closes a channel whose end nobody waits for. */
+    /** Closes a channel asynchronously. */
     static void close(Channel channel) {
         ChannelFuture unused = channel.close();
     }
 
-    private static final class IdleEnd extends io.netty.channel.ChannelInboundHandlerAdapter {
+    private static final class IdleConnectionCloser extends ChannelInboundHandlerAdapter {
         @Override
-        public void userEventTriggered(io.netty.channel.ChannelHandlerContext context, Object event) {
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
             if (event instanceof IdleStateEvent) {
                 NetworkServer.close(context.channel());
             } else {

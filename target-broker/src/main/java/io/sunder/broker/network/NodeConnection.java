@@ -27,21 +27,20 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /**
- * The connection to another node for one purpose. It is made when there is something to send, with the name looked up
- * anew, and given up when a request gets no answer in time: all requests under way are lost then. Safe for use by several
- * threads.
+ * A single-purpose connection to another node. It connects on demand, resolving the host name each time. If a request
+ * times out, it disconnects and fails all in-flight requests. Thread-safe.
  */
 public final class NodeConnection implements AutoCloseable {
     private static final int MAX_RESPONSE_BYTES = 256 << 20;
 
-    private static final class Sent {
+    private static final class InFlightRequest {
         final RequestHeader header;
-        final CompletableFuture<AbstractResponse> answer;
+        final CompletableFuture<AbstractResponse> future;
         Optional<ScheduledFuture<?>> timer = Optional.empty();
 
-        Sent(RequestHeader header, CompletableFuture<AbstractResponse> answer) {
+        InFlightRequest(RequestHeader header, CompletableFuture<AbstractResponse> future) {
             this.header = header;
-            this.answer = answer;
+            this.future = future;
         }
     }
 
@@ -49,16 +48,16 @@ public final class NodeConnection implements AutoCloseable {
     private final String host;
     private final int port;
     private final String clientId;
-    private final Deque<Sent> sent = new ArrayDeque<>();
+    private final Deque<InFlightRequest> inFlight = new ArrayDeque<>();
     private Optional<ChannelFuture> connection = Optional.empty();
     private int nextCorrelationId;
     private boolean closed;
 
     /**
-     * A connection that is not made yet.
+     * Creates an instance without connecting.
      *
-     * @param host the node's name, looked up by the JVM's resolver at each connect
-     * @param clientId what requests are to be told by
+     * @param host the node's host name, resolved by the JVM on every connection attempt
+     * @param clientId the client id for request headers
      */
     public NodeConnection(EventLoopGroup loops, String host, int port, String clientId) {
         this.loop = loops.next();
@@ -67,7 +66,7 @@ public final class NodeConnection implements AutoCloseable {
         this.clientId = clientId;
     }
 
-    /** Where it leads. */
+    /** Returns the remote address as {@code HOST:PORT}. */
     public String target() {
         return host + ":" + port;
     }
@@ -75,35 +74,36 @@ public final class NodeConnection implements AutoCloseable {
     /**
      * Sends a request.
      *
-     * @param timeoutMs how long the answer may take, a connect included
-     * @return the answer; exceptionally {@link DisconnectException} or {@link TimeoutException} if none came, completed on
-     *     a network thread
+     * @param timeoutMs the maximum time to wait for the response, including connection setup
+     * @return a stage that completes on a network thread with the response, or fails with {@link DisconnectException}
+     *     or {@link TimeoutException}
      */
     public CompletionStage<AbstractResponse> send(AbstractRequest request, int timeoutMs) {
-        CompletableFuture<AbstractResponse> answer = new CompletableFuture<>();
+        CompletableFuture<AbstractResponse> future = new CompletableFuture<>();
         loop.execute(() -> {
             if (closed) {
-                answer.completeExceptionally(new DisconnectException("the connection to " + target() + " is closed"));
+                future.completeExceptionally(new DisconnectException("the connection to " + target() + " is closed"));
                 return;
             }
-            Sent one = new Sent(
-                    new RequestHeader(request.apiKey(), request.version(), clientId, nextCorrelationId++), answer);
-            one.timer = Optional.of(loop.schedule(() -> timedOut(one, timeoutMs), timeoutMs, TimeUnit.MILLISECONDS));
-            sent.add(one);
+            InFlightRequest pending = new InFlightRequest(
+                    new RequestHeader(request.apiKey(), request.version(), clientId, nextCorrelationId++), future);
+            pending.timer =
+                    Optional.of(loop.schedule(() -> timedOut(pending, timeoutMs), timeoutMs, TimeUnit.MILLISECONDS));
+            inFlight.add(pending);
             ChannelFuture connecting = connection.orElseGet(() -> connect(timeoutMs));
             if (connecting.isSuccess()) {
-                write(connecting.channel(), request, one);
+                write(connecting.channel(), request, pending);
             } else {
                 connecting.addListener(done -> {
                     if (done.isSuccess()) {
-                        write(connecting.channel(), request, one);
+                        write(connecting.channel(), request, pending);
                     } else {
-                        lost(connecting.channel(), "no connection to " + target() + ": " + done.cause());
+                        disconnect(connecting.channel(), "cannot connect to " + target() + ": " + done.cause());
                     }
                 });
             }
         });
-        return answer;
+        return future;
     }
 
     private ChannelFuture connect(int timeoutMs) {
@@ -117,7 +117,7 @@ public final class NodeConnection implements AutoCloseable {
                     protected void initChannel(SocketChannel channel) {
                         channel.pipeline()
                                 .addLast(new FrameDecoder(MAX_RESPONSE_BYTES))
-                                .addLast(new Answers());
+                                .addLast(new ResponseHandler());
                     }
                 })
                 .connect(host, port);
@@ -125,72 +125,73 @@ public final class NodeConnection implements AutoCloseable {
         return connecting;
     }
 
-    private void write(Channel channel, AbstractRequest request, Sent one) {
+    private void write(Channel channel, AbstractRequest request, InFlightRequest pending) {
         try {
-            FrameCollector.write(request.toSend(one.header), channel);
+            FrameCollector.write(request.toSend(pending.header), channel);
             channel.flush();
         } catch (IOException | RuntimeException e) {
-            lost(channel, "a request can't be sent: " + e);
+            disconnect(channel, "failed to send a request: " + e);
         }
     }
 
-    private void timedOut(Sent one, int timeoutMs) {
-        if (one.answer.isDone()) {
+    private void timedOut(InFlightRequest pending, int timeoutMs) {
+        if (pending.future.isDone()) {
             return;
         }
-        one.answer.completeExceptionally(
-                new TimeoutException("no answer from " + target() + " within " + timeoutMs + " ms"));
-        connection.ifPresent(c -> lost(c.channel(), "a request to " + target() + " timed out"));
+        pending.future.completeExceptionally(
+                new TimeoutException("no response from " + target() + " within " + timeoutMs + " ms"));
+        connection.ifPresent(c -> disconnect(c.channel(), "a request to " + target() + " timed out"));
     }
 
-    /** Gives up a connection with all that is under way; later requests make a new one. */
-    private void lost(Channel channel, String why) {
+    /** Closes a connection and fails its in-flight requests. The next request reconnects. */
+    private void disconnect(Channel channel, String reason) {
         if (connection.filter(c -> c.channel() == channel).isEmpty()) {
             return;
         }
         connection = Optional.empty();
         NetworkServer.close(channel);
-        while (!sent.isEmpty()) {
-            Sent one = sent.poll();
-            one.timer.ifPresent(timer -> timer.cancel(false));
-            one.answer.completeExceptionally(new DisconnectException(why));
+        while (!inFlight.isEmpty()) {
+            InFlightRequest pending = inFlight.poll();
+            pending.timer.ifPresent(timer -> timer.cancel(false));
+            pending.future.completeExceptionally(new DisconnectException(reason));
         }
     }
 
-    /** Closes it; what is under way is lost. */
+    /** Closes the connection and fails the in-flight requests. */
     @Override
     public void close() {
         loop.execute(() -> {
             closed = true;
-            connection.ifPresent(c -> lost(c.channel(), "the connection to " + target() + " is closed"));
+            connection.ifPresent(c -> disconnect(c.channel(), "the connection to " + target() + " is closed"));
         });
     }
 
-    private final class Answers extends SimpleChannelInboundHandler<ByteBuffer> {
+    private final class ResponseHandler extends SimpleChannelInboundHandler<ByteBuffer> {
         @Override
         protected void channelRead0(ChannelHandlerContext context, ByteBuffer frame) {
-            Sent one = sent.poll();
-            if (one == null) {
-                lost(context.channel(), "an answer came that nobody asked for");
+            InFlightRequest pending = inFlight.poll();
+            if (pending == null) {
+                disconnect(context.channel(), "received a response with no request in flight");
                 return;
             }
-            one.timer.ifPresent(timer -> timer.cancel(false));
+            pending.timer.ifPresent(timer -> timer.cancel(false));
             try {
-                one.answer.complete(AbstractResponse.parseResponse(frame, one.header));
+                pending.future.complete(AbstractResponse.parseResponse(frame, pending.header));
             } catch (RuntimeException e) {
-                one.answer.completeExceptionally(new DisconnectException("not understood: " + e.getMessage()));
+                pending.future.completeExceptionally(
+                        new DisconnectException("failed to parse the response: " + e.getMessage()));
                 throw e;
             }
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            lost(context.channel(), "the connection to " + target() + " was lost");
+            disconnect(context.channel(), "the connection to " + target() + " was lost");
         }
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            lost(context.channel(), "the connection to " + target() + " failed: " + cause);
+            disconnect(context.channel(), "the connection to " + target() + " failed: " + cause);
         }
     }
 }

@@ -5,17 +5,17 @@ import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.requests.AbstractResponse;
 
 /**
- * Answers the requests of one API.
+ * Handles the requests of one API.
  *
- * <p>The answer may come later (a long poll, a group's rebalance); the connection's later requests wait for it, as in
- * Kafka. An exceptional completion is answered with the request's own error response.
+ * <p>The response may be delayed, for example by a long poll or a group rebalance. As in Kafka, later requests on the
+ * connection wait for it. If the stage completes exceptionally, the client receives the request's error response.
  */
 @FunctionalInterface
 public interface RequestHandler {
-    /** The response, later; empty if the request has none (Produce with acks=0). */
-    CompletionStage<Optional<AbstractResponse>> answer(Call call);
+    /** Handles a request. The result is empty if the request has no response (Produce with acks=0). */
+    CompletionStage<Optional<AbstractResponse>> handle(Call call);
 
-    /** The oldest version that it answers, if not all that there are. */
+    /** Returns the oldest supported version. By default all versions are supported. */
     default short oldestVersion() {
         return 0;
     }

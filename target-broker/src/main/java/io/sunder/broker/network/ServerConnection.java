@@ -9,38 +9,38 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection. Requests are answered in the order in which they came. As in Kafka one is begun when the one before is
- * answered, except that writes of a producer are begun while earlier ones still wait for their replication: handlers keep
- * their order. All of it runs on the connection's event loop.
+ * An accepted connection. Responses are sent in request order. As in Kafka, a request is started only after the
+ * previous one has completed. The exception is consecutive requests whose handler preserves their order, such as
+ * Produce requests that wait for replication. All code runs on the connection's event loop.
  */
 final class ServerConnection extends SimpleChannelInboundHandler<ByteBuffer> {
     private static final Logger LOG = LoggerFactory.getLogger(ServerConnection.class);
-    private static final int MAX_UNDER_WAY = 16;
+    private static final int MAX_IN_FLIGHT = 16;
     private static final int MAX_WAITING = 16;
 
-    /** A request that was begun, with its answer once it has one. */
-    private static final class Begun {
+    /** A started request and, once it is done, its response. */
+    private static final class ActiveRequest {
         final Call call;
         boolean done;
         Optional<AbstractResponse> response = Optional.empty();
 
-        Begun(Call call) {
+        ActiveRequest(Call call) {
             this.call = call;
         }
     }
 
     private final ApiTable table;
     private final String listener;
-    private final Deque<Begun> underWay = new ArrayDeque<>();
+    private final Deque<ActiveRequest> inFlight = new ArrayDeque<>();
     private final Deque<Call> waiting = new ArrayDeque<>();
 
     ServerConnection(ApiTable table, String listener) {
@@ -52,74 +52,74 @@ final class ServerConnection extends SimpleChannelInboundHandler<ByteBuffer> {
     protected void channelRead0(ChannelHandlerContext context, ByteBuffer frame) {
         InetSocketAddress remote = (InetSocketAddress) context.channel().remoteAddress();
         waiting.add(Call.parse(frame, remote.getAddress(), listener));
-        beginWhatMay(context.channel());
+        startWaitingRequests(context.channel());
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        beginWhatMay(context.channel());
+        startWaitingRequests(context.channel());
         context.fireChannelWritabilityChanged();
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof IOException) {
-            LOG.debug("connection from {} lost: {}", context.channel().remoteAddress(), cause.toString());
+            LOG.debug("Connection from {} lost: {}", context.channel().remoteAddress(), cause.toString());
         } else {
-            LOG.warn("connection from {} is closed: {}", context.channel().remoteAddress(), cause.toString());
+            LOG.warn("Closing connection from {}: {}", context.channel().remoteAddress(), cause.toString());
         }
         NetworkServer.close(context.channel());
     }
 
-    private void beginWhatMay(Channel channel) {
-        while (!waiting.isEmpty() && channel.isActive() && channel.isWritable() && mayBegin(waiting.peek())) {
-            begin(channel, waiting.poll());
+    private void startWaitingRequests(Channel channel) {
+        while (!waiting.isEmpty() && channel.isActive() && channel.isWritable() && canStart(waiting.peek())) {
+            start(channel, waiting.poll());
         }
         channel.config().setAutoRead(waiting.size() < MAX_WAITING);
     }
 
-    private boolean mayBegin(Call next) {
-        if (underWay.isEmpty()) {
+    private boolean canStart(Call next) {
+        if (inFlight.isEmpty()) {
             return true;
         }
         ApiKeys api = next.header().apiKey();
         boolean orderedByItsHandler = switch (api) {
-            // A write of a transaction may wait for its coordinator before it is appended.
+            // A transactional write may wait for its coordinator before it is appended.
             case PRODUCE -> ((ProduceRequest) next.request()).transactionalId() == null;
             case ALTER_PARTITION, ADD_PARTITIONS_TO_TXN, WRITE_TXN_MARKERS -> true;
             default -> false;
         };
         return orderedByItsHandler
-                && underWay.size() < MAX_UNDER_WAY
-                && underWay.peekLast().call.header().apiKey() == api;
+                && inFlight.size() < MAX_IN_FLIGHT
+                && inFlight.peekLast().call.header().apiKey() == api;
     }
 
-    private void begin(Channel channel, Call call) {
-        Begun begun = new Begun(call);
+    private void start(Channel channel, Call call) {
+        ActiveRequest active = new ActiveRequest(call);
         Optional<RequestHandler> handler =
                 table.handler(call.header().apiKey(), call.request().version());
         if (handler.isEmpty()) {
             LOG.warn(
-                    "connection from {} is closed: it asked for {} version {}, which is not offered",
+                    "Closing connection from {}: {} version {} is not supported",
                     channel.remoteAddress(),
                     call.header().apiKey(),
                     call.header().apiVersion());
             NetworkServer.close(channel);
             return;
         }
-        underWay.add(begun);
+        inFlight.add(active);
         try {
             handler.get()
-                    .answer(call)
+                    .handle(call)
                     .whenComplete((response, failure) -> inLoop(channel, () -> {
                         if (failure == null) {
-                            finished(channel, begun, response);
+                            finished(channel, active, response);
                         } else {
-                            failed(channel, begun, failure);
+                            failed(channel, active, failure);
                         }
                     }));
         } catch (RuntimeException e) {
-            failed(channel, begun, e);
+            failed(channel, active, e);
         }
     }
 
@@ -131,33 +131,32 @@ final class ServerConnection extends SimpleChannelInboundHandler<ByteBuffer> {
         }
     }
 
-    private void failed(Channel channel, Begun begun, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    private void failed(Channel channel, ActiveRequest active, Throwable failure) {
+        Throwable cause = Errors.maybeUnwrapException(failure);
         if (!(cause instanceof ApiException)) {
-            LOG.error("{} failed", begun.call.header(), cause);
+            LOG.error("{} failed", active.call.header(), cause);
         }
-        AbstractResponse error = begun.call.request().getErrorResponse(cause);
+        AbstractResponse error = active.call.request().getErrorResponse(cause);
         if (error == null) {
-            NetworkServer.close(channel); // the only way to tell a producer that wants no answers
+            NetworkServer.close(channel); // the only way to signal an error to an acks=0 producer
         } else {
-            finished(channel, begun, Optional.of(error));
+            finished(channel, active, Optional.of(error));
         }
     }
 
-    private void finished(Channel channel, Begun begun, Optional<AbstractResponse> response) {
-        begun.done = true;
-        begun.response = response;
-        if (underWay.peek() == begun) {
-            answerWhatIsDone(channel);
-            beginWhatMay(channel);
+    private void finished(Channel channel, ActiveRequest active, Optional<AbstractResponse> response) {
+        active.done = true;
+        active.response = response;
+        if (inFlight.peek() == active) {
+            sendCompletedResponses(channel);
+            startWaitingRequests(channel);
         }
     }
 
-    private void answerWhatIsDone(Channel channel) {
+    private void sendCompletedResponses(Channel channel) {
         boolean written = false;
-        while (!underWay.isEmpty() && underWay.peek().done) {
-            Begun first = underWay.poll();
+        while (!inFlight.isEmpty() && inFlight.peek().done) {
+            ActiveRequest first = inFlight.poll();
             if (first.response.isPresent()) {
                 write(channel, first.call, first.response.get());
                 written = true;
@@ -178,7 +177,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<ByteBuffer> {
                             call.header().toResponseHeader(), call.request().version()),
                     channel);
         } catch (IOException | RuntimeException e) {
-            LOG.warn("the answer to {} can't be sent", call.header(), e);
+            LOG.warn("Failed to send the response to {}", call.header(), e);
             NetworkServer.close(channel);
         }
     }

@@ -1,6 +1,6 @@
 /**
- * Kafka's frames over TCP, on Netty: a server that hands the requests of each connection to handlers and answers them in
- * order, and connections to other nodes; and the thread that owns a state machine, to which the handlers turn.
+ * Kafka's wire protocol over TCP, on Netty: a server that dispatches requests to handlers and responds in order,
+ * connections to other nodes, and the core thread on which handlers access a state machine.
  */
 @NullMarked
 package io.sunder.broker.network;

@@ -1,6 +1,6 @@
 package io.sunder.broker.quorum;
 
-import io.sunder.broker.quorum.ControllerThread.Turn;
+import io.sunder.broker.quorum.ControllerThread.EventContext;
 import io.sunder.broker.quorum.MetadataFormat.PartitionTag;
 import io.sunder.broker.replica.BrokerState.Endpoint;
 import io.sunder.broker.replica.ControllerLink.Heartbeat;
@@ -31,15 +31,15 @@ import org.apache.kafka.common.requests.BrokerHeartbeatResponse;
 import org.apache.kafka.common.requests.BrokerRegistrationRequest;
 import org.apache.kafka.common.requests.BrokerRegistrationResponse;
 
-/** What brokers ask of the controller for themselves. */
+/** Handles the requests that brokers send to the controller on their own behalf. */
 record BrokerRequests(String clusterId) {
-    private static final int PRODUCER_IDS = 1000;
+    private static final int PRODUCER_ID_BLOCK_SIZE = 1000;
 
-    AbstractResponse register(Turn turn, BrokerRegistrationRequest request) {
+    AbstractResponse register(EventContext context, BrokerRegistrationRequest request) {
         var data = request.data();
         if (!data.clusterId().equals(clusterId)) {
-            throw new InconsistentClusterIdException(
-                    "broker " + data.brokerId() + " is of cluster " + data.clusterId() + ", not of " + clusterId);
+            throw new InconsistentClusterIdException("broker " + data.brokerId() + " belongs to cluster "
+                    + data.clusterId() + ", expected " + clusterId);
         }
         Registration registration = new Registration(
                 data.brokerId(),
@@ -49,39 +49,43 @@ record BrokerRequests(String clusterId) {
                 data.listeners().stream()
                         .map(l -> new Endpoint(l.name(), l.host(), l.port()))
                         .toList());
-        long epoch = turn.take(turn.controller().register(registration, turn.nowMs()));
+        long epoch = context.stage(context.controller().register(registration, context.nowMs()));
         return new BrokerRegistrationResponse(new BrokerRegistrationResponseData().setBrokerEpoch(epoch));
     }
 
-    AbstractResponse heartbeat(Turn turn, BrokerHeartbeatRequest request) {
+    AbstractResponse heartbeat(EventContext context, BrokerHeartbeatRequest request) {
         var data = request.data();
         Heartbeat heartbeat =
                 new Heartbeat(data.brokerId(), data.brokerEpoch(), data.currentMetadataOffset(), data.wantShutDown());
-        Heartbeat.Reply reply = turn.take(turn.controller().heartbeat(heartbeat, turn.nowMs()));
+        Heartbeat.Reply reply = context.stage(context.controller().heartbeat(heartbeat, context.nowMs()));
         return new BrokerHeartbeatResponse(new BrokerHeartbeatResponseData()
                 .setErrorCode(reply.error().code())
                 .setIsCaughtUp(!reply.fenced())
                 .setIsFenced(reply.fenced())
-                .setShouldShutDown(reply.mayStop()));
+                .setShouldShutDown(reply.shouldShutDown()));
     }
 
-    AbstractResponse alterPartition(Turn turn, AlterPartitionRequest request) {
-        AlterPartitionResponseData answer = new AlterPartitionResponseData();
+    AbstractResponse alterPartition(EventContext context, AlterPartitionRequest request) {
+        AlterPartitionResponseData response = new AlterPartitionResponseData();
         for (AlterPartitionRequestData.TopicData topic : request.data().topics()) {
-            Optional<String> name = nameOf(turn.image(), topic.topicId());
-            var answers = new AlterPartitionResponseData.TopicData().setTopicId(topic.topicId());
+            Optional<String> name = nameOf(context.image(), topic.topicId());
+            var topicResponse = new AlterPartitionResponseData.TopicData().setTopicId(topic.topicId());
             for (AlterPartitionRequestData.PartitionData part : topic.partitions()) {
-                answers.partitions()
-                        .add(name.map(n -> alter(turn, request.data(), n, part))
+                topicResponse
+                        .partitions()
+                        .add(name.map(n -> alter(context, request.data(), n, part))
                                 .orElseGet(() -> failed(part, Errors.UNKNOWN_TOPIC_ID)));
             }
-            answer.topics().add(answers);
+            response.topics().add(topicResponse);
         }
-        return new AlterPartitionResponse(answer);
+        return new AlterPartitionResponse(response);
     }
 
     private static AlterPartitionResponseData.PartitionData alter(
-            Turn turn, AlterPartitionRequestData request, String topic, AlterPartitionRequestData.PartitionData part) {
+            EventContext context,
+            AlterPartitionRequestData request,
+            String topic,
+            AlterPartitionRequestData.PartitionData part) {
         AlterIsr call = new AlterIsr(
                 request.brokerId(),
                 request.brokerEpoch(),
@@ -91,19 +95,19 @@ record BrokerRequests(String clusterId) {
                 part.newIsrWithEpochs().stream()
                         .map(m -> new AlterIsr.Member(m.brokerId(), m.brokerEpoch()))
                         .toList());
-        AlterIsrReply reply = turn.take(turn.controller().alterIsr(call));
+        AlterIsrReply reply = context.stage(context.controller().alterIsr(call));
         if (reply.state().isEmpty()) {
             return failed(part, reply.error());
         }
         PartitionRegistration state = reply.state().get();
-        var answer = new AlterPartitionResponseData.PartitionData()
+        var response = new AlterPartitionResponseData.PartitionData()
                 .setPartitionIndex(part.partitionIndex())
                 .setLeaderId(state.leader())
                 .setLeaderEpoch(state.leaderEpoch())
                 .setIsr(state.isr())
                 .setPartitionEpoch(state.partitionEpoch());
-        answer.unknownTaggedFields().add(PartitionTag.of(state));
-        return answer;
+        response.unknownTaggedFields().add(PartitionTag.of(state));
+        return response;
     }
 
     private static AlterPartitionResponseData.PartitionData failed(
@@ -120,18 +124,19 @@ record BrokerRequests(String clusterId) {
                 .findFirst();
     }
 
-    AbstractResponse producerIds(Turn turn, AllocateProducerIdsRequest request) {
+    AbstractResponse producerIds(EventContext context, AllocateProducerIdsRequest request) {
         var data = request.data();
-        boolean known = turn.image()
+        boolean registered = context.image()
                 .broker(data.brokerId())
                 .filter(broker -> broker.epoch() == data.brokerEpoch())
                 .isPresent();
-        if (!known) {
+        if (!registered) {
             throw new StaleBrokerEpochException(
-                    "broker " + data.brokerId() + " has not the epoch " + data.brokerEpoch());
+                    "broker " + data.brokerId() + " is not registered with epoch " + data.brokerEpoch());
         }
-        long first = turn.take(turn.controller().producerIds(PRODUCER_IDS));
-        return new AllocateProducerIdsResponse(
-                new AllocateProducerIdsResponseData().setProducerIdStart(first).setProducerIdLen(PRODUCER_IDS));
+        long first = context.stage(context.controller().allocateProducerIds(PRODUCER_ID_BLOCK_SIZE));
+        return new AllocateProducerIdsResponse(new AllocateProducerIdsResponseData()
+                .setProducerIdStart(first)
+                .setProducerIdLen(PRODUCER_ID_BLOCK_SIZE));
     }
 }

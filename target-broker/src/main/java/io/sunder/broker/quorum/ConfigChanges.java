@@ -1,7 +1,7 @@
 package io.sunder.broker.quorum;
 
 import io.sunder.broker.log.LogConfig;
-import io.sunder.broker.quorum.ControllerThread.Turn;
+import io.sunder.broker.quorum.ControllerThread.EventContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,10 +25,10 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
 
-/** Settings of topics and brokers change. */
+/** Handles IncrementalAlterConfigs requests for topics and brokers. */
 final class ConfigChanges {
-    /** Settings of topics that are taken beside those of the log; the last two tune what no client sees. */
-    private static final Set<String> BESIDE_THE_LOG = Set.of(
+    /** Topic settings that are accepted in addition to the log settings. The last two are not visible to clients. */
+    private static final Set<String> OTHER_TOPIC_CONFIGS = Set.of(
             TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG,
             TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
             "leader.replication.throttled.replicas",
@@ -39,14 +39,14 @@ final class ConfigChanges {
     private ConfigChanges() {}
 
     /**
-     * Checks the settings of a topic.
+     * Validates the settings of a topic.
      *
-     * @throws InvalidConfigurationException if one is unknown or has a value that can't be used
+     * @throws InvalidConfigurationException if a setting is unknown or has an invalid value
      */
     static void requireTopicSettings(Map<String, String> settings) {
-        Set<String> ofLogs = LogConfig.defaults().toMap().keySet();
+        Set<String> logConfigs = LogConfig.defaults().toMap().keySet();
         for (String key : settings.keySet()) {
-            if (!ofLogs.contains(key) && !BESIDE_THE_LOG.contains(key)) {
+            if (!logConfigs.contains(key) && !OTHER_TOPIC_CONFIGS.contains(key)) {
                 throw new InvalidConfigurationException("Unknown topic config name: " + key);
             }
         }
@@ -64,25 +64,25 @@ final class ConfigChanges {
         }
     }
 
-    static AbstractResponse alter(Turn turn, IncrementalAlterConfigsRequest request) {
-        IncrementalAlterConfigsResponseData answer = new IncrementalAlterConfigsResponseData();
+    static AbstractResponse alter(EventContext context, IncrementalAlterConfigsRequest request) {
+        IncrementalAlterConfigsResponseData response = new IncrementalAlterConfigsResponseData();
         for (AlterConfigsResource resource : request.data().resources()) {
             AlterConfigsResourceResponse result = new AlterConfigsResourceResponse()
                     .setResourceType(resource.resourceType())
                     .setResourceName(resource.resourceName());
             try {
-                alter(turn, resource, request.data().validateOnly());
+                alter(context, resource, request.data().validateOnly());
             } catch (ApiException e) {
                 result.setErrorCode(Errors.forException(e).code()).setErrorMessage(e.getMessage());
             }
-            answer.responses().add(result);
+            response.responses().add(result);
         }
-        return new IncrementalAlterConfigsResponse(answer);
+        return new IncrementalAlterConfigsResponse(response);
     }
 
-    private static void alter(Turn turn, AlterConfigsResource resource, boolean validateOnly) {
-        String scope = scopeOf(turn, resource);
-        Map<String, String> values = new TreeMap<>(turn.image().settings(scope));
+    private static void alter(EventContext context, AlterConfigsResource resource, boolean validateOnly) {
+        String scope = scopeOf(context, resource);
+        Map<String, String> values = new TreeMap<>(context.image().settings(scope));
         resource.configs().forEach(change -> apply(change, values));
         if (scope.startsWith("topic:")) {
             requireTopicSettings(values);
@@ -91,31 +91,31 @@ final class ConfigChanges {
             values.forEach(ConfigChanges::requireDynamic);
         }
         if (!validateOnly) {
-            turn.take(turn.controller().configure(scope, values));
+            context.stage(context.controller().configure(scope, values));
         }
     }
 
-    /** Throttles take effect at once, and numbers of threads change nothing that a client sees. Anything else would be ignored. */
+    /** Accepts only throttle rates (applied immediately) and thread counts (not visible to clients). */
     private static void requireDynamic(String key, String value) {
         if (!key.matches("(leader|follower)\\.replication\\.throttled\\.rate|.*\\.threads|num\\.replica\\.fetchers")) {
             throw new InvalidConfigurationException(
-                    key + " can't be changed while this broker runs; set it in server.properties, or for a topic");
+                    key + " cannot be changed dynamically on this broker; set it in server.properties or on a topic");
         }
         if (!value.matches("[0-9]{1,18}")) {
-            throw new InvalidConfigurationException(key + " must be a whole number, not " + value);
+            throw new InvalidConfigurationException(key + " must be a non-negative integer, not " + value);
         }
     }
 
-    private static String scopeOf(Turn turn, AlterConfigsResource resource) {
+    private static String scopeOf(EventContext context, AlterConfigsResource resource) {
         ConfigResource.Type type = ConfigResource.Type.forId(resource.resourceType());
         if (type == ConfigResource.Type.BROKER) {
             return "broker:" + resource.resourceName();
         }
         if (type != ConfigResource.Type.TOPIC) {
-            throw new InvalidRequestException("settings of " + type + " are not kept");
+            throw new InvalidRequestException("settings of resource type " + type + " are not supported");
         }
-        if (!turn.image().topics().containsKey(resource.resourceName())) {
-            throw new UnknownTopicOrPartitionException("there is no topic " + resource.resourceName());
+        if (!context.image().topics().containsKey(resource.resourceName())) {
+            throw new UnknownTopicOrPartitionException("unknown topic " + resource.resourceName());
         }
         return "topic:" + resource.resourceName();
     }

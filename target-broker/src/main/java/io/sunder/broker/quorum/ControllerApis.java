@@ -3,7 +3,7 @@ package io.sunder.broker.quorum;
 import io.sunder.broker.log.KafkaBatches;
 import io.sunder.broker.network.Call;
 import io.sunder.broker.network.RequestHandler;
-import io.sunder.broker.quorum.ControllerThread.Turn;
+import io.sunder.broker.quorum.ControllerThread.EventContext;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsRequest;
 
-/** Everything that the controller's listener answers. */
+/** The request handlers of the controller listener. */
 public final class ControllerApis {
     private final ControllerThread controller;
     private final Map<ApiKeys, RequestHandler> handlers = new EnumMap<>(ApiKeys.class);
@@ -50,17 +50,17 @@ public final class ControllerApis {
     }
 
     /**
-     * The handlers over a controller.
+     * Returns the handlers for a controller.
      *
-     * @param partitions {@code num.partitions}, for topics that don't say
-     * @param replicas {@code default.replication.factor}, for topics that don't say
+     * @param partitions {@code num.partitions}, the default for new topics
+     * @param replicas {@code default.replication.factor}, the default for new topics
      */
     public static Map<ApiKeys, RequestHandler> of(ControllerThread controller, int partitions, short replicas) {
         ControllerApis all = new ControllerApis(controller);
         TopicChanges topics = new TopicChanges(partitions, replicas);
         all.add(ApiKeys.CREATE_TOPICS, CreateTopicsRequest.class, topics::create);
         all.add(ApiKeys.DELETE_TOPICS, DeleteTopicsRequest.class, topics::delete);
-        all.add(ApiKeys.CREATE_PARTITIONS, CreatePartitionsRequest.class, topics::grow);
+        all.add(ApiKeys.CREATE_PARTITIONS, CreatePartitionsRequest.class, topics::createPartitions);
         all.add(ApiKeys.INCREMENTAL_ALTER_CONFIGS, IncrementalAlterConfigsRequest.class, ConfigChanges::alter);
         all.add(ApiKeys.ELECT_LEADERS, ElectLeadersRequest.class, PartitionChanges::elect);
         all.add(
@@ -84,61 +84,63 @@ public final class ControllerApis {
         return all.handlers;
     }
 
-    /** One event of the controller answers a request. */
+    /** Registers a handler that processes each request as one controller event. */
     private <T extends AbstractRequest> void add(
-            ApiKeys api, Class<T> type, BiFunction<ControllerThread.Turn, T, AbstractResponse> event) {
-        handlers.put(api, call -> controller.ask(turn -> Optional.of(event.apply(turn, type.cast(call.request())))));
+            ApiKeys api, Class<T> type, BiFunction<ControllerThread.EventContext, T, AbstractResponse> event) {
+        handlers.put(
+                api,
+                call -> controller.submit(context -> Optional.of(event.apply(context, type.cast(call.request())))));
     }
 
-    /** Takes a client's request out of the envelope in which a broker forwarded it, and puts the answer into another. */
-    private record EnvelopeHandler(Map<ApiKeys, RequestHandler> inside) implements RequestHandler {
+    /** Unwraps a client request that a broker forwarded in an Envelope, and wraps the response. */
+    private record EnvelopeHandler(Map<ApiKeys, RequestHandler> delegates) implements RequestHandler {
         @Override
-        public CompletionStage<Optional<AbstractResponse>> answer(Call call) {
+        public CompletionStage<Optional<AbstractResponse>> handle(Call call) {
             EnvelopeRequest envelope = (EnvelopeRequest) call.request();
             Call forwarded = Call.parse(envelope.requestData(), call.address(), call.listener());
-            RequestHandler handler = inside.get(forwarded.header().apiKey());
+            RequestHandler handler = delegates.get(forwarded.header().apiKey());
             if (handler == null) {
                 throw new UnsupportedVersionException(
-                        forwarded.header().apiKey() + " is nothing that brokers forward to this controller");
+                        forwarded.header().apiKey() + " cannot be forwarded to this controller");
             }
-            return handler.answer(forwarded)
+            return handler.handle(forwarded)
                     .exceptionally(failure -> Optional.of(forwarded.request().getErrorResponse(failure)))
-                    .thenApply(answer -> Optional.of(wrapped(forwarded, answer.orElseThrow())));
+                    .thenApply(response -> Optional.of(wrapped(forwarded, response.orElseThrow())));
         }
 
-        private static AbstractResponse wrapped(Call forwarded, AbstractResponse answer) {
-            return new EnvelopeResponse(forwarded.serialized(answer), Errors.NONE);
+        private static AbstractResponse wrapped(Call forwarded, AbstractResponse response) {
+            return new EnvelopeResponse(forwarded.serialized(response), Errors.NONE);
         }
     }
 
-    /** Sends the metadata log to brokers that fetch it, and lets them wait for more. */
+    /** Serves the metadata log to brokers, with long polling. */
     private record MetadataFetchHandler(ControllerThread controller) implements RequestHandler {
-        private static final short FIRST_WITH_TOPIC_IDS = 13;
+        private static final short MIN_VERSION_WITH_TOPIC_IDS = 13;
 
         @Override
         public short oldestVersion() {
-            return FIRST_WITH_TOPIC_IDS;
+            return MIN_VERSION_WITH_TOPIC_IDS;
         }
 
         @Override
-        public CompletionStage<Optional<AbstractResponse>> answer(Call call) {
+        public CompletionStage<Optional<AbstractResponse>> handle(Call call) {
             FetchRequestData data = ((FetchRequest) call.request()).data();
             boolean one = data.topics().size() == 1
                     && data.topics().get(0).partitions().size() == 1;
             if (!one || !data.topics().get(0).topicId().equals(MetadataLog.TOPIC_ID)) {
-                throw new UnknownTopicIdException("a controller has only " + MetadataLog.PARTITION);
+                throw new UnknownTopicIdException("a controller serves only " + MetadataLog.PARTITION);
             }
-            FetchRequestData.FetchPartition asked =
+            FetchRequestData.FetchPartition requested =
                     data.topics().get(0).partitions().get(0);
-            int maxBytes = Math.min(data.maxBytes(), asked.partitionMaxBytes());
+            int maxBytes = Math.min(data.maxBytes(), requested.partitionMaxBytes());
             return controller
-                    .read(asked.fetchOffset(), maxBytes, data.maxWaitMs())
-                    .thenApply(read -> Optional.of(response(asked, read)));
+                    .read(requested.fetchOffset(), maxBytes, data.maxWaitMs())
+                    .thenApply(read -> Optional.of(response(requested, read)));
         }
 
-        private static AbstractResponse response(FetchRequestData.FetchPartition asked, KafkaBatches read) {
+        private static AbstractResponse response(FetchRequestData.FetchPartition requested, KafkaBatches read) {
             FetchResponseData.PartitionData partition = new FetchResponseData.PartitionData()
-                    .setPartitionIndex(asked.partition())
+                    .setPartitionIndex(requested.partition())
                     .setLogStartOffset(0)
                     .setRecords(read.records());
             return FetchResponse.of(new FetchResponseData()
@@ -149,15 +151,15 @@ public final class ControllerApis {
     }
 
     /**
-     * Tells that the controller is its own quorum of one.
+     * Describes the controller as a quorum with a single voter.
      *
-     * @param nodeId its id
-     * @param epoch which life of it this is
+     * @param nodeId the controller's node id
+     * @param epoch the controller epoch, incremented at each startup
      */
     private record QuorumDescription(int nodeId, int epoch) {
 
-        AbstractResponse describe(Turn turn, DescribeQuorumRequest request) {
-            long end = turn.image().endOffset();
+        AbstractResponse describe(EventContext context, DescribeQuorumRequest request) {
+            long end = context.image().endOffset();
             PartitionData partition = new PartitionData()
                     .setPartitionIndex(MetadataLog.PARTITION.partition())
                     .setLeaderId(nodeId)

@@ -18,139 +18,140 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The controller's thread. Events that came together are made durable together, and only then answered: nobody ever hears
- * of a change that a crash could undo.
+ * The controller's event thread. The records of a batch of events are made durable together before any response is
+ * sent, so a change that a crash could undo is never exposed.
  */
 public final class ControllerThread implements AutoCloseable {
     private static final long TICK_MS = 50;
 
-    /** What an event may do on the thread. */
-    public final class Turn {
-        private Turn() {}
+    /** Gives an event access to the controller's state. Use it only on the controller thread. */
+    public final class EventContext {
+        private EventContext() {}
 
-        /** The state machine; each decision must go through {@link #take}. */
+        /** Returns the state machine. Every decision must be passed to {@link #stage}. */
         public Controller controller() {
             return controller;
         }
 
-        /** The metadata as of now. */
+        /** Returns the current metadata. */
         public MetadataImage image() {
             return controller.image();
         }
 
-        /** Monotonic time, ms. */
+        /** Returns the monotonic time in milliseconds. */
         public long nowMs() {
             return monotonicMs();
         }
 
-        /** Notes the records of a decision and gives its answer. */
-        public <T> T take(Decision<T> decision) {
-            undurable.addAll(decision.records());
-            return decision.answer();
+        /** Queues the records of a decision for the next flush, and returns its response. */
+        public <T> T stage(Decision<T> decision) {
+            unflushed.addAll(decision.records());
+            return decision.response();
         }
     }
 
-    private record Waiting(long fromOffset, int maxBytes, long deadlineMs, CompletableFuture<KafkaBatches> answer) {}
+    private record DelayedRead(
+            long fromOffset, int maxBytes, long deadlineMs, CompletableFuture<KafkaBatches> future) {}
 
     private final MetadataLog log;
     private final Controller controller;
     private final CoreThread thread;
-    private final ChangeNarrator narrator;
-    private final Turn turn = new Turn();
-    private final List<MetadataRecord> undurable = new ArrayList<>();
-    private final List<Runnable> unanswered = new ArrayList<>();
-    private final List<Waiting> fetches = new ArrayList<>();
+    private final MetadataChangeLogger changeLogger;
+    private final EventContext context = new EventContext();
+    private final List<MetadataRecord> unflushed = new ArrayList<>();
+    private final List<Runnable> pendingResponses = new ArrayList<>();
+    private final List<DelayedRead> fetches = new ArrayList<>();
 
     /**
      * Rebuilds the state machine from the log.
      *
-     * @param fatal hears that the log can't be written: the process must end
+     * @param onFatalError called if the log cannot be written; the process must then exit
      */
     public ControllerThread(
-            ControllerSettings settings, Behaviour behaviour, MetadataLog log, Consumer<Throwable> fatal) {
+            ControllerSettings settings, Behaviour behaviour, MetadataLog log, Consumer<Throwable> onFatalError) {
         this.log = log;
         this.controller = new Controller(settings, behaviour, log.readAll(), monotonicMs());
-        this.narrator = new ChangeNarrator(controller.image());
-        this.thread = new CoreThread("controller", new Machine(), fatal);
+        this.changeLogger = new MetadataChangeLogger(controller.image());
+        this.thread = new CoreThread("controller", new Machine(), onFatalError);
     }
 
     private static long monotonicMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    /** Begins to work. */
+    /** Starts the thread. */
     public void start() {
         thread.start();
     }
 
-    /** Which life of the controller this is. */
+    /** Returns the controller epoch, which is incremented at each startup. */
     public int epoch() {
         return log.epoch();
     }
 
-    /** The controller's node id. */
+    /** Returns the controller's node id. */
     public int nodeId() {
         return log.meta().nodeId();
     }
 
-    /** The cluster that it controls. */
+    /** Returns the cluster id. */
     public String clusterId() {
         return log.meta().clusterId();
     }
 
     /**
-     * Runs an event on the thread.
+     * Runs an event on the controller thread.
      *
-     * @return its answer, once what it decided is durable
+     * @return the event's result, completed once its records are durable
      */
-    public <T> CompletionStage<T> ask(Function<Turn, T> event) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    public <T> CompletionStage<T> submit(Function<EventContext, T> event) {
+        CompletableFuture<T> future = new CompletableFuture<>();
         thread.execute(() -> {
             try {
-                T result = event.apply(turn);
-                unanswered.add(() -> answer.complete(result));
+                T result = event.apply(context);
+                pendingResponses.add(() -> future.complete(result));
             } catch (RuntimeException e) {
-                unanswered.add(() -> answer.completeExceptionally(e));
+                pendingResponses.add(() -> future.completeExceptionally(e));
             }
         });
-        return answer;
+        return future;
     }
 
     /**
      * Reads metadata records.
      *
-     * @param maxWaitMs how long to wait for some
-     * @return at least one batch, or nothing if none came; {@code OffsetOutOfRangeException} beyond the log's end
+     * @param maxWaitMs the maximum time to wait for new records
+     * @return at least one batch, or none on timeout; fails with {@code OffsetOutOfRangeException} beyond the log end
      */
     public CompletionStage<KafkaBatches> read(long fromOffset, int maxBytes, long maxWaitMs) {
-        CompletableFuture<KafkaBatches> answer = new CompletableFuture<>();
+        CompletableFuture<KafkaBatches> future = new CompletableFuture<>();
         thread.execute(() -> {
-            Waiting one = new Waiting(fromOffset, maxBytes, monotonicMs() + maxWaitMs, answer);
+            DelayedRead pending = new DelayedRead(fromOffset, maxBytes, monotonicMs() + maxWaitMs, future);
             if (fromOffset == log.endOffset() && maxWaitMs > 0) {
-                fetches.add(one);
+                fetches.add(pending);
             } else {
-                readNow(one);
+                readNow(pending);
             }
         });
-        return answer;
+        return future;
     }
 
-    private void readNow(Waiting one) {
+    private void readNow(DelayedRead pending) {
         try {
-            one.answer().complete(log.read(one.fromOffset(), one.maxBytes()));
+            pending.future().complete(log.read(pending.fromOffset(), pending.maxBytes()));
         } catch (RuntimeException e) {
-            one.answer().completeExceptionally(e);
+            pending.future().completeExceptionally(e);
         }
     }
 
-    private void answerFetches(boolean all) {
+    private void completeFetches(boolean all) {
         long now = monotonicMs();
-        Iterator<Waiting> left = fetches.iterator();
-        while (left.hasNext()) {
-            Waiting one = left.next();
-            if (all || one.deadlineMs() <= now) {
-                left.remove();
-                readNow(one);
+        Iterator<DelayedRead> iterator = fetches.iterator();
+        while (iterator.hasNext()) {
+            DelayedRead pending = iterator.next();
+            if (all || pending.deadlineMs() <= now) {
+                iterator.remove();
+                readNow(pending);
             }
         }
     }
@@ -162,21 +163,21 @@ public final class ControllerThread implements AutoCloseable {
 
     private final class Machine implements CoreThread.Machine {
         @Override
-        public void afterRun() {
-            if (!undurable.isEmpty()) {
-                log.append(undurable);
-                undurable.forEach(narrator::tell);
-                undurable.clear();
-                answerFetches(true);
+        public void afterBatch() {
+            if (!unflushed.isEmpty()) {
+                log.append(unflushed);
+                unflushed.forEach(changeLogger::log);
+                unflushed.clear();
+                completeFetches(true);
             }
-            unanswered.forEach(Runnable::run);
-            unanswered.clear();
+            pendingResponses.forEach(Runnable::run);
+            pendingResponses.clear();
         }
 
         @Override
         public void tick() {
-            turn.take(controller.tick(monotonicMs()));
-            answerFetches(false);
+            context.stage(controller.tick(monotonicMs()));
+            completeFetches(false);
         }
 
         @Override

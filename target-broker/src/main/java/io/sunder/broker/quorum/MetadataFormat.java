@@ -21,9 +21,9 @@ import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
- * Metadata records as bytes: a format version, a kind, then the fields in the order in which the record declares them, as
- * {@link DataOutputStream} writes them; lists and maps begin with their size. Format 1, which is read but not written, does
- * not tell the original brokers of a reassignment.
+ * The binary format of metadata records: a format version, a record type, then the fields in declaration order as
+ * written by {@link DataOutputStream}. Lists and maps are prefixed with their size. Version 1, which is read but not
+ * written, lacks the original replicas of a reassignment.
  */
 public final class MetadataFormat {
     private static final int VERSION = 2;
@@ -37,7 +37,7 @@ public final class MetadataFormat {
 
     private MetadataFormat() {}
 
-    /** A record's bytes. */
+    /** Serializes a record. */
     public static byte[] encode(MetadataRecord record) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -110,9 +110,9 @@ public final class MetadataFormat {
     }
 
     /**
-     * The record of these bytes.
+     * Deserializes a record.
      *
-     * @throws CorruptRecordException if they are none
+     * @throws CorruptRecordException if the bytes are not a valid record
      */
     public static MetadataRecord decode(ByteBuffer bytes) {
         byte[] copy = new byte[bytes.remaining()];
@@ -125,7 +125,7 @@ public final class MetadataFormat {
             }
             return read(in, version);
         } catch (IOException e) {
-            throw new CorruptRecordException("a metadata record of " + copy.length + " bytes is no record", e);
+            throw new CorruptRecordException("a metadata record of " + copy.length + " bytes is malformed", e);
         }
     }
 
@@ -138,7 +138,7 @@ public final class MetadataFormat {
             case PARTITION -> new MetadataRecord.Partition(readPartition(in, version));
             case SETTINGS -> readSettings(in);
             case PRODUCER_IDS -> new MetadataRecord.ProducerIds(in.readLong());
-            default -> throw new CorruptRecordException("a metadata record is of the unknown kind " + kind);
+            default -> throw new CorruptRecordException("a metadata record has the unknown type " + kind);
         };
     }
 
@@ -177,7 +177,7 @@ public final class MetadataFormat {
                 id, leader, leaderEpoch, partitionEpoch, replicas, isr, eligible, target, original, in.readInt());
     }
 
-    /** Taking back a reassignment of unknown origin lets every broker stay: none is lost that had the partition before. */
+    /** If the original replicas are unknown, cancelling keeps all replicas, so that no original one is dropped. */
     private static List<Integer> unknownOriginal(List<Integer> replicas, List<Integer> target) {
         return target.isEmpty() ? List.of() : replicas;
     }
@@ -191,23 +191,23 @@ public final class MetadataFormat {
     }
 
     /**
-     * A partition's whole state as a tagged field. Kafka's AlterPartition response tells the ISR, but not the replicas, which
-     * change with it when it ends a reassignment; other readers skip a tag that they don't know.
+     * Encodes a partition's full state as a tagged field. Kafka's AlterPartition response contains the ISR but not the
+     * replicas, which also change when the request completes a reassignment. Other readers skip unknown tags.
      */
     public static final class PartitionTag {
         private static final int TAG = 10_000;
 
         private PartitionTag() {}
 
-        /** The field. */
+        /** Returns the tagged field for a partition state. */
         public static RawTaggedField of(PartitionRegistration state) {
             return new RawTaggedField(TAG, MetadataFormat.encode(new MetadataRecord.Partition(state)));
         }
 
         /**
-         * Finds it.
+         * Reads the partition state from a list of tagged fields.
          *
-         * @throws CorruptRecordException if it isn't there, or damaged
+         * @throws CorruptRecordException if the field is missing or corrupt
          */
         public static PartitionRegistration read(List<RawTaggedField> fields) {
             for (RawTaggedField field : fields) {
@@ -217,7 +217,7 @@ public final class MetadataFormat {
                     return partition.state();
                 }
             }
-            throw new CorruptRecordException("the answer lacks the partition's state");
+            throw new CorruptRecordException("the response does not contain the partition state");
         }
     }
 }

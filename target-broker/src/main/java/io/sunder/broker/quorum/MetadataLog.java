@@ -21,14 +21,14 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /**
- * The durable metadata log, {@code __cluster_metadata-0}. Written by one thread; what was not flushed is never read. A
- * torn tail, of which nobody heard, goes when the log is opened.
+ * The durable metadata log, {@code __cluster_metadata-0}. One thread writes it, and unflushed records are never read. A
+ * torn write at the end was therefore never exposed, and is truncated when the log is opened.
  */
 public final class MetadataLog implements AutoCloseable {
-    /** The log's name in directories and in fetches. */
+    /** The name of the log in directories and fetch requests. */
     public static final TopicPartition PARTITION = new TopicPartition("__cluster_metadata", 0);
 
-    /** The id that Kafka gives it. */
+    /** The topic id that Kafka uses for the metadata log. */
     public static final Uuid TOPIC_ID = Uuid.METADATA_TOPIC_ID;
 
     private static final int READ_BYTES = 1 << 20;
@@ -49,9 +49,9 @@ public final class MetadataLog implements AutoCloseable {
     }
 
     /**
-     * Opens the log in a directory, or makes it.
+     * Opens or creates the log in a directory.
      *
-     * @throws org.apache.kafka.common.errors.KafkaStorageException if the directory can't be used
+     * @throws org.apache.kafka.common.errors.KafkaStorageException if the directory cannot be used
      */
     public static MetadataLog open(Path path, MetaProperties meta, LongSupplier clock) {
         LogConfig config = LogConfig.defaults()
@@ -61,26 +61,26 @@ public final class MetadataLog implements AutoCloseable {
         return new MetadataLog(directory, directory.getOrCreate(PARTITION, TOPIC_ID, config), clock);
     }
 
-    /** Whose directory it is. */
+    /** Returns the cluster id and node id of the directory. */
     public MetaProperties meta() {
         return directory.meta();
     }
 
-    /** The offset after the last durable record. */
+    /** Returns the offset after the last durable record. */
     public long endOffset() {
         return durableEnd;
     }
 
-    /** Which life of the controller writes: grows with each start. */
+    /** Returns the controller epoch, which is incremented at each startup. */
     public int epoch() {
         return epoch;
     }
 
     /**
-     * Appends records and makes them durable.
+     * Appends and flushes records.
      *
-     * @throws org.apache.kafka.common.errors.KafkaStorageException if that failed: what is on disk is unknown then, and
-     *     the process must end
+     * @throws org.apache.kafka.common.errors.KafkaStorageException on failure; the disk state is then unknown and the
+     *     process must exit
      */
     public void append(List<MetadataRecord> records) {
         if (!records.isEmpty()) {
@@ -90,15 +90,15 @@ public final class MetadataLog implements AutoCloseable {
         }
     }
 
-    /** Reads from an offset on, at least one batch if there is one. */
+    /** Reads from an offset, returning at least one batch if there is one. */
     public KafkaBatches read(long fromOffset, int maxBytes) {
         return log.read(fromOffset, maxBytes, durableEnd, true);
     }
 
     /**
-     * All records.
+     * Reads all records.
      *
-     * @throws CorruptRecordException if one can't be read
+     * @throws CorruptRecordException if a record cannot be read
      */
     public List<MetadataRecord> readAll() {
         List<MetadataRecord> all = new ArrayList<>();
@@ -106,30 +106,30 @@ public final class MetadataLog implements AutoCloseable {
             List<MetadataRecord> part =
                     MetadataBatches.decode(read(all.size(), READ_BYTES).inMemory(), all.size());
             if (part.isEmpty()) {
-                throw new CorruptRecordException("the metadata log has no record " + all.size());
+                throw new CorruptRecordException("the metadata log has no record at offset " + all.size());
             }
             all.addAll(part);
         }
         return all;
     }
 
-    /** Does what is due on disk. */
+    /** Runs the periodic maintenance of the log directory. */
     public void housekeep() {
         directory.housekeep();
     }
 
-    /** Closes it in order. */
+    /** Closes the log cleanly. */
     @Override
     public void close() {
         directory.close(-1);
     }
 
-    /** Lets go of the files as a crash does. */
+    /** Releases the files without flushing, as in a crash. */
     public void abandon() {
         directory.abandon();
     }
 
-    /** Metadata records in Kafka's batches: each is the value of one record, so its offset is the record's. */
+    /** Stores metadata records in Kafka record batches. Each is the value of one Kafka record and has its offset. */
     public static final class MetadataBatches {
         private MetadataBatches() {}
 
@@ -141,9 +141,9 @@ public final class MetadataLog implements AutoCloseable {
         }
 
         /**
-         * The metadata records from an offset on; a cut-off last batch is left out.
+         * Decodes the metadata records from an offset onwards, ignoring a partial last batch.
          *
-         * @throws org.apache.kafka.common.errors.CorruptRecordException if a batch is damaged, or offsets are missing
+         * @throws org.apache.kafka.common.errors.CorruptRecordException if a batch is corrupt or offsets are missing
          */
         public static List<MetadataRecord> decode(MemoryRecords batches, long fromOffset) {
             List<MetadataRecord> found = new ArrayList<>();

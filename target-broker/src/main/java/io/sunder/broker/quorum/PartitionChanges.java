@@ -1,6 +1,6 @@
 package io.sunder.broker.quorum;
 
-import io.sunder.broker.quorum.ControllerThread.Turn;
+import io.sunder.broker.quorum.ControllerThread.EventContext;
 import io.sunder.broker.replica.PartitionRegistration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,24 +30,25 @@ import org.apache.kafka.common.requests.ElectLeadersResponse;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsRequest;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsResponse;
 
-/** What a person or a tool asks for partitions: elections, and moves to other brokers. */
+/** Handles admin requests for leader elections and partition reassignments. */
 final class PartitionChanges {
     private PartitionChanges() {}
 
-    static AbstractResponse elect(Turn turn, ElectLeadersRequest request) {
+    static AbstractResponse elect(EventContext context, ElectLeadersRequest request) {
         boolean unclean = ElectionType.valueOf(request.data().electionType()) == ElectionType.UNCLEAN;
         boolean all = request.data().topicPartitions() == null;
-        List<TopicPartition> asked = new ArrayList<>();
+        List<TopicPartition> requested = new ArrayList<>();
         if (all) {
-            turn.image().partitions().stream().map(PartitionRegistration::id).forEach(asked::add);
+            context.image().partitions().stream().map(PartitionRegistration::id).forEach(requested::add);
         } else {
             request.data()
                     .topicPartitions()
-                    .forEach(topic -> topic.partitions().forEach(p -> asked.add(new TopicPartition(topic.topic(), p))));
+                    .forEach(topic ->
+                            topic.partitions().forEach(p -> requested.add(new TopicPartition(topic.topic(), p))));
         }
         Map<String, ReplicaElectionResult> results = new TreeMap<>();
-        for (TopicPartition id : asked) {
-            Errors error = turn.take(turn.controller().elect(id, unclean));
+        for (TopicPartition id : requested) {
+            Errors error = context.stage(context.controller().elect(id, unclean));
             if (!all || error != Errors.ELECTION_NOT_NEEDED) {
                 results.computeIfAbsent(id.topic(), t -> new ReplicaElectionResult().setTopic(t))
                         .partitionResult()
@@ -61,43 +62,44 @@ final class PartitionChanges {
                 new ElectLeadersResponseData().setReplicaElectionResults(new ArrayList<>(results.values())));
     }
 
-    static AbstractResponse reassign(Turn turn, AlterPartitionReassignmentsRequest request) {
-        AlterPartitionReassignmentsResponseData answer = new AlterPartitionReassignmentsResponseData();
+    static AbstractResponse reassign(EventContext context, AlterPartitionReassignmentsRequest request) {
+        AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData();
         for (ReassignableTopic topic : request.data().topics()) {
             ReassignableTopicResponse results = new ReassignableTopicResponse().setName(topic.name());
             for (ReassignablePartition partition : topic.partitions()) {
-                Errors error = reassign(turn, new TopicPartition(topic.name(), partition.partitionIndex()), partition);
+                Errors error =
+                        reassign(context, new TopicPartition(topic.name(), partition.partitionIndex()), partition);
                 results.partitions()
                         .add(new ReassignablePartitionResponse()
                                 .setPartitionIndex(partition.partitionIndex())
                                 .setErrorCode(error.code())
                                 .setErrorMessage(error == Errors.NONE ? null : error.message()));
             }
-            answer.responses().add(results);
+            response.responses().add(results);
         }
-        return new AlterPartitionReassignmentsResponse(answer);
+        return new AlterPartitionReassignmentsResponse(response);
     }
 
-    /** Without replicas a running move is to be taken back. */
-    private static Errors reassign(Turn turn, TopicPartition id, ReassignablePartition partition) {
+    /** A null replica list cancels the ongoing reassignment. */
+    private static Errors reassign(EventContext context, TopicPartition id, ReassignablePartition partition) {
         if (partition.replicas() == null) {
-            return turn.take(turn.controller().cancelReassignment(id));
+            return context.stage(context.controller().cancelReassignment(id));
         }
-        return turn.take(turn.controller().reassign(id, partition.replicas()));
+        return context.stage(context.controller().reassign(id, partition.replicas()));
     }
 
-    static AbstractResponse listReassignments(Turn turn, ListPartitionReassignmentsRequest request) {
-        Set<TopicPartition> asked = new HashSet<>();
+    static AbstractResponse listReassignments(EventContext context, ListPartitionReassignmentsRequest request) {
+        Set<TopicPartition> requested = new HashSet<>();
         boolean all = request.data().topics() == null;
         if (!all) {
             request.data()
                     .topics()
                     .forEach(topic ->
-                            topic.partitionIndexes().forEach(p -> asked.add(new TopicPartition(topic.name(), p))));
+                            topic.partitionIndexes().forEach(p -> requested.add(new TopicPartition(topic.name(), p))));
         }
         Map<String, OngoingTopicReassignment> found = new TreeMap<>();
-        for (PartitionRegistration state : turn.image().partitions()) {
-            if (!state.target().isEmpty() && (all || asked.contains(state.id()))) {
+        for (PartitionRegistration state : context.image().partitions()) {
+            if (!state.target().isEmpty() && (all || requested.contains(state.id()))) {
                 found.computeIfAbsent(state.id().topic(), t -> new OngoingTopicReassignment().setName(t))
                         .partitions()
                         .add(ongoing(state));

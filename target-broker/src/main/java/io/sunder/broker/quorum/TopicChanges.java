@@ -1,6 +1,6 @@
 package io.sunder.broker.quorum;
 
-import io.sunder.broker.quorum.ControllerThread.Turn;
+import io.sunder.broker.quorum.ControllerThread.EventContext;
 import io.sunder.broker.replica.BrokerState;
 import io.sunder.broker.replica.MetadataImage;
 import java.util.ArrayList;
@@ -35,31 +35,34 @@ import org.apache.kafka.common.requests.DeleteTopicsRequest;
 import org.apache.kafka.common.requests.DeleteTopicsResponse;
 
 /**
- * Topics come, grow and go.
+ * Handles CreateTopics, CreatePartitions and DeleteTopics requests.
  *
  * @param defaultPartitions {@code num.partitions}
  * @param defaultReplicas {@code default.replication.factor}
  */
 record TopicChanges(int defaultPartitions, short defaultReplicas) {
 
-    AbstractResponse create(Turn turn, CreateTopicsRequest request) {
-        CreateTopicsResponseData answer = new CreateTopicsResponseData();
+    AbstractResponse create(EventContext context, CreateTopicsRequest request) {
+        CreateTopicsResponseData response = new CreateTopicsResponseData();
         for (CreatableTopic topic : request.data().topics()) {
             var result = new CreateTopicsResponseData.CreatableTopicResult().setName(topic.name());
             try {
-                create(turn, topic, request.data().validateOnly(), result);
+                create(context, topic, request.data().validateOnly(), result);
             } catch (ApiException e) {
                 result.setErrorCode(Errors.forException(e).code()).setErrorMessage(e.getMessage());
             }
-            answer.topics().add(result);
+            response.topics().add(result);
         }
-        return new CreateTopicsResponse(answer);
+        return new CreateTopicsResponse(response);
     }
 
     private void create(
-            Turn turn, CreatableTopic topic, boolean validateOnly, CreateTopicsResponseData.CreatableTopicResult told) {
+            EventContext context,
+            CreatableTopic topic,
+            boolean validateOnly,
+            CreateTopicsResponseData.CreatableTopicResult topicResult) {
         Topic.validate(topic.name());
-        if (turn.image().topics().containsKey(topic.name())) {
+        if (context.image().topics().containsKey(topic.name())) {
             throw new TopicExistsException("Topic '" + topic.name() + "' already exists.");
         }
         Map<String, String> configs = new TreeMap<>();
@@ -70,13 +73,14 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
         });
         ConfigChanges.requireTopicSettings(configs);
         List<List<Integer>> replicas = topic.assignments().isEmpty()
-                ? placed(turn.image(), topic)
+                ? placed(context.image(), topic)
                 : assigned(topic.assignments().stream().toList());
         Uuid id = Uuid.randomUuid();
         if (!validateOnly) {
-            require(turn.take(turn.controller().createTopic(topic.name(), id, replicas, configs)));
+            require(context.stage(context.controller().createTopic(topic.name(), id, replicas, configs)));
         }
-        told.setTopicId(validateOnly ? Uuid.ZERO_UUID : id)
+        topicResult
+                .setTopicId(validateOnly ? Uuid.ZERO_UUID : id)
                 .setNumPartitions(replicas.size())
                 .setReplicationFactor((short) replicas.get(0).size());
     }
@@ -107,83 +111,83 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
         }
     }
 
-    AbstractResponse delete(Turn turn, DeleteTopicsRequest request) {
-        DeleteTopicsResponseData answer = new DeleteTopicsResponseData();
-        List<DeleteTopicState> asked = new ArrayList<>(request.data().topics());
-        request.data().topicNames().forEach(name -> asked.add(new DeleteTopicState().setName(name)));
-        for (DeleteTopicState topic : asked) {
+    AbstractResponse delete(EventContext context, DeleteTopicsRequest request) {
+        DeleteTopicsResponseData response = new DeleteTopicsResponseData();
+        List<DeleteTopicState> requested = new ArrayList<>(request.data().topics());
+        request.data().topicNames().forEach(name -> requested.add(new DeleteTopicState().setName(name)));
+        for (DeleteTopicState topic : requested) {
             var result = new DeleteTopicsResponseData.DeletableTopicResult()
                     .setName(topic.name())
                     .setTopicId(topic.topicId());
             try {
                 String name = topic.name() != null
                         ? topic.name()
-                        : BrokerRequests.nameOf(turn.image(), topic.topicId())
-                                .orElseThrow(() -> new UnknownTopicIdException("there is no topic " + topic.topicId()));
-                result.setName(name).setTopicId(turn.image().topics().getOrDefault(name, topic.topicId()));
-                require(turn.take(turn.controller().deleteTopic(name)));
+                        : BrokerRequests.nameOf(context.image(), topic.topicId())
+                                .orElseThrow(() -> new UnknownTopicIdException("unknown topic " + topic.topicId()));
+                result.setName(name).setTopicId(context.image().topics().getOrDefault(name, topic.topicId()));
+                require(context.stage(context.controller().deleteTopic(name)));
             } catch (ApiException e) {
                 result.setErrorCode(Errors.forException(e).code()).setErrorMessage(e.getMessage());
             }
-            answer.responses().add(result);
+            response.responses().add(result);
         }
-        return new DeleteTopicsResponse(answer);
+        return new DeleteTopicsResponse(response);
     }
 
-    AbstractResponse grow(Turn turn, CreatePartitionsRequest request) {
-        CreatePartitionsResponseData answer = new CreatePartitionsResponseData();
+    AbstractResponse createPartitions(EventContext context, CreatePartitionsRequest request) {
+        CreatePartitionsResponseData response = new CreatePartitionsResponseData();
         for (CreatePartitionsTopic topic : request.data().topics()) {
             var result = new CreatePartitionsResponseData.CreatePartitionsTopicResult().setName(topic.name());
             try {
-                grow(turn, topic, request.data().validateOnly());
+                createPartitions(context, topic, request.data().validateOnly());
             } catch (ApiException e) {
                 result.setErrorCode(Errors.forException(e).code()).setErrorMessage(e.getMessage());
             }
-            answer.results().add(result);
+            response.results().add(result);
         }
-        return new CreatePartitionsResponse(answer);
+        return new CreatePartitionsResponse(response);
     }
 
-    private static void grow(Turn turn, CreatePartitionsTopic topic, boolean validateOnly) {
-        var now = turn.image().partitions(topic.name());
-        if (now.isEmpty()) {
-            throw new UnknownTopicOrPartitionException("there is no topic " + topic.name());
+    private static void createPartitions(EventContext context, CreatePartitionsTopic topic, boolean validateOnly) {
+        var existing = context.image().partitions(topic.name());
+        if (existing.isEmpty()) {
+            throw new UnknownTopicOrPartitionException("unknown topic " + topic.name());
         }
-        int more = topic.count() - now.size();
-        if (more <= 0) {
-            throw new InvalidPartitionsException("Topic currently has " + now.size() + " partitions, which is not fewer"
-                    + " than the requested " + topic.count() + ".");
+        int additional = topic.count() - existing.size();
+        if (additional <= 0) {
+            throw new InvalidPartitionsException("Topic currently has " + existing.size()
+                    + " partitions, which is not fewer" + " than the requested " + topic.count() + ".");
         }
-        if (topic.assignments() != null && topic.assignments().size() != more) {
-            throw new InvalidRequestException(
-                    more + " partitions are to come, but " + topic.assignments().size() + " assignments were given");
+        if (topic.assignments() != null && topic.assignments().size() != additional) {
+            throw new InvalidRequestException(additional + " partitions are being added, but "
+                    + topic.assignments().size() + " assignments were given");
         }
-        int replicas = now.iterator().next().replicas().size();
+        int replicas = existing.iterator().next().replicas().size();
         List<List<Integer>> placed = topic.assignments() == null
-                ? ReplicaPlacement.of(turn.image(), more, replicas)
+                ? ReplicaPlacement.of(context.image(), additional, replicas)
                 : topic.assignments().stream().map(a -> a.brokerIds()).toList();
         if (!validateOnly) {
-            require(turn.take(turn.controller().createPartitions(topic.name(), placed)));
+            require(context.stage(context.controller().createPartitions(topic.name(), placed)));
         }
     }
 
-    /** Where replicas of new partitions go: round the brokers that have a session, each partition one further than the last. */
+    /** Assigns replicas round-robin to the active brokers, starting one broker further for each partition. */
     static final class ReplicaPlacement {
         private ReplicaPlacement() {}
 
         /**
-         * Places partitions.
+         * Returns the replicas of each new partition.
          *
-         * @throws InvalidReplicationFactorException if there are fewer brokers than replicas
+         * @throws InvalidReplicationFactorException if there are fewer active brokers than replicas
          */
         static List<List<Integer>> of(MetadataImage image, int partitions, int replicas) {
             List<Integer> brokers = image.brokers().values().stream()
-                    .filter(BrokerState::usable)
+                    .filter(BrokerState::isActive)
                     .map(BrokerState::id)
                     .toList();
             if (replicas < 1 || replicas > brokers.size()) {
                 throw new InvalidReplicationFactorException(
-                        "Replication factor: " + replicas + ", but " + brokers.size() + " brokers are there");
+                        "Replication factor: " + replicas + ", but " + brokers.size() + " brokers are available");
             }
             int first = image.partitions().size();
             List<List<Integer>> placed = new ArrayList<>();

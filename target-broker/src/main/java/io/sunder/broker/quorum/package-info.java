@@ -1,4 +1,6 @@
-/** The controller at work: its state machine on one thread, a durable log, and handlers of what brokers and clients ask. */
+/**
+ * The controller runtime: its event thread, the durable metadata log, and the handlers of broker and admin requests.
+ */
 @NullMarked
 package io.sunder.broker.quorum;
 

@@ -8,12 +8,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 
 /**
- * What all partitions of a broker share.
+ * State shared by all partitions of a broker.
  *
- * @param clock milliseconds that never go back
- * @param brokerEpoch the epoch of this life of the broker, -1 before it registered
- * @param changed hears of partitions whose log or high watermark changed by a leader's answer
- * @param logger hears what happens, in Kafka's words, so that one search serves the logs of both
+ * @param clock monotonic time in milliseconds
+ * @param brokerEpoch the epoch of this broker incarnation; -1 before registration
+ * @param onPartitionChange called for each partition whose log or high watermark was changed by a leader's response
+ * @param logger receives messages in Kafka's wording, so that the same patterns match the logs of both brokers
  */
 record BrokerContext(
         ReplicaSettings settings,
@@ -23,7 +23,7 @@ record BrokerContext(
         Peers peers,
         Throttles throttles,
         LongSupplier brokerEpoch,
-        Consumer<TopicPartition> changed,
+        Consumer<TopicPartition> onPartitionChange,
         Logger logger) {
     int brokerId() {
         return settings.brokerId();

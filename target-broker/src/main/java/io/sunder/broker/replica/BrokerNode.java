@@ -11,8 +11,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 
 /**
- * One life of a broker, from start to stop. Its replicas do nothing before the metadata contain the registration of this
- * very life: older metadata tell of roles that an earlier life had.
+ * One incarnation of a broker, from startup to shutdown. Its replicas stay idle until the metadata contains the
+ * registration of this incarnation, because older metadata describes the roles of a previous one.
  */
 public final class BrokerNode {
     private final Registration registration;
@@ -25,14 +25,16 @@ public final class BrokerNode {
     private boolean started;
     private boolean fenced = true;
     private boolean stopping;
-    private boolean mayStop;
-    private boolean talking;
-    private boolean reading;
-    private long nextTalkMs;
-    private long nextReadMs;
+    private boolean shouldShutDown;
+    private boolean heartbeatInFlight;
+    private boolean metadataFetchInFlight;
+    private long nextHeartbeatMs;
+    private long nextMetadataFetchMs;
 
     /**
-     * @param registration what to tell the controller at the start
+     * Creates a broker that has not registered yet.
+     *
+     * @param registration the registration to send to the controller at startup
      * @param heartbeatMs {@code broker.heartbeat.interval.ms}
      */
     public BrokerNode(
@@ -52,67 +54,67 @@ public final class BrokerNode {
         this.replicas = new Replicas(settings, behaviour, clock, logs, peers, image, () -> brokerEpoch, logger);
     }
 
-    /** Its replicas. */
+    /** Returns the replicas hosted by this broker. */
     public Replicas replicas() {
         return replicas;
     }
 
-    /** The metadata as this broker knows it; to be read only. */
+    /** Returns this broker's view of the metadata. Callers must not modify it. */
     public MetadataImage image() {
         return image;
     }
 
-    /** The epoch of this life; -1 before the controller answered. To be noted on disk at a clean shutdown. */
+    /** Returns the broker epoch, or -1 before registration completes. A clean shutdown must persist it. */
     public long brokerEpoch() {
         return brokerEpoch;
     }
 
-    /** Whether the controller takes it for gone, as far as it knows. */
+    /** Returns whether the broker is fenced, according to the last heartbeat response. */
     public boolean fenced() {
         return fenced;
     }
 
-    /** Asks to stop; {@link #mayStop()} tells when it leads nothing any more. */
+    /** Requests a controlled shutdown. {@link #shouldShutDown()} returns true once leadership has been handed over. */
     public void stop() {
         stopping = true;
-        nextTalkMs = 0;
+        nextHeartbeatMs = 0;
     }
 
-    /** Whether it may stop after {@link #stop()}. */
-    public boolean mayStop() {
-        return mayStop;
+    /** Returns whether the controller has allowed the shutdown requested by {@link #stop()}. */
+    public boolean shouldShutDown() {
+        return shouldShutDown;
     }
 
-    /** Lets time pass. Call it every few milliseconds, or when {@link Replicas#nextDeadlineMs()} comes. */
+    /** Runs time-based work. Call it every few milliseconds, or at {@link Replicas#nextDeadlineMs()}. */
     public void tick() {
         long now = clock.getAsLong();
-        if (!talking && now >= nextTalkMs) {
-            talk();
+        if (!heartbeatInFlight && now >= nextHeartbeatMs) {
+            registerOrHeartbeat();
         }
-        if (!reading && now >= nextReadMs) {
-            read();
+        if (!metadataFetchInFlight && now >= nextMetadataFetchMs) {
+            fetchMetadata();
         }
         if (started) {
             replicas.tick();
         }
     }
 
-    private void talk() {
-        talking = true;
-        nextTalkMs = clock.getAsLong() + heartbeatMs;
+    private void registerOrHeartbeat() {
+        heartbeatInFlight = true;
+        nextHeartbeatMs = clock.getAsLong() + heartbeatMs;
         if (brokerEpoch < 0) {
             link.register(registration, new Outcome<>() {
                 @Override
                 public void reply(Long epoch) {
-                    talking = false;
+                    heartbeatInFlight = false;
                     brokerEpoch = epoch;
-                    nextTalkMs = 0;
-                    startIfKnown();
+                    nextHeartbeatMs = 0;
+                    maybeStartReplicas();
                 }
 
                 @Override
-                public void lost() {
-                    talking = false;
+                public void onFailure() {
+                    heartbeatInFlight = false;
                 }
             });
             return;
@@ -121,52 +123,52 @@ public final class BrokerNode {
                 new Heartbeat(registration.brokerId(), brokerEpoch, image.endOffset(), stopping), new Outcome<>() {
                     @Override
                     public void reply(Heartbeat.Reply reply) {
-                        talking = false;
+                        heartbeatInFlight = false;
                         fenced = reply.fenced() || reply.error() != Errors.NONE;
-                        mayStop = stopping && reply.mayStop();
+                        shouldShutDown = stopping && reply.shouldShutDown();
                     }
 
                     @Override
-                    public void lost() {
-                        talking = false;
+                    public void onFailure() {
+                        heartbeatInFlight = false;
                     }
                 });
     }
 
-    private void read() {
-        reading = true;
+    private void fetchMetadata() {
+        metadataFetchInFlight = true;
         long from = image.endOffset();
         link.metadata(from, new Outcome<>() {
             @Override
             public void reply(List<MetadataRecord> records) {
-                reading = false;
-                nextReadMs = clock.getAsLong() + (records.isEmpty() ? Math.max(1, heartbeatMs / 4) : 0);
+                metadataFetchInFlight = false;
+                nextMetadataFetchMs = clock.getAsLong() + (records.isEmpty() ? Math.max(1, heartbeatMs / 4) : 0);
                 if (from == image.endOffset()) {
-                    take(records);
+                    applyMetadata(records);
                 }
             }
 
             @Override
-            public void lost() {
-                reading = false;
-                nextReadMs = clock.getAsLong() + heartbeatMs;
+            public void onFailure() {
+                metadataFetchInFlight = false;
+                nextMetadataFetchMs = clock.getAsLong() + heartbeatMs;
             }
         });
     }
 
-    private void take(List<MetadataRecord> records) {
+    private void applyMetadata(List<MetadataRecord> records) {
         records.forEach(image::apply);
         if (started && !records.isEmpty()) {
-            replicas.metadataChanged(image.takeChanged());
+            replicas.metadataChanged(image.drainChanged());
         }
-        startIfKnown();
+        maybeStartReplicas();
     }
 
-    private void startIfKnown() {
+    private void maybeStartReplicas() {
         if (!started && brokerEpoch >= 0 && image.endOffset() > brokerEpoch) {
             started = true;
-            nextTalkMs = 0; // it is unfenced with its next heartbeat
-            replicas.metadataChanged(image.takeChanged());
+            nextHeartbeatMs = 0; // the next heartbeat unfences the broker
+            replicas.metadataChanged(image.drainChanged());
         }
     }
 }

@@ -3,15 +3,15 @@ package io.sunder.broker.replica;
 import java.util.List;
 
 /**
- * One broker as the controller sees it.
+ * The controller's view of a broker.
  *
- * @param id the broker's id
- * @param epoch given at each registration, never twice: it tells one life of the broker from the next (KIP-903)
- * @param incarnation what the broker drew at its start
- * @param rack where it stands, or "" when it does not say
- * @param endpoints where it can be reached
- * @param fenced true while it has no session: it may lead nothing and is in no ISR
- * @param shuttingDown true once it asked to stop: it is to give up its leaderships and may not enter an ISR
+ * @param id the broker id
+ * @param epoch the broker epoch, unique to each registration; it distinguishes incarnations (KIP-903)
+ * @param incarnation the random id that the broker generated at startup
+ * @param rack the broker's rack, or "" if none is configured
+ * @param endpoints the advertised listeners
+ * @param fenced true while the broker has no session; it then cannot be a leader or an ISR member
+ * @param shuttingDown true during controlled shutdown; the broker must give up leadership and cannot join an ISR
  */
 public record BrokerState(
         int id,
@@ -26,27 +26,27 @@ public record BrokerState(
         endpoints = List.copyOf(endpoints);
     }
 
-    /** Whether it may lead and be in an ISR. */
-    public boolean usable() {
+    /** Returns whether the broker can be a leader or an ISR member. */
+    public boolean isActive() {
         return !fenced && !shuttingDown;
     }
 
-    /** The same broker with or without a session. */
+    /** Returns a copy with the given fenced state. */
     public BrokerState withFenced(boolean newFenced) {
         return new BrokerState(id, epoch, incarnation, rack, endpoints, newFenced, shuttingDown);
     }
 
-    /** The same broker, on its way out. */
+    /** Returns a copy that is in controlled shutdown. */
     public BrokerState withShuttingDown() {
         return new BrokerState(id, epoch, incarnation, rack, endpoints, fenced, true);
     }
 
     /**
-     * One listener.
+     * An advertised listener.
      *
-     * @param listener its name
-     * @param host advertised host
-     * @param port advertised port
+     * @param listener the listener name
+     * @param host the advertised host
+     * @param port the advertised port
      */
     public record Endpoint(String listener, String host, int port) {}
 }

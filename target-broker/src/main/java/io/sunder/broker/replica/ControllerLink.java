@@ -5,25 +5,25 @@ import io.sunder.broker.replica.Peers.Outcome;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The way to the controller. Outcomes are handed over as those of {@link io.sunder.broker.replica.Peers} are. */
+/** Sends requests to the controller. Outcomes are delivered as for {@link io.sunder.broker.replica.Peers}. */
 public interface ControllerLink {
-    /** Registers; the answer is the broker epoch. */
+    /** Registers the broker. The response is its broker epoch. */
     void register(Registration registration, Outcome<Long> outcome);
 
     /** Sends a heartbeat. */
     void heartbeat(Heartbeat heartbeat, Outcome<Heartbeat.Reply> outcome);
 
-    /** Asks for the metadata records from an offset on. The controller may wait for some before it answers. */
+    /** Fetches the metadata records from an offset onwards. The controller may wait for new records. */
     void metadata(long fromOffset, Outcome<List<MetadataRecord>> outcome);
 
     /**
-     * A broker registers at its start.
+     * The registration that a broker sends at startup.
      *
-     * @param brokerId its id
-     * @param incarnation drawn at its start: a repeated request carries the same one
-     * @param previousEpoch the broker epoch that was noted at its last clean shutdown; -1 after a crash or on an empty disk
-     * @param rack where it stands, or ""
-     * @param endpoints where it can be reached
+     * @param brokerId the broker id
+     * @param incarnation the random id generated at startup; a retried request carries the same one
+     * @param previousEpoch the broker epoch saved by the last clean shutdown; -1 after a crash or on an empty disk
+     * @param rack the broker's rack, or ""
+     * @param endpoints the advertised listeners
      */
     public record Registration(
             int brokerId, String incarnation, long previousEpoch, String rack, List<Endpoint> endpoints) {
@@ -34,21 +34,21 @@ public interface ControllerLink {
     }
 
     /**
-     * A broker tells that it lives.
+     * A broker heartbeat.
      *
-     * @param brokerId who
-     * @param brokerEpoch in which life
-     * @param metadataOffset how many metadata records it has applied
-     * @param wantsShutdown whether it asks to stop
+     * @param brokerId the broker id
+     * @param brokerEpoch the epoch of the broker's current incarnation
+     * @param metadataOffset the number of metadata records that the broker has applied
+     * @param wantsShutdown whether the broker requests a controlled shutdown
      */
     public record Heartbeat(int brokerId, long brokerEpoch, long metadataOffset, boolean wantsShutdown) {
         /**
-         * The answer.
+         * A heartbeat response.
          *
-         * @param error NONE or STALE_BROKER_EPOCH: register again
+         * @param error NONE, or STALE_BROKER_EPOCH if the broker must register again
          * @param fenced whether the broker is fenced
-         * @param mayStop whether it leads nothing any more and may stop
+         * @param shouldShutDown whether the broker has handed over leadership and can shut down
          */
-        public record Reply(Errors error, boolean fenced, boolean mayStop) {}
+        public record Reply(Errors error, boolean fenced, boolean shouldShutDown) {}
     }
 }

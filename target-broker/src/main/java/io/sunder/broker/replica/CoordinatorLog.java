@@ -11,35 +11,35 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 
-/** One partition of {@code __consumer_offsets} or {@code __transaction_state}, as its leader sees it in one leader epoch. */
+/** The leader's view of one {@code __consumer_offsets} or {@code __transaction_state} partition in one leader epoch. */
 public interface CoordinatorLog {
     /**
      * Appends one batch.
      *
-     * @return completed once it is committed, on the thread that calls the coordinator. Fails with one of Kafka's API
-     *     exceptions: before this returns if the batch was refused, later if it may or may not stay in the log.
+     * @return a stage that completes on the coordinator's thread when the batch is committed. It fails with a Kafka API
+     *     exception: before this method returns if the batch was rejected, or later if the outcome is unknown.
      */
     CompletionStage<Void> append(MemoryRecords batch);
 
-    /** The same for records that belong to no transaction. */
+    /** Appends non-transactional records as one batch. */
     default CompletionStage<Void> append(List<SimpleRecord> records) {
         return append(MemoryRecords.withRecords(Compression.NONE, records.toArray(SimpleRecord[]::new)));
     }
 
     /**
-     * Reads committed batches in order, about a megabyte of them.
+     * Reads about one megabyte of committed batches, in order.
      *
-     * @param fromOffset where to go on; at first 0, whatever the log's start is
+     * @param fromOffset the offset to continue from; 0 for the first call, regardless of the log start offset
      */
     Chunk read(long fromOffset);
 
-    /** Which of so many partitions a group or a transactional id belongs to. */
+    /** Returns the partition that a group id or transactional id maps to. */
     static int partitionOf(String key, int partitions) {
         return Utils.abs(key.hashCode()) % partitions;
     }
 
-    /** What a coordinator's client is told of an append that failed. */
-    static Errors forClients(Throwable failure) {
+    /** Maps an append failure to the error that the coordinator returns to clients. */
+    static Errors toClientError(Throwable failure) {
         Errors error = Errors.forException(failure);
         return switch (error) {
             case NOT_LEADER_OR_FOLLOWER, KAFKA_STORAGE_ERROR -> Errors.NOT_COORDINATOR;
@@ -50,18 +50,18 @@ public interface CoordinatorLog {
     }
 
     /**
-     * Some batches.
+     * The result of one read.
      *
-     * @param nextOffset where to go on
-     * @param whole whether everything that was in the log when the leadership began has now been read
+     * @param nextOffset the offset to continue from
+     * @param complete whether all records that were in the log at the start of the leader epoch have now been read
      */
-    record Chunk(List<RecordBatch> batches, long nextOffset, boolean whole) {
+    record Chunk(List<RecordBatch> batches, long nextOffset, boolean complete) {
         /** Copies the list. */
         public Chunk {
             batches = List.copyOf(batches);
         }
 
-        /** Their records, without the markers of transactions. */
+        /** Returns the records of the batches, excluding transaction markers. */
         public List<Record> records() {
             List<Record> records = new ArrayList<>();
             batches.stream().filter(batch -> !batch.isControlBatch()).forEach(batch -> batch.forEach(records::add));

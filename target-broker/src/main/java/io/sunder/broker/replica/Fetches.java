@@ -19,17 +19,18 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Answers fetches from the logs of this broker. One that asks for more than there is waits (a long poll): it is looked at again
- * when something happens to one of its partitions, and answered with what there is when its time is over.
+ * Serves fetch requests from the local logs. A fetch for which there is not enough data is delayed (long poll). It is
+ * checked again whenever one of its partitions changes, and completes with the available data when its wait time
+ * expires.
  */
 final class Fetches {
-    private static final class Waiting {
+    private static final class DelayedFetch {
         final FetchCall call;
         final long deadlineMs;
         final Consumer<FetchReply> done;
-        boolean answered;
+        boolean completed;
 
-        Waiting(FetchCall call, long deadlineMs, Consumer<FetchReply> done) {
+        DelayedFetch(FetchCall call, long deadlineMs, Consumer<FetchReply> done) {
             this.call = call;
             this.deadlineMs = deadlineMs;
             this.done = done;
@@ -37,134 +38,149 @@ final class Fetches {
     }
 
     /**
-     * What a look at the logs gave.
+     * The result of reading the logs for a fetch.
      *
-     * @param reply the answer as of now
-     * @param bytes size of all records in it
-     * @param urgent true when the answer must not wait: an error or a divergence
+     * @param reply the response as of now
+     * @param bytes the total size of its records
+     * @param urgent true if the response must not be delayed because it has an error or a diverging epoch
      */
-    private record Found(FetchReply reply, long bytes, boolean urgent) {
-        boolean suffices(FetchCall call) {
+    private record ReadResult(FetchReply reply, long bytes, boolean urgent) {
+        boolean satisfies(FetchCall call) {
             return urgent || bytes >= call.minBytes();
         }
     }
 
     private final BrokerContext context;
     private final Map<TopicPartition, Partition> partitions;
-    private final Map<TopicPartition, Set<Waiting>> watched = new HashMap<>();
-    private final PriorityQueue<Waiting> byDeadline = new PriorityQueue<>(Comparator.comparingLong(w -> w.deadlineMs));
+    private final Map<TopicPartition, Set<DelayedFetch>> watched = new HashMap<>();
+    private final PriorityQueue<DelayedFetch> byDeadline =
+            new PriorityQueue<>(Comparator.comparingLong(w -> w.deadlineMs));
 
     Fetches(BrokerContext context, Map<TopicPartition, Partition> partitions) {
         this.context = context;
         this.partitions = partitions;
     }
 
-    /** Answers at once if there is enough, or waits. */
-    void arrived(FetchCall call, Consumer<FetchReply> done) {
-        Found found = read(call, true);
-        if (found.suffices(call) || call.maxWaitMs() <= 0 || call.partitions().isEmpty()) {
-            noteSent(call, found.reply());
-            done.accept(found.reply());
+    /** Completes the fetch immediately if enough data is available, and delays it otherwise. */
+    void fetch(FetchCall call, Consumer<FetchReply> done) {
+        ReadResult result = read(call, true);
+        if (result.satisfies(call) || call.maxWaitMs() <= 0 || call.partitions().isEmpty()) {
+            recordSentBytes(call, result.reply());
+            done.accept(result.reply());
             return;
         }
-        Waiting waiting = new Waiting(call, context.nowMs() + call.maxWaitMs(), done);
-        byDeadline.add(waiting);
+        DelayedFetch delayed = new DelayedFetch(call, context.nowMs() + call.maxWaitMs(), done);
+        byDeadline.add(delayed);
         call.partitions()
                 .forEach(part -> watched.computeIfAbsent(part.id(), id -> new LinkedHashSet<>())
-                        .add(waiting));
+                        .add(delayed));
     }
 
-    /** Something happened to the partition: records, the high watermark, the role, the epoch. */
-    void touched(TopicPartition id) {
-        for (Waiting waiting : List.copyOf(watched.getOrDefault(id, Set.of()))) {
-            if (!waiting.answered) {
-                Found found = read(waiting.call, false);
-                if (found.suffices(waiting.call)) {
-                    answer(waiting, found.reply());
+    /** Tries to complete delayed fetches after the partition's log, high watermark, role or epoch has changed. */
+    void checkAndComplete(TopicPartition id) {
+        for (DelayedFetch delayed : List.copyOf(watched.getOrDefault(id, Set.of()))) {
+            if (!delayed.completed) {
+                ReadResult result = read(delayed.call, false);
+                if (result.satisfies(delayed.call)) {
+                    complete(delayed, result.reply());
                 }
             }
         }
     }
 
-    /** Answers those whose time is over with what there is. */
+    /** Completes expired fetches with the data that is available. */
     void expire() {
         while (nextDeadlineMs() <= context.nowMs()) {
-            Waiting waiting = byDeadline.remove();
-            answer(waiting, read(waiting.call, false).reply());
+            DelayedFetch delayed = byDeadline.remove();
+            complete(delayed, read(delayed.call, false).reply());
         }
     }
 
-    /** When the first one's time is over. */
+    /** Returns the earliest deadline of a delayed fetch. */
     long nextDeadlineMs() {
-        while (!byDeadline.isEmpty() && byDeadline.peek().answered) {
+        while (!byDeadline.isEmpty() && byDeadline.peek().completed) {
             byDeadline.remove();
         }
         return byDeadline.isEmpty() ? Long.MAX_VALUE : byDeadline.peek().deadlineMs;
     }
 
-    private void answer(Waiting waiting, FetchReply reply) {
-        waiting.answered = true;
-        for (FetchCall.Part part : waiting.call.partitions()) {
+    private void complete(DelayedFetch delayed, FetchReply reply) {
+        delayed.completed = true;
+        for (FetchCall.Part part : delayed.call.partitions()) {
             watched.computeIfPresent(part.id(), (id, fetches) -> {
-                fetches.remove(waiting);
+                fetches.remove(delayed);
                 return fetches.isEmpty() ? null : fetches;
             });
         }
-        noteSent(waiting.call, reply);
-        waiting.done.accept(reply);
+        recordSentBytes(delayed.call, reply);
+        delayed.done.accept(reply);
     }
 
-    /** @param arriving true at the fetch's arrival, when it tells the follower's progress; false for another look later */
-    private Found read(FetchCall call, boolean arriving) {
+    /** Reads the logs. Follower progress is updated only on the first attempt, when {@code firstAttempt} is true. */
+    private ReadResult read(FetchCall call, boolean firstAttempt) {
         List<FetchReply.Part> parts = new ArrayList<>(call.partitions().size());
         long bytes = 0;
         boolean urgent = false;
-        for (FetchCall.Part asked : call.partitions()) {
-            Partition partition = partitions.get(asked.id());
+        for (FetchCall.Part requested : call.partitions()) {
+            Partition partition = partitions.get(requested.id());
             FetchReply.Part part = partition == null
-                    ? FetchReply.Part.failed(asked.id(), Errors.UNKNOWN_TOPIC_OR_PARTITION)
-                    : read(partition, call, asked, (int) Math.max(0, call.maxBytes() - bytes), bytes == 0, arriving);
+                    ? FetchReply.Part.failed(requested.id(), Errors.UNKNOWN_TOPIC_OR_PARTITION)
+                    : read(
+                            partition,
+                            call,
+                            requested,
+                            (int) Math.max(0, call.maxBytes() - bytes),
+                            bytes == 0,
+                            firstAttempt);
             parts.add(part);
             bytes += part.records().sizeInBytes();
             urgent |= part.error() != Errors.NONE || part.diverging().isPresent();
         }
-        return new Found(new FetchReply(parts), bytes, urgent);
+        return new ReadResult(new FetchReply(parts), bytes, urgent);
     }
 
     private FetchReply.Part read(
-            Partition partition, FetchCall call, FetchCall.Part asked, int left, boolean first, boolean arriving) {
-        Errors refusal = refusal(partition, call, asked);
-        if (refusal != Errors.NONE) {
-            return FetchReply.Part.failed(asked.id(), refusal);
+            Partition partition,
+            FetchCall call,
+            FetchCall.Part requested,
+            int remainingBytes,
+            boolean first,
+            boolean firstAttempt) {
+        Errors error = validate(partition, call, requested);
+        if (error != Errors.NONE) {
+            return FetchReply.Part.failed(requested.id(), error);
         }
-        Optional<EpochEnd> diverging = divergence(partition.log(), asked);
-        if (arriving && call.fromFollower() && (diverging.isEmpty() || context.has(Defect.KAFKA_13141))) {
-            partition.leader().ifPresent(leader -> leader.followerFetched(call, asked));
+        Optional<EpochEnd> diverging = divergence(partition.log(), requested);
+        if (firstAttempt && call.fromFollower() && (diverging.isEmpty() || context.has(Defect.KAFKA_13141))) {
+            partition.leader().ifPresent(leader -> leader.updateFollowerFetchState(call, requested));
         }
         if (diverging.isPresent()) {
-            return answer(partition, Errors.NONE, diverging, LogSlice.EMPTY);
+            return partitionResponse(partition, Errors.NONE, diverging, LogSlice.EMPTY);
         }
-        long bound = bound(partition, call);
-        boolean refusedAsUncommitted = context.has(Defect.RP_16146) && !call.fromFollower() && asked.offset() > bound;
-        if (outOfRange(partition.log(), asked.offset()) || refusedAsUncommitted) {
-            boolean ahead = asked.offset() > partition.log().endOffset();
-            boolean mayCome = partition.leader().isEmpty() && ahead;
-            return answer(
+        long bound = maxReadableOffset(partition, call);
+        boolean rejectedAsUncommitted =
+                context.has(Defect.RP_16146) && !call.fromFollower() && requested.offset() > bound;
+        if (outOfRange(partition.log(), requested.offset()) || rejectedAsUncommitted) {
+            boolean ahead = requested.offset() > partition.log().endOffset();
+            boolean mayBecomeAvailable = partition.leader().isEmpty() && ahead;
+            return partitionResponse(
                     partition,
-                    mayCome ? Errors.OFFSET_NOT_AVAILABLE : Errors.OFFSET_OUT_OF_RANGE,
+                    mayBecomeAvailable ? Errors.OFFSET_NOT_AVAILABLE : Errors.OFFSET_OUT_OF_RANGE,
                     Optional.empty(),
                     LogSlice.EMPTY);
         }
-        boolean nothing = asked.offset() >= bound || throttled(partition, call) || (left == 0 && !first);
-        LogSlice records = nothing
+        boolean skipRead = requested.offset() >= bound || throttled(partition, call) || (remainingBytes == 0 && !first);
+        LogSlice records = skipRead
                 ? LogSlice.EMPTY
-                : partition.log().read(asked.offset(), Math.min(left, asked.maxBytes()), bound, first);
-        return answer(partition, Errors.NONE, Optional.empty(), records);
+                : partition
+                        .log()
+                        .read(requested.offset(), Math.min(remainingBytes, requested.maxBytes()), bound, first);
+        return partitionResponse(partition, Errors.NONE, Optional.empty(), records);
     }
 
-    private Errors refusal(Partition partition, FetchCall call, FetchCall.Part asked) {
+    private Errors validate(Partition partition, FetchCall call, FetchCall.Part requested) {
         boolean checked = !call.fromFollower() || context.behaviour().fencesFollowers();
-        Errors fenced = checked ? partition.fence(asked.leaderEpoch()) : Errors.NONE;
+        Errors fenced = checked ? partition.checkCurrentLeaderEpoch(requested.leaderEpoch()) : Errors.NONE;
         if (fenced != Errors.NONE) {
             return fenced;
         }
@@ -172,26 +188,27 @@ final class Fetches {
             boolean served = !call.fromFollower() && partition.follower().isPresent();
             return served ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER;
         }
-        return call.fromFollower() ? strange(partition.leader().get(), call) : Errors.NONE;
+        return call.fromFollower() ? validateReplica(partition.leader().get(), call) : Errors.NONE;
     }
 
-    /** A replica that is not assigned, or speaks from an earlier life than one that was heard already (KAFKA-15221). */
-    private static Errors strange(LeaderState leader, FetchCall call) {
+    /** Rejects a replica that is not assigned, or whose broker epoch is older than one already seen (KAFKA-15221). */
+    private static Errors validateReplica(LeaderState leader, FetchCall call) {
         FollowerProgress progress = leader.followers().get(call.replicaId());
         if (progress == null) {
             return Errors.UNKNOWN_LEADER_EPOCH;
         }
-        boolean earlier = call.replicaEpoch() >= 0 && call.replicaEpoch() < progress.brokerEpoch();
-        return earlier ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.NONE;
+        boolean staleEpoch = call.replicaEpoch() >= 0 && call.replicaEpoch() < progress.brokerEpoch();
+        return staleEpoch ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.NONE;
     }
 
-    /** Whether the asker's last record, by its epoch, can't be in this log (KIP-595). */
-    private static Optional<EpochEnd> divergence(ReplicaLog log, FetchCall.Part asked) {
-        if (asked.lastFetchedEpoch() < 0 || asked.offset() < log.startOffset()) {
+    /** Returns the diverging epoch if the fetcher's last record cannot be in this log (KIP-595). */
+    private static Optional<EpochEnd> divergence(ReplicaLog log, FetchCall.Part requested) {
+        if (requested.lastFetchedEpoch() < 0 || requested.offset() < log.startOffset()) {
             return Optional.empty();
         }
-        EpochEnd end = log.endOfEpoch(asked.lastFetchedEpoch());
-        boolean differs = end.defined() && (end.epoch() < asked.lastFetchedEpoch() || end.endOffset() < asked.offset());
+        EpochEnd end = log.endOfEpoch(requested.lastFetchedEpoch());
+        boolean differs =
+                end.defined() && (end.epoch() < requested.lastFetchedEpoch() || end.endOffset() < requested.offset());
         return differs ? Optional.of(end) : Optional.empty();
     }
 
@@ -199,8 +216,10 @@ final class Fetches {
         return offset < log.startOffset() || offset > log.endOffset();
     }
 
-    /** Followers read all; consumers what is committed, from a follower as far as it knows (KIP-392). */
-    private long bound(Partition partition, FetchCall call) {
+    /**
+     * Returns the read limit: the log end for followers, the locally known committed offset for consumers (KIP-392).
+     */
+    private long maxReadableOffset(Partition partition, FetchCall call) {
         long end = partition.log().endOffset();
         if (call.fromFollower()) {
             return end;
@@ -213,10 +232,10 @@ final class Fetches {
 
     private boolean throttled(Partition partition, FetchCall call) {
         return call.fromFollower()
-                && context.throttles().leader().holdsBack(partition.state(), call.replicaId(), context.nowMs());
+                && context.throttles().leader().shouldThrottle(partition.state(), call.replicaId(), context.nowMs());
     }
 
-    private static FetchReply.Part answer(
+    private static FetchReply.Part partitionResponse(
             Partition partition, Errors error, Optional<EpochEnd> diverging, LogSlice records) {
         return new FetchReply.Part(
                 partition.id(),
@@ -227,13 +246,15 @@ final class Fetches {
                 records);
     }
 
-    /** Notes what goes out: the bytes that count against the throttle. */
-    private void noteSent(FetchCall call, FetchReply reply) {
+    /** Records the bytes sent to a follower against the leader throttle. */
+    private void recordSentBytes(FetchCall call, FetchReply reply) {
         for (FetchReply.Part part : reply.partitions()) {
             Partition partition = partitions.get(part.id());
-            if (partition != null && call.fromFollower() && partition.leads()) {
+            if (partition != null && call.fromFollower() && partition.isLeader()) {
 
-                context.throttles().leader().passed(part.id(), part.records().sizeInBytes(), context.nowMs());
+                context.throttles()
+                        .leader()
+                        .recordBytes(part.id(), part.records().sizeInBytes(), context.nowMs());
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.sunder.broker.replica;
 
-/** What a leader knows of one follower: where its log ends, and when it was last caught up. */
+/** The leader's view of one follower: its log offsets and the time at which it was last caught up. */
 final class FollowerProgress {
     private long endOffset = -1;
     private long brokerEpoch = -1;
@@ -9,17 +9,18 @@ final class FollowerProgress {
     private long lastCaughtUpMs;
     private long startOffset = -1;
 
-    /** @param nowMs a follower gets the whole lag time from the beginning of the leadership on */
+    /** Treats the follower as caught up at {@code nowMs}, so it has the full lag time from the start of leadership. */
     FollowerProgress(long nowMs) {
         lastCaughtUpMs = nowMs;
     }
 
     /**
-     * The follower fetched from an offset, so it has everything before. It is caught up now if that is the leader's end;
-     * it was caught up at its last fetch if that is the end the leader had then: with steady writes a follower that
-     * keeps pace never reaches the end of the moment.
+     * Records a fetch, which shows that the follower has all records below the fetch offset. The follower is caught up
+     * now if that offset is the leader's log end offset. It was caught up at its previous fetch if the offset reaches
+     * the leader's log end offset at that time. The second rule is needed because, under continuous writes, a follower
+     * that keeps up never reaches the current log end.
      */
-    void fetched(long fromOffset, long epochOfBroker, long leaderEnd, long nowMs) {
+    void updateFetchState(long fromOffset, long epochOfBroker, long leaderEnd, long nowMs) {
         if (fromOffset >= leaderEnd) {
             lastCaughtUpMs = Math.max(lastCaughtUpMs, nowMs);
         } else if (fromOffset >= leaderEndAtLastFetch && endOffset >= 0) {
@@ -31,12 +32,14 @@ final class FollowerProgress {
         leaderEndAtLastFetch = leaderEnd;
     }
 
-    /** Whether it is not at the leader's end and was not for longer than allowed. */
-    boolean behind(long leaderEnd, long nowMs, long lagTimeMaxMs) {
+    /**
+     * Returns whether the follower is behind the leader's log end and has not caught up within the maximum lag time.
+     */
+    boolean isOutOfSync(long leaderEnd, long nowMs, long lagTimeMaxMs) {
         return endOffset != leaderEnd && nowMs - lastCaughtUpMs > lagTimeMaxMs;
     }
 
-    /** Its LEO, or -1 before its first fetch in this leadership. */
+    /** Returns the follower's log end offset, or -1 before its first fetch in this leader epoch. */
     long endOffset() {
         return endOffset;
     }
@@ -45,17 +48,17 @@ final class FollowerProgress {
         return brokerEpoch;
     }
 
-    /** Milliseconds since it was last known to have had everything. */
+    /** Returns the milliseconds since the follower was last known to be caught up. */
     long lagMs(long leaderEnd, long nowMs) {
         return endOffset == leaderEnd ? 0 : nowMs - lastCaughtUpMs;
     }
 
-    /** Where its log begins, or -1 before its first fetch in this leadership. */
+    /** Returns the follower's log start offset, or -1 before its first fetch in this leader epoch. */
     long startOffset() {
         return startOffset;
     }
 
-    void startsAt(long offset) {
+    void updateStartOffset(long offset) {
         startOffset = offset;
     }
 }

@@ -13,15 +13,15 @@ import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * What a replica does while it follows: what it asks its leader for, and what it makes of the answers: append, truncate, begin
- * anew, or pause. It lives for one leader epoch.
+ * The state of a follower replica for one leader epoch. It builds the requests to the leader and processes the
+ * responses by appending, truncating, resetting the log or backing off.
  */
 final class FollowerState {
     private final BrokerContext context;
     private final Partition partition;
     private final int leader;
     private final int epoch;
-    private boolean asksEpochEnd;
+    private boolean needsEpochEndOffset;
     private Optional<EpochEnd> postponedDivergence = Optional.empty();
     private long pausedUntilMs;
     private long leaderHighWatermark = -1;
@@ -29,13 +29,14 @@ final class FollowerState {
     private boolean lastFetchHadRecords;
     private String lastFailure = "";
 
-    /** @param asksEpochEnd whether it must ask where its last epoch ends before it may fetch */
-    FollowerState(BrokerContext context, Partition partition, PartitionRegistration state, boolean asksEpochEnd) {
+    /** If {@code needsEpochEndOffset} is true, the follower sends OffsetForLeaderEpoch before its first fetch. */
+    FollowerState(
+            BrokerContext context, Partition partition, PartitionRegistration state, boolean needsEpochEndOffset) {
         this.context = context;
         this.partition = partition;
         this.leader = state.leader();
         this.epoch = state.leaderEpoch();
-        this.asksEpochEnd = asksEpochEnd;
+        this.needsEpochEndOffset = needsEpochEndOffset;
         this.lastCaughtUpMs = context.nowMs();
     }
 
@@ -47,8 +48,8 @@ final class FollowerState {
         return epoch;
     }
 
-    boolean asksEpochEnd() {
-        return asksEpochEnd;
+    boolean needsEpochEndOffset() {
+        return needsEpochEndOffset;
     }
 
     boolean paused() {
@@ -63,110 +64,115 @@ final class FollowerState {
         pausedUntilMs = context.nowMs() + context.settings().fetchBackoffMs();
     }
 
-    /** Pauses, and says why, unless that is what it said last. */
-    private void failed(String why) {
-        if (!why.equals(lastFailure)) {
-            context.logger().warn("[ReplicaFetcher replicaId={}, leaderId={}] {}", context.brokerId(), leader, why);
+    /** Backs off and logs the reason, unless it is the same as the previous one. */
+    private void handleError(String reason) {
+        if (!reason.equals(lastFailure)) {
+            context.logger().warn("[ReplicaFetcher replicaId={}, leaderId={}] {}", context.brokerId(), leader, reason);
         }
-        lastFailure = why;
+        lastFailure = reason;
         pause();
     }
 
-    /** Behind and making progress: its next fetch must not wait. */
+    /** Returns whether the follower is behind and making progress, in which case its next fetch must not wait. */
     boolean catchingUp() {
         return lastFetchHadRecords && partition.log().endOffset() < leaderHighWatermark;
     }
 
-    /** How far it is behind, as it sees it itself. */
+    /** Returns the follower's own view of its lag. */
     Partition.Lag lag() {
         long records = Math.max(0, leaderHighWatermark - partition.log().endOffset());
         return new Partition.Lag(context.brokerId(), records, context.nowMs() - lastCaughtUpMs);
     }
 
-    /** The question where its last epoch ends. */
-    EpochCall.Part question() {
+    /** Builds the request for the end offset of the follower's latest epoch. */
+    EpochCall.Part epochRequest() {
         return new EpochCall.Part(
-                partition.id(), epochToTell(), partition.log().epochs().latest().orElseThrow());
+                partition.id(),
+                currentLeaderEpoch(),
+                partition.log().epochs().latest().orElseThrow());
     }
 
-    private int epochToTell() {
+    private int currentLeaderEpoch() {
         return context.behaviour().era().fencesByEpoch() ? epoch : FetchCall.NO_EPOCH;
     }
 
-    /** Its part of the next fetch. */
+    /** Builds this partition's part of the next fetch request. */
     FetchCall.Part fetch() {
         ReplicaLog log = partition.log();
-        boolean tellsLastEpoch = context.behaviour().era().detectsDivergenceInFetch();
+        boolean sendsLastFetchedEpoch = context.behaviour().era().detectsDivergenceInFetch();
         return new FetchCall.Part(
                 partition.id(),
-                epochToTell(),
+                currentLeaderEpoch(),
                 log.endOffset(),
-                tellsLastEpoch ? log.epochs().latest().orElse(FetchCall.NO_EPOCH) : FetchCall.NO_EPOCH,
+                sendsLastFetchedEpoch ? log.epochs().latest().orElse(FetchCall.NO_EPOCH) : FetchCall.NO_EPOCH,
                 log.startOffset(),
                 context.settings().fetchMaxBytes());
     }
 
-    /** Takes the answer to {@link #question}, unless the log changed since. */
-    void take(EpochCall.Part asked, EpochReply.Part told) {
-        boolean asStood = asked.epoch() == partition.log().epochs().latest().orElse(-1);
-        if (!asksEpochEnd || !asStood) {
+    /** Processes the response to {@link #epochRequest}, unless the log has changed since the request. */
+    void processResponse(EpochCall.Part request, EpochReply.Part response) {
+        boolean unchanged = request.epoch() == partition.log().epochs().latest().orElse(-1);
+        if (!needsEpochEndOffset || !unchanged) {
             return;
         }
-        if (told.error() == Errors.NONE) {
-            diverged(told.end());
+        if (response.error() == Errors.NONE) {
+            truncateToLeader(response.end());
         } else {
-            failed("Retrying leaderEpoch request for partition " + partition.id() + " as the leader reported an error: "
-                    + told.error());
+            handleError("Retrying leaderEpoch request for partition " + partition.id()
+                    + " as the leader reported an error: " + response.error());
         }
     }
 
-    /** Truncates to what the leader has too, and notes whether it must be asked again. */
-    private void diverged(EpochEnd leaderEnd) {
+    /** Truncates to the prefix shared with the leader, and records whether another request is needed. */
+    private void truncateToLeader(EpochEnd leaderEnd) {
         boolean complete = partition.truncate(leaderEnd);
-        asksEpochEnd =
-                asksEpochEnd && !complete && partition.log().epochs().latest().isPresent();
-        context.changed().accept(partition.id());
+        needsEpochEndOffset = needsEpochEndOffset
+                && !complete
+                && partition.log().epochs().latest().isPresent();
+        context.onPartitionChange().accept(partition.id());
     }
 
-    /** Makes up for a truncation that is due before the next fetch; only the defect KAFKA-14704 leaves one behind. */
+    /** Performs a postponed truncation before the next fetch. Only the defect KAFKA-14704 postpones one. */
     void truncatePostponed() {
         Optional<EpochEnd> due = postponedDivergence;
         postponedDivergence = Optional.empty();
-        due.ifPresent(this::diverged);
+        due.ifPresent(this::truncateToLeader);
     }
 
     /**
-     * Takes the answer to {@link #fetch}, unless the log changed since: then the next fetch will tell.
+     * Processes the response to {@link #fetch}. The response is ignored if the log has changed since the request.
      *
      * @return whether records were appended
      */
-    boolean take(FetchCall.Part asked, FetchReply.Part told) {
-        if (asked.offset() != partition.log().endOffset() || asksEpochEnd) {
+    boolean processResponse(FetchCall.Part request, FetchReply.Part response) {
+        if (request.offset() != partition.log().endOffset() || needsEpochEndOffset) {
             return false;
         }
-        if (told.error() == Errors.OFFSET_OUT_OF_RANGE) {
-            outOfRange(told.logStartOffset());
-        } else if (told.error() != Errors.NONE) {
-            failed("Error for partition " + partition.id() + " at offset " + asked.offset() + ": " + told.error());
-        } else if (told.diverging().isEmpty()) {
-            return append(told);
-        } else if (told.logStartOffset() > 0 && told.diverging().get().endOffset() <= told.logStartOffset()) {
-            // The leader has forgotten where the logs part, so nothing of this one can be trusted.
-            partition.startAnewAt(told.logStartOffset());
-            context.changed().accept(partition.id());
+        if (response.error() == Errors.OFFSET_OUT_OF_RANGE) {
+            handleOutOfRange(response.logStartOffset());
+        } else if (response.error() != Errors.NONE) {
+            handleError("Error for partition " + partition.id() + " at offset " + request.offset() + ": "
+                    + response.error());
+        } else if (response.diverging().isEmpty()) {
+            return append(response);
+        } else if (response.logStartOffset() > 0
+                && response.diverging().get().endOffset() <= response.logStartOffset()) {
+            // The logs diverge at or below the leader's log start offset, so no local record can be trusted.
+            partition.truncateFullyAndStartAt(response.logStartOffset());
+            context.onPartitionChange().accept(partition.id());
         } else if (context.has(Defect.KAFKA_14704)) {
-            partition.raiseHighWatermark(told.highWatermark());
-            postponedDivergence = told.diverging();
+            partition.raiseHighWatermark(response.highWatermark());
+            postponedDivergence = response.diverging();
             pause();
-            context.changed().accept(partition.id());
+            context.onPartitionChange().accept(partition.id());
         } else {
-            diverged(told.diverging().get());
+            truncateToLeader(response.diverging().get());
         }
         return false;
     }
 
-    /** Before the leader's log start: begin anew there. Behind its end: ask where the last epoch ends, and truncate. */
-    private void outOfRange(long leaderStart) {
+    /** Restarts the log at the leader's start offset if that is ahead. Otherwise requests the epoch end to truncate. */
+    private void handleOutOfRange(long leaderStart) {
         context.logger()
                 .info(
                         "{} Current offset {} is out of range; the leader starts at {}",
@@ -174,64 +180,66 @@ final class FollowerState {
                         partition.log().endOffset(),
                         leaderStart);
         if (leaderStart > partition.log().endOffset()) {
-            partition.startAnewAt(leaderStart);
-            context.changed().accept(partition.id());
+            partition.truncateFullyAndStartAt(leaderStart);
+            context.onPartitionChange().accept(partition.id());
         } else if (partition.log().epochs().latest().isPresent()) {
-            asksEpochEnd = true;
+            needsEpochEndOffset = true;
         } else {
             pause();
         }
     }
 
-    private boolean append(FetchReply.Part told) {
-        boolean records = told.records().sizeInBytes() > 0;
+    private boolean append(FetchReply.Part response) {
+        boolean records = response.records().sizeInBytes() > 0;
         try {
             if (records) {
-                makeReadyFor(told);
+                prepareAppend(response);
             }
         } catch (CorruptRecordException e) {
-            failed("Found invalid messages during fetch for partition " + partition.id() + " offset "
+            handleError("Found invalid messages during fetch for partition " + partition.id() + " offset "
                     + partition.log().endOffset() + ": " + e.getMessage());
             return false;
         }
         long now = context.nowMs();
         if (records) {
-            partition.log().appendAsFollower(told.records());
-            context.throttles().follower().passed(partition.id(), told.records().sizeInBytes(), now);
+            partition.log().appendAsFollower(response.records());
+            context.throttles()
+                    .follower()
+                    .recordBytes(partition.id(), response.records().sizeInBytes(), now);
         }
         long before = partition.highWatermark();
-        partition.raiseHighWatermark(told.highWatermark());
-        partition.log().advanceStartOffset(told.logStartOffset(), partition.highWatermark());
-        leaderHighWatermark = told.highWatermark();
+        partition.raiseHighWatermark(response.highWatermark());
+        partition.log().advanceStartOffset(response.logStartOffset(), partition.highWatermark());
+        leaderHighWatermark = response.highWatermark();
         lastFetchHadRecords = records;
         if (partition.log().endOffset() >= leaderHighWatermark) {
             lastCaughtUpMs = now;
         }
         if (records || before != partition.highWatermark()) {
-            context.changed().accept(partition.id());
+            context.onPartitionChange().accept(partition.id());
         }
         return records;
     }
 
-    /** Throws unless the batches follow on the log, with no gaps but a compaction's, and come from no later epoch than the leader's. */
-    private void makeReadyFor(FetchReply.Part told) {
-        List<LogSlice.Span> batches = told.records().spans();
+    /** Throws unless the batches continue the log (with gaps only from compaction) and are not from a future epoch. */
+    private void prepareAppend(FetchReply.Part response) {
+        List<LogSlice.Span> batches = response.records().spans();
         ReplicaLog log = partition.log();
         if (!batches.isEmpty()
-                && told.logStartOffset() == log.endOffset()
+                && response.logStartOffset() == log.endOffset()
                 && batches.get(0).baseOffset() < log.endOffset()) {
-            // DeleteRecords let the leader's log begin within a batch, which is copied whole (KAFKA-6975).
-            partition.startAnewAt(batches.get(0).baseOffset());
+            // DeleteRecords moved the leader's log start into a batch, which is replicated in full (KAFKA-6975).
+            partition.truncateFullyAndStartAt(batches.get(0).baseOffset());
         }
         long expected = log.endOffset();
         for (LogSlice.Span span : batches) {
-            // Only what is committed can have been compacted.
+            // Only committed records can have been removed by compaction.
             boolean follows = span.baseOffset() == expected
-                    || (span.baseOffset() > expected && span.baseOffset() <= told.highWatermark());
+                    || (span.baseOffset() > expected && span.baseOffset() <= response.highWatermark());
             boolean tooNew = span.leaderEpoch() > epoch && context.behaviour().fencesFollowers();
             if (!follows || span.lastOffset() < span.baseOffset() || tooNew) {
-                throw new CorruptRecordException(
-                        span + " where offset " + expected + " of epoch " + epoch + " at most was expected");
+                throw new CorruptRecordException(span + " does not continue the log: expected offset " + expected
+                        + " and an epoch of at most " + epoch);
             }
             expected = span.lastOffset() + 1;
         }

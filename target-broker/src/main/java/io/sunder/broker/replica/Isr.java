@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The ISR as its leader must see it, and how it has the controller change it. A change that is on its way may or may not be
- * in force: as long as that is not known, the high watermark waits for the members of both.
+ * The leader's view of the ISR, and the AlterPartition requests that change it. A pending change may or may not have
+ * been committed by the controller. Until that is known, the high watermark waits for the members of both the committed
+ * and the proposed ISR.
  */
 final class Isr {
     private final BrokerContext context;
@@ -20,7 +21,7 @@ final class Isr {
     private final LeaderState leader;
     private List<Integer> committed;
     private Optional<AlterIsr> proposed = Optional.empty();
-    private boolean onTheWay;
+    private boolean inFlight;
 
     Isr(BrokerContext context, Partition partition, LeaderState leader, List<Integer> committed) {
         this.context = context;
@@ -29,12 +30,12 @@ final class Isr {
         this.committed = committed;
     }
 
-    /** Who is in it for certain. */
+    /** Returns the ISR that the controller has committed. */
     List<Integer> committed() {
         return committed;
     }
 
-    /** Everybody who may be in the ISR. */
+    /** Returns the union of the committed and the proposed ISR. */
     List<Integer> maximal() {
         if (proposed.isEmpty()) {
             return committed;
@@ -44,34 +45,35 @@ final class Isr {
         return new ArrayList<>(all);
     }
 
-    /** The controller told what is in force: the change is in it, or will be refused for its old partition epoch. */
+    /** Applies the committed ISR. A pending change is either included or will be rejected for its partition epoch. */
     void commit(List<Integer> isr) {
         if (!isr.equals(committed)) {
             context.logger()
                     .info(
                             "{} ISR updated to {} and version updated to {}",
                             partition,
-                            commas(isr),
+                            commaSeparated(isr),
                             partition.state().partitionEpoch());
         }
         committed = isr;
-        settled();
+        clearPending();
     }
 
-    private static String commas(List<Integer> ids) {
+    private static String commaSeparated(List<Integer> ids) {
         return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
-    private void settled() {
+    private void clearPending() {
         proposed = Optional.empty();
-        onTheWay = false;
+        inFlight = false;
     }
 
     /**
-     * A follower fetched. It may enter the ISR once it has all that may have been committed: up to the high watermark, which
-     * lags on a new leader, and up to the start of the leader's epoch, before which everything may be committed (KAFKA-7128).
+     * Proposes to add a follower that has every record that may be committed. The follower must have reached both the
+     * high watermark, which lags on a new leader, and the start offset of the leader epoch, below which any record may
+     * be committed (KAFKA-7128).
      */
-    void followerFetched(int follower, FollowerProgress progress) {
+    void maybeExpandIsr(int follower, FollowerProgress progress) {
         if (proposed.isPresent() || committed.contains(follower) || !eligible(follower, progress)) {
             return;
         }
@@ -91,30 +93,32 @@ final class Isr {
         }
         return context.image()
                 .broker(follower)
-                .filter(broker -> broker.usable()
+                .filter(broker -> broker.isActive()
                         && (progress.brokerEpoch() < 0
                                 || context.has(Defect.KIP_903)
                                 || broker.epoch() == progress.brokerEpoch()))
                 .isPresent();
     }
 
-    /** Repeats a change whose outcome is unknown; else takes out followers that lag for too long. */
+    /**
+     * Retries a change whose outcome is unknown, or else proposes to remove followers that have lagged for too long.
+     */
     void tick() {
-        if (proposed.isPresent() && !onTheWay) {
+        if (proposed.isPresent() && !inFlight) {
             send(proposed.get());
         }
         if (proposed.isEmpty()) {
-            List<Integer> inSync = committed.stream().filter(this::keepsPace).toList();
+            List<Integer> inSync = committed.stream().filter(this::isInSync).toList();
             if (inSync.size() < committed.size()) {
                 propose(inSync);
             }
         }
     }
 
-    private boolean keepsPace(int member) {
+    private boolean isInSync(int member) {
         FollowerProgress progress = leader.followers().get(member);
         return progress == null
-                || !progress.behind(
+                || !progress.isOutOfSync(
                         partition.log().endOffset(),
                         context.nowMs(),
                         context.settings().lagTimeMaxMs());
@@ -126,8 +130,8 @@ final class Isr {
                         "{} {} ISR from {} to {}. Leader: (highWatermark: {}, endOffset: {})",
                         partition,
                         next.size() < committed.size() ? "Shrinking" : "Expanding",
-                        commas(committed),
-                        commas(next),
+                        commaSeparated(committed),
+                        commaSeparated(next),
                         partition.highWatermark(),
                         partition.log().endOffset());
         List<AlterIsr.Member> members = new ArrayList<>();
@@ -147,49 +151,49 @@ final class Isr {
 
     private void send(AlterIsr change) {
         proposed = Optional.of(change);
-        onTheWay = true;
+        inFlight = true;
         context.peers().alterIsr(change, new Peers.Outcome<>() {
             @Override
             public void reply(AlterIsrReply reply) {
-                answered(change, reply);
+                handleResponse(change, reply);
             }
 
             @Override
-            public void lost() {
-                if (partition.leads(leader) && concerns(change)) {
-                    onTheWay = false;
+            public void onFailure() {
+                if (partition.isLeader(leader) && isPending(change)) {
+                    inFlight = false;
                 }
             }
         });
     }
 
-    private boolean concerns(AlterIsr change) {
+    private boolean isPending(AlterIsr change) {
         return proposed.isPresent() && partition.state().partitionEpoch() == change.partitionEpoch();
     }
 
-    private void answered(AlterIsr change, AlterIsrReply reply) {
-        if (!partition.leads(leader)) {
+    private void handleResponse(AlterIsr change, AlterIsrReply reply) {
+        if (!partition.isLeader(leader)) {
             return;
         }
         if (reply.state().isPresent()) {
             partition.apply(reply.state().get());
-        } else if (concerns(change)) {
-            refused(reply.error());
+        } else if (isPending(change)) {
+            handleError(reply.error());
         }
     }
 
-    private void refused(Errors error) {
+    private void handleError(Errors error) {
         context.logger().info("{} Failed to alter partition: {}", partition, error);
         switch (error) {
             case INELIGIBLE_REPLICA, OPERATION_NOT_ATTEMPTED -> {
-                settled();
-                leader.advanceHighWatermark(); // nobody waits for the one who may not enter any more (KAFKA-15021)
+                clearPending();
+                leader.maybeIncrementLeaderHW(); // stop waiting for the rejected replica (KAFKA-15021)
             }
-            // The outcome is not known: the same change must be asked for again.
-            case NOT_CONTROLLER, REQUEST_TIMED_OUT, STALE_BROKER_EPOCH, UNKNOWN_SERVER_ERROR -> onTheWay = false;
+            // The outcome is unknown, so the same change must be retried.
+            case NOT_CONTROLLER, REQUEST_TIMED_OUT, STALE_BROKER_EPOCH, UNKNOWN_SERVER_ERROR -> inFlight = false;
             default -> {
-                // INVALID_UPDATE_VERSION, FENCED_LEADER_EPOCH and so on: the controller knows a newer state, which will
-                // come with the metadata. Until then the high watermark keeps waiting for the members of both.
+                // INVALID_UPDATE_VERSION, FENCED_LEADER_EPOCH and similar: the controller has a newer state, which will
+                // arrive with the metadata. Until then the high watermark waits for the maximal ISR.
             }
         }
     }

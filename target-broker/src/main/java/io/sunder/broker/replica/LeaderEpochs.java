@@ -7,18 +7,18 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The leader epochs of one log and where each begins: by them a leader tells a follower where an epoch ends, and the follower
- * finds what both logs have in common (KIP-101, KIP-279). Epochs and start offsets both grow.
+ * The leader epoch cache of a log: each epoch and its start offset, both increasing. A leader uses it to look up the
+ * end offset of an epoch, and a follower to find the prefix that both logs share (KIP-101, KIP-279).
  *
- * <p>It does no I/O: whoever keeps the epochs hears of every change before the call returns, since an epoch must be durable
- * before its first record can be. Safe for use by several threads.
+ * <p>This class does no I/O. It passes every change to a checkpoint callback before returning, because an epoch must be
+ * durable before its first record is. Thread-safe.
  */
 public final class LeaderEpochs {
     /**
-     * Where an epoch begins.
+     * An epoch and its start offset.
      *
      * @param epoch the leader epoch, not negative
-     * @param startOffset the log end offset when it began
+     * @param startOffset the log end offset at the start of the epoch
      */
     public record EpochEntry(int epoch, long startOffset) {
         /** Rejects negative numbers. */
@@ -31,47 +31,47 @@ public final class LeaderEpochs {
     }
 
     /**
-     * Where an epoch ends.
+     * An epoch and its end offset.
      *
-     * @param epoch the epoch, or -1 when unknown
-     * @param endOffset the offset after its last record, or -1 when unknown
+     * @param epoch the epoch, or -1 if unknown
+     * @param endOffset the offset after the epoch's last record, or -1 if unknown
      */
     public record EpochEnd(int epoch, long endOffset) {
-        /** Nothing is known. */
+        /** The value for an unknown epoch and end offset. */
         public static final EpochEnd UNDEFINED = new EpochEnd(-1, -1);
 
-        /** Whether something is known. */
+        /** Returns whether the end offset is known. */
         public boolean defined() {
             return endOffset >= 0;
         }
     }
 
     /**
-     * How far a follower truncates.
+     * The point to which a follower truncates.
      *
-     * @param offset the new log end
-     * @param complete false when the follower's own largest epoch up to the leader's is a smaller one: it truncates to that
-     *     epoch's end and must ask again, since the leader may not know that epoch either
+     * @param offset the new log end offset
+     * @param complete false if the follower does not have the leader's epoch. It then truncates to the end of its next
+     *     smaller epoch and must send another request, because the leader may not have that epoch either
      */
     public record Truncation(long offset, boolean complete) {}
 
     private final TreeMap<Integer, Long> starts = new TreeMap<>();
-    private final Consumer<List<EpochEntry>> keeper;
+    private final Consumer<List<EpochEntry>> checkpoint;
 
-    /** No epochs, kept in memory alone. */
+    /** Creates an empty in-memory cache. */
     public LeaderEpochs() {
         this(List.of(), changed -> {});
     }
 
     /**
-     * The epochs of a log that was there before.
+     * Creates the cache of an existing log.
      *
-     * @param keeper makes all epochs durable whenever they changed
-     * @throws IllegalArgumentException if epochs or offsets don't grow
+     * @param checkpoint called with all entries after each change, to make them durable
+     * @throws IllegalArgumentException if epochs or offsets are out of order
      */
-    public LeaderEpochs(List<EpochEntry> known, Consumer<List<EpochEntry>> keeper) {
-        this.keeper = keeper;
-        for (EpochEntry entry : known) {
+    public LeaderEpochs(List<EpochEntry> initial, Consumer<List<EpochEntry>> checkpoint) {
+        this.checkpoint = checkpoint;
+        for (EpochEntry entry : initial) {
             Map.Entry<Integer, Long> last = starts.lastEntry();
             if (last != null && (last.getKey() >= entry.epoch() || last.getValue() > entry.startOffset())) {
                 throw new IllegalArgumentException(
@@ -82,8 +82,8 @@ public final class LeaderEpochs {
     }
 
     /**
-     * Records that an epoch begins at an offset. Does nothing if it is the latest epoch already, at this offset or before.
-     * Entries that contradict the new one (a larger epoch, or a start at or behind its own) go.
+     * Records the start offset of an epoch. Does nothing if it is already the latest epoch and starts at or before this
+     * offset. Removes conflicting entries: those with a larger epoch, or a start offset at or after the new one.
      */
     public synchronized void assign(int epoch, long startOffset) {
         Map.Entry<Integer, Long> last = starts.lastEntry();
@@ -92,50 +92,52 @@ public final class LeaderEpochs {
         }
         starts.entrySet().removeIf(e -> e.getKey() >= epoch || e.getValue() >= startOffset);
         starts.put(epoch, startOffset);
-        keeper.accept(entries());
+        checkpoint.accept(entries());
     }
 
-    /** Removes the epochs that begin at the new log end or behind it. */
+    /** Removes the epochs that start at or after the new log end offset. */
     public synchronized void truncateFromEnd(long endOffset) {
         if (starts.values().removeIf(start -> start >= endOffset)) {
-            keeper.accept(entries());
+            checkpoint.accept(entries());
         }
     }
 
-    /** Removes the epochs that end before the new log start; the one that covers it begins there from now on. */
+    /**
+     * Removes the epochs that end before the new log start offset, and moves the first remaining epoch's start to it.
+     */
     public synchronized void truncateFromStart(long startOffset) {
-        OptionalInt covering = epochAt(startOffset);
+        OptionalInt covering = epochForOffset(startOffset);
         if (covering.isEmpty()) {
             return;
         }
         int epoch = covering.getAsInt();
-        boolean there = starts.firstKey() == epoch && starts.get(epoch) == startOffset;
-        if (!there) {
+        boolean unchanged = starts.firstKey() == epoch && starts.get(epoch) == startOffset;
+        if (!unchanged) {
             starts.headMap(epoch).clear();
             starts.put(epoch, startOffset);
-            keeper.accept(entries());
+            checkpoint.accept(entries());
         }
     }
 
-    /** Forgets all epochs. */
+    /** Removes all epochs. */
     public void clear() {
         truncateFromEnd(0);
     }
 
-    /** The largest epoch known. */
+    /** Returns the latest epoch, if any. */
     public synchronized OptionalInt latest() {
         return starts.isEmpty() ? OptionalInt.empty() : OptionalInt.of(starts.lastKey());
     }
 
-    /** The epoch of the record at an offset, if known. */
-    public synchronized OptionalInt epochAt(long offset) {
+    /** Returns the epoch of the record at an offset, if known. */
+    public synchronized OptionalInt epochForOffset(long offset) {
         return starts.descendingMap().entrySet().stream()
                 .filter(e -> e.getValue() <= offset)
                 .mapToInt(Map.Entry::getKey)
                 .findFirst();
     }
 
-    /** All epochs, ascending. */
+    /** Returns all entries in ascending order. */
     public synchronized List<EpochEntry> entries() {
         return starts.entrySet().stream()
                 .map(e -> new EpochEntry(e.getKey(), e.getValue()))
@@ -143,11 +145,11 @@ public final class LeaderEpochs {
     }
 
     /**
-     * A leader's answer: the largest epoch that is at most the one asked for, and its end, which is the start of the next
-     * one, or the log end for the latest. An epoch before the first known one ends where that begins; one after the latest
-     * is undefined.
+     * Returns the largest epoch less than or equal to the requested one, and its end offset: the start offset of the
+     * next epoch, or the log end offset for the latest epoch. An epoch before the first entry ends where that entry
+     * starts. An epoch after the latest is undefined.
      */
-    public synchronized EpochEnd endOf(int epoch, long logEndOffset) {
+    public synchronized EpochEnd endOffsetFor(int epoch, long logEndOffset) {
         if (epoch < 0 || starts.isEmpty() || epoch > starts.lastKey()) {
             return EpochEnd.UNDEFINED;
         }
@@ -160,19 +162,19 @@ public final class LeaderEpochs {
     }
 
     /**
-     * What a follower makes of a leader's answer.
+     * Computes a follower's truncation point from the leader's response.
      *
-     * @param leaderEnd the leader's largest epoch up to the one asked for, and its end
-     * @param logEndOffset the follower's log end
-     * @param highWatermark the follower's, for a leader that knows no epochs
+     * @param leaderEnd the leader's largest epoch up to the requested one, and its end offset
+     * @param logEndOffset the follower's log end offset
+     * @param highWatermark the follower's high watermark, used if the leader's epoch is undefined
      */
     public synchronized Truncation truncation(EpochEnd leaderEnd, long logEndOffset, long highWatermark) {
         if (!leaderEnd.defined()) {
             return new Truncation(Math.min(highWatermark, logEndOffset), true);
         }
-        EpochEnd own = endOf(leaderEnd.epoch(), logEndOffset);
+        EpochEnd own = endOffsetFor(leaderEnd.epoch(), logEndOffset);
         if (!own.defined()) {
-            // Our latest epoch is smaller than the leader's answer: nothing of ours lies above that answer.
+            // The latest local epoch is older than the one in the response, so only the leader's end offset applies.
             return new Truncation(Math.min(leaderEnd.endOffset(), logEndOffset), true);
         }
         if (own.epoch() != leaderEnd.epoch()) {

@@ -13,17 +13,17 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The fetch loop of this broker towards one leader, for all partitions that it follows there: one request at a time, a
- * question for epoch ends before fetches where a truncation is due.
+ * The fetch loop for all partitions that this broker replicates from one leader. It has one request in flight at a
+ * time, and sends OffsetForLeaderEpoch before fetching if a partition may need truncation.
  */
 final class LeaderFetcher {
     private final BrokerContext context;
     private final int leader;
     private final Map<TopicPartition, Partition> partitions;
     private final Map<TopicPartition, Partition> followed = new LinkedHashMap<>();
-    private boolean waiting;
+    private boolean inFlight;
 
-    /** @param partitions all of the broker */
+    /** {@code partitions} contains all partitions of the broker, not only those fetched from this leader. */
     LeaderFetcher(BrokerContext context, int leader, Map<TopicPartition, Partition> partitions) {
         this.context = context;
         this.leader = leader;
@@ -42,12 +42,12 @@ final class LeaderFetcher {
         return followed.containsKey(id);
     }
 
-    /** Sends the next request if none is on its way and something is to be asked. */
-    void pump() {
-        if (waiting || followed.isEmpty()) {
+    /** Sends the next request, unless one is in flight or no partition is ready. */
+    void maybeSendRequest() {
+        if (inFlight || followed.isEmpty()) {
             return;
         }
-        List<EpochCall.Part> questions = new ArrayList<>();
+        List<EpochCall.Part> epochRequests = new ArrayList<>();
         List<FetchCall.Part> fetches = new ArrayList<>();
         boolean catchingUp = false;
         for (Partition partition : followed.values()) {
@@ -56,46 +56,48 @@ final class LeaderFetcher {
                 continue;
             }
             follower.truncatePostponed();
-            if (follower.asksEpochEnd()) {
-                questions.add(follower.question());
+            if (follower.needsEpochEndOffset()) {
+                epochRequests.add(follower.epochRequest());
             } else if (!context.throttles()
                     .follower()
-                    .holdsBack(partition.state(), context.brokerId(), context.nowMs())) {
+                    .shouldThrottle(partition.state(), context.brokerId(), context.nowMs())) {
                 fetches.add(follower.fetch());
                 catchingUp |= follower.catchingUp();
             }
         }
-        if (!questions.isEmpty()) {
-            ask(new EpochCall(questions));
+        if (!epochRequests.isEmpty()) {
+            fetchEpochEndOffsets(new EpochCall(epochRequests));
         } else if (!fetches.isEmpty()) {
             fetch(fetches, catchingUp);
         }
     }
 
-    private void ask(EpochCall call) {
-        waiting = true;
-        context.peers().epochEnds(leader, call, new Peers.Outcome<>() {
+    private void fetchEpochEndOffsets(EpochCall call) {
+        inFlight = true;
+        context.peers().fetchEpochEndOffsets(leader, call, new Peers.Outcome<>() {
             @Override
             public void reply(EpochReply reply) {
-                waiting = false;
+                inFlight = false;
                 for (int i = 0; i < reply.partitions().size(); i++) {
-                    EpochCall.Part asked = call.partitions().get(i);
-                    EpochReply.Part told = reply.partitions().get(i);
-                    asker(asked.id(), asked.currentEpoch()).ifPresent(follower -> follower.take(asked, told));
+                    EpochCall.Part request = call.partitions().get(i);
+                    EpochReply.Part response = reply.partitions().get(i);
+                    currentFollower(request.id(), request.currentEpoch())
+                            .ifPresent(follower -> follower.processResponse(request, response));
                 }
-                pump();
+                maybeSendRequest();
             }
 
             @Override
-            public void lost() {
-                waiting = false;
+            public void onFailure() {
+                inFlight = false;
                 call.partitions()
-                        .forEach(part -> asker(part.id(), part.currentEpoch()).ifPresent(FollowerState::pause));
+                        .forEach(part ->
+                                currentFollower(part.id(), part.currentEpoch()).ifPresent(FollowerState::pause));
             }
         });
     }
 
-    /** Behind: ask at once and for at once. Caught up: let the leader wait for records. */
+    /** Sends a fetch. A follower that is catching up uses a wait time of 0; otherwise the leader may long-poll. */
     private void fetch(List<FetchCall.Part> parts, boolean catchingUp) {
         ReplicaSettings settings = context.settings();
         FetchCall call = new FetchCall(
@@ -105,52 +107,56 @@ final class LeaderFetcher {
                 settings.fetchMinBytes(),
                 settings.fetchResponseMaxBytes(),
                 parts);
-        waiting = true;
+        inFlight = true;
         context.peers().fetch(leader, call, new Peers.Outcome<>() {
             @Override
             public void reply(FetchReply reply) {
-                waiting = false;
+                inFlight = false;
                 for (int i = 0; i < reply.partitions().size(); i++) {
-                    fetched(call.partitions().get(i), reply.partitions().get(i));
+                    processPartitionData(
+                            call.partitions().get(i), reply.partitions().get(i));
                 }
-                pump();
+                maybeSendRequest();
             }
 
             @Override
-            public void lost() {
-                waiting = false;
-                parts.forEach(part -> asker(part.id(), part.leaderEpoch()).ifPresent(FollowerState::pause));
+            public void onFailure() {
+                inFlight = false;
+                parts.forEach(
+                        part -> currentFollower(part.id(), part.leaderEpoch()).ifPresent(FollowerState::pause));
             }
         });
     }
 
-    /** The replica, if it still follows here in the epoch in which it asked: an answer may be late (KAFKA-13207). */
-    private Optional<FollowerState> asker(TopicPartition id, int askedEpoch) {
+    /**
+     * Returns the follower if it still follows this leader in the request's epoch. Responses can be late (KAFKA-13207).
+     */
+    private Optional<FollowerState> currentFollower(TopicPartition id, int requestEpoch) {
         return Optional.ofNullable(followed.get(id))
                 .flatMap(Partition::follower)
-                .filter(follower -> askedEpoch < 0 || follower.epoch() == askedEpoch);
+                .filter(follower -> requestEpoch < 0 || follower.epoch() == requestEpoch);
     }
 
-    private void fetched(FetchCall.Part asked, FetchReply.Part told) {
-        Optional<FollowerState> follower = asker(asked.id(), asked.leaderEpoch());
-        Partition partition = partitions.get(asked.id());
+    private void processPartitionData(FetchCall.Part request, FetchReply.Part response) {
+        Optional<FollowerState> follower = currentFollower(request.id(), request.leaderEpoch());
+        Partition partition = partitions.get(request.id());
         if (follower.isPresent()) {
-            if (follower.get().take(asked, told)) {
-                // Partitions that got records go to the end of the line, so that full answers starve nobody.
-                followed.remove(asked.id());
-                followed.put(asked.id(), partition);
+            if (follower.get().processResponse(request, response)) {
+                // Move partitions that received records to the end, so that full responses do not starve the others.
+                followed.remove(request.id());
+                followed.put(request.id(), partition);
             }
-        } else if (context.has(Defect.KAFKA_13207) && told.diverging().isPresent() && partition != null) {
-            partition.truncate(told.diverging().get());
-            context.changed().accept(asked.id());
+        } else if (context.has(Defect.KAFKA_13207) && response.diverging().isPresent() && partition != null) {
+            partition.truncate(response.diverging().get());
+            context.onPartitionChange().accept(request.id());
         }
     }
 
-    /** When something can be sent again, if nothing happens before. */
+    /** Returns the earliest time at which the next request can be sent. */
     long nextDeadlineMs() {
         long now = context.nowMs();
         long throttled = now + context.throttles().follower().waitMs(now);
-        return waiting
+        return inFlight
                 ? Long.MAX_VALUE
                 : followed.values().stream()
                         .mapToLong(partition -> Math.max(

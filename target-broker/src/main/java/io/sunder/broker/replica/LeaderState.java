@@ -13,13 +13,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 
-/**
- * What a replica does while it leads: its followers' progress, the high watermark, writes that wait. {@link Isr} tells who is
- * in sync.
- */
+/** The state of a leader replica: follower progress, the high watermark and delayed writes. See also {@link Isr}. */
 final class LeaderState {
-    /** A write with acks=all, or a deletion of records, that waits until the followers have come so far. */
-    private record Write(long requiredOffset, long deadlineMs, Consumer<Errors> done) {}
+    /** An acks=all write or a record deletion that waits for the followers to reach an offset. */
+    private record DelayedOperation(long requiredOffset, long deadlineMs, Consumer<Errors> done) {}
 
     private final BrokerContext context;
     private final Partition partition;
@@ -27,9 +24,9 @@ final class LeaderState {
     private final long startOffset;
     private final Isr isr;
     private final Map<Integer, FollowerProgress> followers = new TreeMap<>();
-    private List<Write> writes = new ArrayList<>();
-    private final List<Write> deletions = new ArrayList<>();
-    private long visibleTooEarly;
+    private List<DelayedOperation> writes = new ArrayList<>();
+    private final List<DelayedOperation> deletions = new ArrayList<>();
+    private long lastAcksOneEndOffset;
 
     LeaderState(BrokerContext context, Partition partition, PartitionRegistration state) {
         this.context = context;
@@ -37,14 +34,14 @@ final class LeaderState {
         this.epoch = state.leaderEpoch();
         this.startOffset = partition.log().endOffset();
         this.isr = new Isr(context, partition, this, state.isr());
-        assigned(state);
+        updateAssignment(state);
     }
 
     int epoch() {
         return epoch;
     }
 
-    /** The log end when it began to lead. */
+    /** Returns the log end offset at the start of this leader epoch. */
     long startOffset() {
         return startOffset;
     }
@@ -57,16 +54,16 @@ final class LeaderState {
         return followers;
     }
 
-    /** Takes the controller's state of this same leader epoch. */
+    /** Applies a new partition state within the same leader epoch. */
     void apply(PartitionRegistration state) {
         isr.commit(state.isr());
-        assigned(state);
+        updateAssignment(state);
         if (!context.has(Defect.KAFKA_13091)) {
-            advanceHighWatermark();
+            maybeIncrementLeaderHW();
         }
     }
 
-    private void assigned(PartitionRegistration state) {
+    private void updateAssignment(PartitionRegistration state) {
         followers.keySet().retainAll(state.replicas());
         for (int replica : state.replicas()) {
             if (replica != context.brokerId()) {
@@ -81,22 +78,22 @@ final class LeaderState {
         return isr.committed().size() < minimum;
     }
 
-    /** Appends a batch; with acks=all {@code done} hears when it is committed, else at once. */
+    /** Appends a batch. Calls {@code done} when the batch is committed (acks=all) or immediately (otherwise). */
     ReplicaLog.Appended append(LogSlice batch, boolean acksAll, long deadlineMs, Consumer<Errors> done) {
         ReplicaLog.Appended appended = partition.log().appendAsLeader(batch, epoch);
         if (acksAll) {
-            writes.add(new Write(appended.lastOffset() + 1, deadlineMs, done));
+            writes.add(new DelayedOperation(appended.lastOffset() + 1, deadlineMs, done));
         } else {
-            visibleTooEarly = appended.lastOffset() + 1;
+            lastAcksOneEndOffset = appended.lastOffset() + 1;
         }
-        advanceHighWatermark();
+        maybeIncrementLeaderHW();
         if (!acksAll) {
             done.accept(Errors.NONE);
         }
         return appended;
     }
 
-    /** The high watermark that the members' progress allows: the smallest end of all that may be in the ISR. */
+    /** Returns the highest possible high watermark: the smallest log end offset in the maximal ISR. */
     long allowedHighWatermark() {
         long allowed = partition.log().endOffset();
         for (int member : isr.maximal()) {
@@ -110,85 +107,88 @@ final class LeaderState {
         return allowed;
     }
 
-    /** Below the minimum ISR nothing is committed (KIP-966): who leaves the ISR then still has all that is. */
-    void advanceHighWatermark() {
+    /**
+     * Nothing is committed below the minimum ISR, so a replica that leaves it then has all committed data (KIP-966).
+     */
+    void maybeIncrementLeaderHW() {
         boolean under = underMinIsr();
         if (!under) {
             partition.raiseHighWatermark(allowedHighWatermark());
         }
-        answer(
+        completeWrites(
                 write -> write.requiredOffset() <= partition.highWatermark(),
                 under ? Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND : Errors.NONE);
     }
 
-    /** Takes the writes out before answering: an answer may bring the next one. */
-    private void answer(Predicate<Write> which, Errors outcome) {
+    /** Removes the writes from the list before completing them, because a callback may append another write. */
+    private void completeWrites(Predicate<DelayedOperation> condition, Errors outcome) {
         if (writes.isEmpty()) {
             return;
         }
-        Map<Boolean, List<Write>> parts = writes.stream().collect(Collectors.partitioningBy(which));
+        Map<Boolean, List<DelayedOperation>> parts = writes.stream().collect(Collectors.partitioningBy(condition));
         writes = new ArrayList<>(parts.get(false));
         parts.get(true).forEach(write -> write.done().accept(outcome));
     }
 
-    /** A follower fetched, and its log agrees with this one up to that offset. */
-    void followerFetched(FetchCall call, FetchCall.Part part) {
+    /** Records a fetch from a follower whose log matches this one up to the fetch offset. */
+    void updateFollowerFetchState(FetchCall call, FetchCall.Part part) {
         FollowerProgress progress = followers.get(call.replicaId());
         if (progress != null) {
-            progress.fetched(part.offset(), call.replicaEpoch(), partition.log().endOffset(), context.nowMs());
-            progress.startsAt(part.logStartOffset());
-            isr.followerFetched(call.replicaId(), progress);
-            advanceHighWatermark();
+            progress.updateFetchState(
+                    part.offset(), call.replicaEpoch(), partition.log().endOffset(), context.nowMs());
+            progress.updateStartOffset(part.logStartOffset());
+            isr.maybeExpandIsr(call.replicaId(), progress);
+            maybeIncrementLeaderHW();
         }
     }
 
-    /** Answers the writes whose time is over, which may still be committed later, and looks after the ISR. */
+    /** Expires delayed writes (they may still be committed later), maintains the ISR and completes deletions. */
     void tick() {
-        answer(write -> write.deadlineMs() <= context.nowMs(), Errors.REQUEST_TIMED_OUT);
+        completeWrites(write -> write.deadlineMs() <= context.nowMs(), Errors.REQUEST_TIMED_OUT);
         isr.tick();
-        answerDeletions(deletion -> deletion.requiredOffset() <= lowWatermark(), Errors.NONE);
-        answerDeletions(deletion -> deletion.deadlineMs() <= context.nowMs(), Errors.REQUEST_TIMED_OUT);
+        completeDeletions(deletion -> deletion.requiredOffset() <= lowWatermark(), Errors.NONE);
+        completeDeletions(deletion -> deletion.deadlineMs() <= context.nowMs(), Errors.REQUEST_TIMED_OUT);
     }
 
     /** See {@link Partition#deleteRecords}. */
     void deleteRecords(long before, long deadlineMs, Consumer<Errors> done) {
         partition.log().advanceStartOffset(before, partition.highWatermark());
-        deletions.add(new Write(before, deadlineMs, done));
+        deletions.add(new DelayedOperation(before, deadlineMs, done));
     }
 
-    /** The smallest log start of the replicas that live. */
+    /** Returns the smallest log start offset of the live replicas. */
     private long lowWatermark() {
         return followers.entrySet().stream()
                 .filter(each -> context.image()
                         .broker(each.getKey())
-                        .filter(BrokerState::usable)
+                        .filter(BrokerState::isActive)
                         .isPresent())
                 .mapToLong(each -> each.getValue().startOffset())
                 .reduce(partition.log().startOffset(), Math::min);
     }
 
-    private void answerDeletions(Predicate<Write> which, Errors outcome) {
-        for (Write deletion : List.copyOf(deletions)) {
-            if (which.test(deletion)) {
+    private void completeDeletions(Predicate<DelayedOperation> condition, Errors outcome) {
+        for (DelayedOperation deletion : List.copyOf(deletions)) {
+            if (condition.test(deletion)) {
                 deletions.remove(deletion);
                 deletion.done().accept(outcome);
             }
         }
     }
 
-    /** When the first waiting write's time is over. */
+    /** Returns the earliest deadline of a delayed write. */
     long nextDeadlineMs() {
-        return writes.stream().mapToLong(Write::deadlineMs).min().orElse(Long.MAX_VALUE);
+        return writes.stream().mapToLong(DelayedOperation::deadlineMs).min().orElse(Long.MAX_VALUE);
     }
 
-    /** Up to where consumers may read. */
+    /** Returns the offset up to which consumers can read. */
     long visibleEnd() {
         long end = partition.log().endOffset();
         if (context.has(Defect.KAFKA_9835)) {
             return end;
         }
         if (context.has(Defect.RP_14794)) {
-            return Math.max(partition.highWatermark(), Math.min(visibleTooEarly, end));
+            return Math.max(partition.highWatermark(), Math.min(lastAcksOneEndOffset, end));
         }
         if (context.has(Defect.KAFKA_9196)) {
             return Math.max(partition.highWatermark(), partition.log().activeSegmentStart());
@@ -212,13 +212,13 @@ final class LeaderState {
     private boolean inRack(int broker, String rack) {
         return context.image()
                 .broker(broker)
-                .filter(b -> b.usable() && b.rack().equals(rack))
+                .filter(b -> b.isActive() && b.rack().equals(rack))
                 .isPresent();
     }
 
-    /** The waiting writes may or may not survive; nobody knows here any more. */
+    /** Fails all delayed operations. This replica can no longer determine whether the writes will be committed. */
     void stepDown() {
-        answerDeletions(deletion -> true, Errors.NOT_LEADER_OR_FOLLOWER);
-        answer(write -> true, context.has(Defect.RP_3003) ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER);
+        completeDeletions(deletion -> true, Errors.NOT_LEADER_OR_FOLLOWER);
+        completeWrites(write -> true, context.has(Defect.RP_3003) ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER);
     }
 }

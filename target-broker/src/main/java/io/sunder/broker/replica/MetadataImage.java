@@ -12,10 +12,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
-/**
- * What the records of the metadata log add up to. Not thread-safe: it belongs to one state machine, which applies record
- * after record.
- */
+/** The cluster state built by applying metadata records in order. Not thread-safe: one state machine owns it. */
 public final class MetadataImage {
     private final Map<Integer, BrokerState> brokers = new TreeMap<>();
     private final Map<String, Uuid> topics = new TreeMap<>();
@@ -35,9 +32,9 @@ public final class MetadataImage {
         } else if (record instanceof MetadataRecord.TopicRemoved removed) {
             topics.remove(removed.name());
             settings.remove("topic:" + removed.name());
-            Map<Integer, PartitionRegistration> gone = partitions.remove(removed.name());
-            if (gone != null) {
-                gone.values().forEach(state -> changed.add(state.id()));
+            Map<Integer, PartitionRegistration> removedPartitions = partitions.remove(removed.name());
+            if (removedPartitions != null) {
+                removedPartitions.values().forEach(state -> changed.add(state.id()));
             }
         } else if (record instanceof MetadataRecord.Partition partition) {
             TopicPartition id = partition.state().id();
@@ -51,66 +48,68 @@ public final class MetadataImage {
         endOffset++;
     }
 
-    /** The partitions that were created, changed or removed since the last call. */
-    public List<TopicPartition> takeChanged() {
+    /** Returns the partitions that were created, changed or removed since the previous call. */
+    public List<TopicPartition> drainChanged() {
         List<TopicPartition> result = new ArrayList<>(changed);
         changed.clear();
         return result;
     }
 
-    /** How many records were applied: the offset of the next one. */
+    /** Returns the offset of the next record, which equals the number of records applied. */
     public long endOffset() {
         return endOffset;
     }
 
-    /** All registered brokers by id. */
+    /** Returns all registered brokers by id. */
     public Map<Integer, BrokerState> brokers() {
         return Collections.unmodifiableMap(brokers);
     }
 
-    /** The broker, if it ever registered. */
+    /** Returns a broker, if it has ever registered. */
     public Optional<BrokerState> broker(int id) {
         return Optional.ofNullable(brokers.get(id));
     }
 
-    /** All topics: name to id. */
+    /** Returns the ids of all topics by name. */
     public Map<String, Uuid> topics() {
         return Collections.unmodifiableMap(topics);
     }
 
-    /** The partitions of a topic in order; none when there is no such topic. */
+    /** Returns the partitions of a topic in order; empty if the topic does not exist. */
     public Collection<PartitionRegistration> partitions(String topic) {
         Map<Integer, PartitionRegistration> found = partitions.get(topic);
         return found == null ? List.of() : Collections.unmodifiableCollection(found.values());
     }
 
-    /** Every partition of every topic. */
+    /** Returns all partitions of all topics. */
     public List<PartitionRegistration> partitions() {
         List<PartitionRegistration> all = new ArrayList<>();
         partitions.values().forEach(of -> all.addAll(of.values()));
         return all;
     }
 
-    /** One partition. */
+    /** Returns a partition, if it exists. */
     public Optional<PartitionRegistration> partition(TopicPartition id) {
         Map<Integer, PartitionRegistration> found = partitions.get(id.topic());
         return found == null ? Optional.empty() : Optional.ofNullable(found.get(id.partition()));
     }
 
-    /** The dynamic settings of a scope: {@code topic:NAME}, {@code broker:ID} or {@code broker:}. */
+    /** Returns the dynamic settings of a scope: {@code topic:NAME}, {@code broker:ID} or {@code broker:}. */
     public Map<String, String> settings(String scope) {
         return settings.getOrDefault(scope, Map.of());
     }
 
-    /** The smallest ISR with which a partition commits: its topic's setting, or the one given; at most all its replicas. */
-    public int minInsync(PartitionRegistration state, int otherwise) {
+    /**
+     * Returns the effective {@code min.insync.replicas}: the topic's value or the default, capped at the replica count.
+     */
+    public int minInsync(PartitionRegistration state, int defaultValue) {
         String set = settings("topic:" + state.id().topic()).get("min.insync.replicas");
         return Math.min(
-                set == null ? otherwise : Integer.parseInt(set),
+                set == null ? defaultValue : Integer.parseInt(set),
                 state.replicas().size());
     }
 
-    /** The first producer id that nobody has. */
+    /** Returns the first unallocated producer id. */
     public long nextProducerId() {
         return nextProducerId;
     }

@@ -3,30 +3,30 @@ package io.sunder.broker.replica;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
 
-/** One entry of the metadata log. Applied in order from the first one on, the entries give the image. */
+/** An entry of the metadata log. Applying all entries in order produces the {@link MetadataImage}. */
 public sealed interface MetadataRecord {
-    /** A broker registered, was fenced or unfenced, or asked to stop: its new state. */
+    /** The new state of a broker that registered, was fenced or unfenced, or requested a controlled shutdown. */
     record Broker(BrokerState state) implements MetadataRecord {}
 
     /**
-     * A topic was created.
+     * The creation of a topic.
      *
-     * @param name its name
-     * @param id tells it from an earlier topic of this name
+     * @param name the topic name
+     * @param id distinguishes the topic from earlier topics with the same name
      */
     record Topic(String name, Uuid id) implements MetadataRecord {}
 
-    /** A topic and its partitions are gone. */
+    /** The deletion of a topic and its partitions. */
     record TopicRemoved(String name) implements MetadataRecord {}
 
-    /** A partition was created or changed: its new state. */
+    /** The new state of a partition that was created or changed. */
     record Partition(PartitionRegistration state) implements MetadataRecord {}
 
     /**
-     * The dynamic settings of a topic or a broker, whole.
+     * The complete dynamic settings of a topic or broker.
      *
      * @param scope {@code topic:NAME}, {@code broker:ID}, or {@code broker:} for all brokers
-     * @param values name to value
+     * @param values the values by name
      */
     record Settings(String scope, Map<String, String> values) implements MetadataRecord {
         /** Copies the map. */
@@ -35,6 +35,6 @@ public sealed interface MetadataRecord {
         }
     }
 
-    /** Producer ids below this one are given away. */
+    /** An allocation of producer ids: all ids below {@code next} are allocated. */
     record ProducerIds(long next) implements MetadataRecord {}
 }

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 
-/** One replica: its log, its high watermark, and its part as leader or as follower of the current leader epoch. */
+/** A local replica: its log, its high watermark, and its leader or follower state for the current leader epoch. */
 public final class Partition {
     private final BrokerContext context;
     private final ReplicaLog log;
@@ -33,52 +33,52 @@ public final class Partition {
         this.state = state;
         this.log = log;
         this.highWatermark = Math.max(log.startOffset(), Math.min(checkpointedHighWatermark, log.endOffset()));
-        take(state);
+        transitionTo(state);
     }
 
-    /** Topic and number. */
+    /** Returns the topic and partition number. */
     public TopicPartition id() {
         return state.id();
     }
 
-    /** What the controller last said of it. */
+    /** Returns the latest state received from the controller. */
     public PartitionRegistration state() {
         return state;
     }
 
-    /** Its log. */
+    /** Returns the local log. */
     public ReplicaLog log() {
         return log;
     }
 
-    /** Everything before this offset is known here to be committed. */
+    /** Returns the local high watermark. All records below it are committed. */
     public long highWatermark() {
         return highWatermark;
     }
 
-    /** Every transaction before this offset is known here to be decided. */
+    /** Returns the local last stable offset. All transactions below it are decided. */
     public long lastStableOffset() {
         return log.lastStableOffset(highWatermark);
     }
 
-    /** How lines of the log about it begin. */
+    /** Returns the prefix of log messages about this partition. */
     @Override
     public String toString() {
         return "[Partition " + id() + " broker=" + context.brokerId() + "]";
     }
 
-    /** Whether this replica leads, as far as it knows. */
-    public boolean leads() {
+    /** Returns whether this replica is the leader according to its own metadata. */
+    public boolean isLeader() {
         return leader.isPresent();
     }
 
-    /** The broker it follows, if it does. */
-    public OptionalInt follows() {
+    /** Returns the leader's broker id if this replica is a follower. */
+    public OptionalInt followedLeaderId() {
         return follower.map(f -> OptionalInt.of(f.leader())).orElse(OptionalInt.empty());
     }
 
-    boolean leads(LeaderState asked) {
-        return leader.filter(l -> l == asked).isPresent();
+    boolean isLeader(LeaderState expected) {
+        return leader.filter(l -> l == expected).isPresent();
     }
 
     Optional<LeaderState> leader() {
@@ -90,36 +90,36 @@ public final class Partition {
     }
 
     /**
-     * Which follower a consumer should read from (KIP-392).
+     * Selects the follower that a consumer should fetch from (KIP-392). Only active ISR members qualify, because other
+     * replicas can lag without bound (KAFKA-14372, KAFKA-15390).
      *
      * @param rack the consumer's rack, or ""
-     * @param offset where it wants to read: a follower that is not there yet is of no use
-     * @return a follower, or empty to stay with the leader: it is in that rack, or nobody fit is. Only members of the ISR
-     *     with a session are fit: others may lag without bound (KAFKA-14372, KAFKA-15390)
+     * @param offset the fetch offset, which the follower must have reached
+     * @return a follower, or empty if the leader is in that rack or no follower qualifies
      */
     public OptionalInt preferredReplica(String rack, long offset) {
         return leader.map(l -> l.preferredReplica(rack, offset)).orElse(OptionalInt.empty());
     }
 
-    /** Everybody who may be in the ISR, as the leader sees it; empty on followers. */
+    /** Returns the union of the committed and the proposed ISR; empty on a follower. */
     public List<Integer> maximalIsr() {
         return leader.map(l -> l.isr().maximal()).orElse(List.of());
     }
 
-    /** Whether the members' progress allows a higher high watermark than this leader's; never, unless a defect is on. */
+    /** Returns whether this leader's high watermark is lower than the ISR allows. Only a defect can cause that. */
     public boolean highWatermarkIsStale() {
         return leader.filter(l -> !l.underMinIsr() && l.allowedHighWatermark() > highWatermark)
                 .isPresent();
     }
 
-    /** Takes a newer state; an older one, such as a late answer, changes nothing. */
+    /** Applies a newer state. Ignores an older one, for example from a delayed response. */
     void apply(PartitionRegistration newer) {
         if (newer.partitionEpoch() > state.partitionEpoch()) {
-            take(newer);
+            transitionTo(newer);
         }
     }
 
-    private void take(PartitionRegistration newer) {
+    private void transitionTo(PartitionRegistration newer) {
         boolean sameEpoch = newer.leaderEpoch() == state.leaderEpoch();
         state = newer;
         if (sameEpoch && leader.isPresent()) {
@@ -134,14 +134,14 @@ public final class Partition {
         follower = Optional.empty();
         before.ifPresent(LeaderState::stepDown);
         if (newer.leader() == context.brokerId()) {
-            lead(newer);
+            makeLeader(newer);
         } else if (newer.leader() != PartitionRegistration.NO_LEADER) {
-            follow(newer);
+            makeFollower(newer);
         }
         lastLeader = newer.leader();
     }
 
-    private void lead(PartitionRegistration newer) {
+    private void makeLeader(PartitionRegistration newer) {
         context.logger()
                 .info(
                         "{} Leader {} starts at leader epoch {} from offset {} with high watermark {}, ISR {}",
@@ -156,10 +156,10 @@ public final class Partition {
         }
         LeaderState next = new LeaderState(context, this, newer);
         leader = Optional.of(next);
-        next.advanceHighWatermark();
+        next.maybeIncrementLeaderHW();
     }
 
-    private void follow(PartitionRegistration newer) {
+    private void makeFollower(PartitionRegistration newer) {
         context.logger()
                 .info(
                         "{} Follower {} starts at leader epoch {} from offset {} with high watermark {}. Current leader is {}",
@@ -175,35 +175,36 @@ public final class Partition {
             truncate(EpochEnd.UNDEFINED);
         }
         boolean sameLeader = behaviour.has(Defect.KAFKA_7164) && lastLeader == newer.leader();
-        boolean asks = !toHighWatermark
+        boolean needsEpochEndOffset = !toHighWatermark
                 && !behaviour.era().detectsDivergenceInFetch()
                 && !sameLeader
                 && log.epochs().latest().isPresent();
-        follower = Optional.of(new FollowerState(context, this, newer, asks));
+        follower = Optional.of(new FollowerState(context, this, newer, needsEpochEndOffset));
     }
 
-    /** Raises the high watermark; it never goes back but by truncation. */
+    /** Raises the high watermark. Only truncation lowers it. */
     void raiseHighWatermark(long to) {
         highWatermark = Math.max(highWatermark, Math.min(to, log.endOffset()));
     }
 
     /**
-     * Removes what the leader's log does not have, or, if the leader knows no epochs, all above the high watermark. Also when
-     * no record goes: epochs without a record that begin there must go, or the leader is asked for ever.
+     * Truncates the records that are not in the leader's log, or to the high watermark if the leader's epoch is
+     * undefined. The log is truncated even if no record is removed: empty epochs that start at the truncation offset
+     * must be dropped, or the follower would repeat the request forever.
      *
-     * @return whether that was all; if not, the leader must be asked again
+     * @return whether truncation is complete; if not, the follower must send another request
      */
     boolean truncate(EpochEnd leaderEnd) {
         Truncation truncation = log.epochs().truncation(leaderEnd, log.endOffset(), highWatermark);
         if (truncation.offset() < log.endOffset() || !context.has(Defect.KAFKA_10706)) {
-            tell(truncation, leaderEnd);
+            logTruncation(truncation, leaderEnd);
             log.truncateTo(truncation.offset());
             highWatermark = Math.min(highWatermark, log.endOffset());
         }
         return truncation.complete();
     }
 
-    private void tell(Truncation truncation, EpochEnd leaderEnd) {
+    private void logTruncation(Truncation truncation, EpochEnd leaderEnd) {
         Logger logger = context.logger();
         long offset = truncation.offset();
         logger.info(
@@ -221,26 +222,26 @@ public final class Partition {
         }
     }
 
-    void startAnewAt(long offset) {
+    void truncateFullyAndStartAt(long offset) {
         context.logger().info("{} Truncate and start at offset {}; the log ended at {}", this, offset, log.endOffset());
         log.truncateFullyAndStartAt(offset);
         highWatermark = offset;
     }
 
-    /** Whether an asker's epoch fits; a request without one always does. */
-    Errors fence(int askersEpoch) {
-        if (askersEpoch < 0 || askersEpoch == state.leaderEpoch()) {
+    /** Validates the current leader epoch of a request. A request without an epoch is always valid. */
+    Errors checkCurrentLeaderEpoch(int requestEpoch) {
+        if (requestEpoch < 0 || requestEpoch == state.leaderEpoch()) {
             return Errors.NONE;
         }
-        return askersEpoch < state.leaderEpoch() ? Errors.FENCED_LEADER_EPOCH : Errors.UNKNOWN_LEADER_EPOCH;
+        return requestEpoch < state.leaderEpoch() ? Errors.FENCED_LEADER_EPOCH : Errors.UNKNOWN_LEADER_EPOCH;
     }
 
     /**
-     * Appends a producer's batch as leader.
+     * Appends a producer's batch as the leader.
      *
-     * @param done hears the outcome: at once, or with acks=all once the batch is committed, the time is over, or the
-     *     leader ends
-     * @return the offsets, unless the batch was refused, in which case {@code done} was told why
+     * @param done receives the result: immediately, or with acks=all when the batch is committed, the timeout expires
+     *     or the leader steps down
+     * @return the offsets, or empty if the batch was rejected, in which case {@code done} has received the error
      */
     public Optional<ReplicaLog.Appended> append(LogSlice batch, boolean acksAll, int timeoutMs, Consumer<Errors> done) {
         if (leader.isEmpty()) {
@@ -255,9 +256,10 @@ public final class Partition {
     }
 
     /**
-     * Gives up the records before an offset, as leader.
+     * Deletes the records before an offset as the leader.
      *
-     * @param done hears NONE once all replicas that live have done so, too; OFFSET_OUT_OF_RANGE beyond the high watermark
+     * @param done receives NONE once all live replicas have deleted them, or OFFSET_OUT_OF_RANGE if the offset is above
+     *     the high watermark
      */
     public void deleteRecords(long before, int timeoutMs, Consumer<Errors> done) {
         if (leader.isEmpty()) {
@@ -269,21 +271,21 @@ public final class Partition {
         }
     }
 
-    /** Answers where an epoch ends, as leader. */
-    EpochReply.Part endOfEpoch(EpochCall.Part asked) {
-        Errors fenced = fence(asked.currentEpoch());
-        if (fenced == Errors.NONE && leader.isEmpty()) {
-            fenced = Errors.NOT_LEADER_OR_FOLLOWER;
+    /** Handles an OffsetForLeaderEpoch request as the leader. */
+    EpochReply.Part endOfEpoch(EpochCall.Part request) {
+        Errors error = checkCurrentLeaderEpoch(request.currentEpoch());
+        if (error == Errors.NONE && leader.isEmpty()) {
+            error = Errors.NOT_LEADER_OR_FOLLOWER;
         }
-        if (fenced != Errors.NONE) {
-            return new EpochReply.Part(id(), fenced, EpochEnd.UNDEFINED);
+        if (error != Errors.NONE) {
+            return new EpochReply.Part(id(), error, EpochEnd.UNDEFINED);
         }
         boolean oneStep = context.behaviour().era() == ProtocolEra.KIP_101 || context.has(Defect.KIP_279);
-        EpochEnd end = oneStep ? startOfNextEpoch(asked.epoch()) : log.endOfEpoch(asked.epoch());
+        EpochEnd end = oneStep ? startOfNextEpoch(request.epoch()) : log.endOfEpoch(request.epoch());
         return new EpochReply.Part(id(), Errors.NONE, end);
     }
 
-    /** KIP-101's answer: whether this log knows the epoch asked for makes no difference. */
+    /** Returns the KIP-101 response, which ignores whether this log contains the requested epoch. */
     private EpochEnd startOfNextEpoch(int epoch) {
         for (EpochEntry entry : log.epochs().entries()) {
             if (entry.epoch() > epoch) {
@@ -293,11 +295,11 @@ public final class Partition {
         return log.endOfEpoch(epoch);
     }
 
-    /** Where consumers' next new record will be: the high watermark, once it is known to be up to date (KIP-207). */
-    public ListedOffset latestVisible(int askersEpoch) {
-        Errors fenced = fence(askersEpoch);
-        if (fenced != Errors.NONE) {
-            return new ListedOffset(fenced, -1, -1);
+    /** Returns the latest offset for consumers: the high watermark, once it is known to be up to date (KIP-207). */
+    public ListedOffset latestOffset(int requestEpoch) {
+        Errors error = checkCurrentLeaderEpoch(requestEpoch);
+        if (error != Errors.NONE) {
+            return new ListedOffset(error, -1, -1);
         }
         if (leader.isEmpty()) {
             return new ListedOffset(Errors.NOT_LEADER_OR_FOLLOWER, -1, -1);
@@ -310,9 +312,9 @@ public final class Partition {
     }
 
     /**
-     * How far behind the replicas are: as a leader one entry for each follower, as a follower one for this replica.
+     * Returns the lag of each follower if this replica is the leader, or its own lag if it is a follower.
      *
-     * @return lags in the order of the replicas' ids
+     * @return the lags, ordered by replica id
      */
     public List<Lag> lags() {
         long now = context.nowMs();
@@ -327,21 +329,21 @@ public final class Partition {
     }
 
     /**
-     * How far a replica is behind.
+     * The lag of a replica.
      *
-     * @param replica its broker id
-     * @param records records that it lacks: up to the leader's end as the leader sees it, up to the leader's high
-     *     watermark as the follower sees it
-     * @param ms time since it last had everything
+     * @param replica the broker id
+     * @param records the number of missing records: up to the leader's log end offset as seen by the leader, or up to
+     *     the leader's high watermark as seen by the follower
+     * @param ms the time since the replica was last caught up
      */
     public record Lag(int replica, long records, long ms) {}
 
     /**
-     * Answer to a question for an offset.
+     * The result of an offset lookup.
      *
-     * @param error NONE, or why there is none
-     * @param offset the offset, -1 on errors
-     * @param leaderEpoch epoch of the leader that answers, -1 on errors
+     * @param error NONE, or the reason why there is no offset
+     * @param offset the offset; -1 on error
+     * @param leaderEpoch the epoch of the responding leader; -1 on error
      */
     public record ListedOffset(Errors error, long offset, int leaderEpoch) {}
 }

@@ -4,19 +4,19 @@ import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * One partition as the controller sees it.
+ * The controller's view of a partition.
  *
- * @param id topic and number
- * @param leader id of the leading broker, or {@link #NO_LEADER}
- * @param leaderEpoch grows with each change of the leader, also when the same broker is elected again
- * @param partitionEpoch grows with each change of any field: an update names the one it was made from
- * @param replicas assigned brokers, the preferred leader first; while a reassignment runs old and new ones
- * @param isr brokers that have all committed data and count for acknowledgements
- * @param eligible brokers that left the ISR when it fell below the minimum: they still have all committed data, since
- *     nothing is committed below the minimum (KIP-966)
- * @param target where a running reassignment leads; empty when none runs
- * @param original the brokers from before the running reassignment, to which taking it back leads; empty when none runs
- * @param lastLeader the broker that led last: with no ISR and nobody eligible it is the one to wait for
+ * @param id the topic and partition number
+ * @param leader the leader's broker id, or {@link #NO_LEADER}
+ * @param leaderEpoch incremented on every leader change, including the re-election of the same broker
+ * @param partitionEpoch incremented on every change to any field; an update names the epoch that it is based on
+ * @param replicas the assigned brokers, preferred leader first; both old and new ones during a reassignment
+ * @param isr the brokers that have all committed data and count towards acknowledgements
+ * @param eligible the eligible leader replicas: brokers that left the ISR when it fell below the minimum. They still
+ *     have all committed data, because nothing is committed below the minimum (KIP-966)
+ * @param target the target replicas of the ongoing reassignment; empty if there is none
+ * @param original the replicas before the ongoing reassignment, restored on cancellation; empty if there is none
+ * @param lastLeader the last known leader, which the controller waits for if {@code isr} and {@code eligible} are empty
  */
 public record PartitionRegistration(
         TopicPartition id,
@@ -29,7 +29,7 @@ public record PartitionRegistration(
         List<Integer> target,
         List<Integer> original,
         int lastLeader) {
-    /** In the place of a leader: there is none. */
+    /** The leader id of a partition that has no leader. */
     public static final int NO_LEADER = -1;
 
     /** Copies the lists. */
@@ -44,13 +44,13 @@ public record PartitionRegistration(
         }
     }
 
-    /** A new partition: all in the ISR, the first one leads. */
+    /** Returns a new partition with leader epoch and partition epoch 0. */
     public static PartitionRegistration created(
             TopicPartition id, List<Integer> replicas, List<Integer> isr, int leader) {
         return new PartitionRegistration(id, leader, 0, 0, replicas, isr, List.of(), List.of(), List.of(), leader);
     }
 
-    /** The same partition, one partition epoch later, with another ISR and other eligible brokers. */
+    /** Returns a copy with the next partition epoch and the given ISR and eligible leader replicas. */
     public PartitionRegistration withIsr(List<Integer> newIsr, List<Integer> newEligible) {
         return new PartitionRegistration(
                 id,
@@ -65,7 +65,7 @@ public record PartitionRegistration(
                 lastLeader);
     }
 
-    /** The same partition, led by another broker in the next leader epoch. */
+    /** Returns a copy with the next leader epoch and the given leader. */
     public PartitionRegistration withLeader(int newLeader, List<Integer> newIsr, List<Integer> newEligible) {
         return new PartitionRegistration(
                 id,
@@ -80,22 +80,23 @@ public record PartitionRegistration(
                 newLeader == NO_LEADER ? lastLeader : newLeader);
     }
 
-    /** The same partition with other assigned brokers; a reassignment, if one ran, has ended. */
+    /** Returns a copy with the given replicas and no ongoing reassignment. */
     public PartitionRegistration withReplicas(List<Integer> newReplicas) {
-        return moved(newReplicas, List.of(), List.of());
+        return withAssignment(newReplicas, List.of(), List.of());
     }
 
     /**
-     * The same partition on its way to other brokers. If it is on its way already, the place it came from stays.
+     * Returns a copy with an ongoing reassignment. If one is already ongoing, its original replicas are kept.
      *
-     * @param all old and new brokers
-     * @param newTarget where it leads
+     * @param all the old and new replicas
+     * @param newTarget the target replicas
      */
-    public PartitionRegistration moving(List<Integer> all, List<Integer> newTarget) {
-        return moved(all, newTarget, target.isEmpty() ? replicas : original);
+    public PartitionRegistration withReassignment(List<Integer> all, List<Integer> newTarget) {
+        return withAssignment(all, newTarget, target.isEmpty() ? replicas : original);
     }
 
-    private PartitionRegistration moved(List<Integer> newReplicas, List<Integer> newTarget, List<Integer> newOriginal) {
+    private PartitionRegistration withAssignment(
+            List<Integer> newReplicas, List<Integer> newTarget, List<Integer> newOriginal) {
         return new PartitionRegistration(
                 id,
                 leader,

@@ -8,42 +8,43 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The way to other nodes. A call returns at once; its outcome is handed over later, on the core's thread, exactly once:
- * the answer, or that none came (no connection, time-out, connection lost), in which case it may or may not have arrived.
+ * Sends requests to other nodes. Each call returns immediately, and its outcome is delivered later, exactly once, on
+ * the core thread. If there is no response (no connection, timeout, disconnect), the request may or may not have been
+ * received.
  */
 public interface Peers {
     /** Fetches from a leader. */
     void fetch(int leader, FetchCall call, Outcome<FetchReply> outcome);
 
-    /** Asks a leader where epochs end (OffsetForLeaderEpoch). */
-    void epochEnds(int leader, EpochCall call, Outcome<EpochReply> outcome);
+    /** Requests the end offsets of leader epochs from a leader (OffsetForLeaderEpoch). */
+    void fetchEpochEndOffsets(int leader, EpochCall call, Outcome<EpochReply> outcome);
 
-    /** Asks the controller for another ISR (AlterPartition). */
+    /** Requests an ISR change from the controller (AlterPartition). */
     void alterIsr(AlterIsr call, Outcome<AlterIsrReply> outcome);
 
     /**
-     * What becomes of a call.
+     * The callback for a request.
      *
-     * @param <T> the answer
+     * @param <T> the response type
      */
     interface Outcome<T> {
-        /** The answer came. */
+        /** Called with the response. */
         void reply(T reply);
 
-        /** No answer came, and none will. */
-        void lost();
+        /** Called if the request failed without a response. */
+        void onFailure();
     }
 
     /**
-     * A fetch of a follower or a consumer.
+     * A fetch request from a follower or a consumer.
      *
      * @param replicaId the follower's broker id, or {@link #CONSUMER}
-     * @param replicaEpoch the follower's broker epoch, or -1 when it does not tell
-     * @param maxWaitMs how long to wait for {@code minBytes}
-     * @param minBytes answer as soon as so many bytes are there
-     * @param maxBytes at most so many bytes in all, but at least one batch
-     * @param partitions what to read, the most urgent first
-     * @param readCommitted whether a consumer reads no further than to the first transaction that is open
+     * @param replicaEpoch the follower's broker epoch, or -1 if not provided
+     * @param maxWaitMs the maximum time to wait for {@code minBytes}
+     * @param minBytes the number of available bytes at which the fetch completes
+     * @param maxBytes the maximum response size; at least one batch is returned regardless
+     * @param partitions the partitions to read, in order of priority
+     * @param readCommitted whether a consumer reads only up to the last stable offset
      */
     public record FetchCall(
             int replicaId,
@@ -53,10 +54,10 @@ public interface Peers {
             int maxBytes,
             List<FetchCall.Part> partitions,
             boolean readCommitted) {
-        /** In the place of a broker id: a consumer. */
+        /** The replica id of a consumer. */
         public static final int CONSUMER = -1;
 
-        /** In the place of an epoch: none is told. */
+        /** The value of an epoch field that is not provided. */
         public static final int NO_EPOCH = -1;
 
         /** Copies the list. */
@@ -64,7 +65,7 @@ public interface Peers {
             partitions = List.copyOf(partitions);
         }
 
-        /** Of somebody who doesn't care about transactions. */
+        /** Creates a {@code read_uncommitted} request. */
         public FetchCall(
                 int replicaId,
                 long replicaEpoch,
@@ -75,20 +76,20 @@ public interface Peers {
             this(replicaId, replicaEpoch, maxWaitMs, minBytes, maxBytes, partitions, false);
         }
 
-        /** Whether a follower asks. */
+        /** Returns whether the request is from a follower. */
         public boolean fromFollower() {
             return replicaId >= 0;
         }
 
         /**
-         * One partition of a fetch.
+         * One partition of a fetch request.
          *
-         * @param id which one
-         * @param leaderEpoch the epoch that the asker lives in, or {@link #NO_EPOCH}
-         * @param offset the first offset wanted; a follower's LEO
-         * @param lastFetchedEpoch epoch of the asker's last record, or {@link #NO_EPOCH}
-         * @param logStartOffset the follower's log start offset, -1 from consumers
-         * @param maxBytes at most so many bytes of this partition
+         * @param id the partition
+         * @param leaderEpoch the fetcher's current leader epoch, or {@link #NO_EPOCH}
+         * @param offset the fetch offset; for a follower, its log end offset
+         * @param lastFetchedEpoch the epoch of the fetcher's last record, or {@link #NO_EPOCH}
+         * @param logStartOffset the follower's log start offset; -1 for consumers
+         * @param maxBytes the maximum number of bytes for this partition
          */
         public record Part(
                 TopicPartition id,
@@ -100,9 +101,9 @@ public interface Peers {
     }
 
     /**
-     * The answer to a fetch.
+     * A fetch response.
      *
-     * @param partitions one entry for each partition asked for, in that order
+     * @param partitions one entry for each requested partition, in request order
      */
     public record FetchReply(List<FetchReply.Part> partitions) {
         /** Copies the list. */
@@ -111,13 +112,14 @@ public interface Peers {
         }
 
         /**
-         * One partition of an answer.
+         * One partition of a fetch response.
          *
-         * @param id which one
-         * @param error NONE, or why there is nothing
-         * @param highWatermark the answering replica's high watermark; -1 if it has none to tell
-         * @param logStartOffset its log start offset; -1 if unknown
-         * @param diverging set when the asker's log differs: where the largest common epoch ends on this replica
+         * @param id the partition
+         * @param error NONE, or the reason why there are no records
+         * @param highWatermark the responding replica's high watermark; -1 if unknown
+         * @param logStartOffset the responding replica's log start offset; -1 if unknown
+         * @param diverging present if the fetcher's log has diverged: the end of the largest common epoch on this
+         *     replica
          * @param records the batches
          */
         public record Part(
@@ -134,9 +136,9 @@ public interface Peers {
     }
 
     /**
-     * Asks a leader where epochs end (OffsetForLeaderEpoch).
+     * An OffsetForLeaderEpoch request.
      *
-     * @param partitions what is asked
+     * @param partitions the requested partitions
      */
     public record EpochCall(List<EpochCall.Part> partitions) {
         /** Copies the list. */
@@ -145,19 +147,19 @@ public interface Peers {
         }
 
         /**
-         * One question.
+         * One partition of an OffsetForLeaderEpoch request.
          *
-         * @param id which partition
-         * @param currentEpoch the epoch that the asker lives in, or -1
-         * @param epoch the epoch whose end is wanted
+         * @param id the partition
+         * @param currentEpoch the sender's current leader epoch, or -1
+         * @param epoch the epoch whose end offset is requested
          */
         public record Part(TopicPartition id, int currentEpoch, int epoch) {}
     }
 
     /**
-     * A leader tells where epochs end.
+     * An OffsetForLeaderEpoch response.
      *
-     * @param partitions one answer for each question
+     * @param partitions one entry for each requested partition
      */
     public record EpochReply(List<EpochReply.Part> partitions) {
         /** Copies the list. */
@@ -166,24 +168,24 @@ public interface Peers {
         }
 
         /**
-         * One answer.
+         * One partition of an OffsetForLeaderEpoch response.
          *
-         * @param id which partition
-         * @param error NONE, or why there is no answer
-         * @param end the largest epoch up to the one asked for, and its end
+         * @param id the partition
+         * @param error NONE, or the reason why there is no end offset
+         * @param end the largest epoch up to the requested one, and its end offset
          */
         public record Part(TopicPartition id, Errors error, EpochEnd end) {}
     }
 
     /**
-     * A leader asks the controller to change the ISR of a partition that it leads (Kafka's AlterPartition).
+     * A leader's request to change the ISR of a partition (Kafka's AlterPartition).
      *
-     * @param brokerId who asks
-     * @param brokerEpoch in which of its lives
-     * @param partition which partition
-     * @param leaderEpoch the epoch in which it leads
-     * @param partitionEpoch the state from which it changes
-     * @param isr the ISR to be
+     * @param brokerId the leader's broker id
+     * @param brokerEpoch the leader's broker epoch
+     * @param partition the partition
+     * @param leaderEpoch the current leader epoch
+     * @param partitionEpoch the partition epoch that the change is based on
+     * @param isr the proposed ISR
      */
     public record AlterIsr(
             int brokerId,
@@ -192,7 +194,7 @@ public interface Peers {
             int leaderEpoch,
             int partitionEpoch,
             List<Member> isr) {
-        /** Broker epoch of a member whose epoch is not told: it is not compared. */
+        /** A broker epoch that the controller does not validate. */
         public static final long ANY_EPOCH = -1;
 
         /** Copies the list. */
@@ -201,19 +203,19 @@ public interface Peers {
         }
 
         /**
-         * One member of the ISR to be.
+         * A member of the proposed ISR.
          *
-         * @param brokerId its id
-         * @param brokerEpoch the life in which it caught up, or {@link #ANY_EPOCH}
+         * @param brokerId the broker id
+         * @param brokerEpoch the broker epoch in which the replica caught up, or {@link #ANY_EPOCH}
          */
         public record Member(int brokerId, long brokerEpoch) {}
     }
 
     /**
-     * The controller's answer to a leader that asked for another ISR.
+     * The controller's response to an ISR change request.
      *
-     * @param error NONE when the change is in the metadata log
-     * @param state the partition after the change; empty on errors
+     * @param error NONE if the change was written to the metadata log
+     * @param state the partition after the change; empty on error
      */
     public record AlterIsrReply(Errors error, Optional<PartitionRegistration> state) {}
 }

@@ -5,89 +5,91 @@ import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The log of one replica, with the leader epochs that it keeps beside the records. Epochs follow the records: an append
- * notes the epoch of its batches, a truncation drops the epochs that begin at the new end or behind it.
+ * The log of one replica, with its leader epoch cache. An append records the epochs of its batches, and a truncation
+ * removes the epochs that start at or after the new log end offset.
  */
 public interface ReplicaLog {
-    /** Offset of the first record that is still there. */
+    /** Returns the log start offset. */
     long startOffset();
 
-    /** The log end offset (LEO): the offset of the next record. */
+    /** Returns the log end offset (LEO): the offset of the next record. */
     long endOffset();
 
-    /** The last stable offset (LSO): where the first transaction begins whose end is not committed; at most the high watermark. */
+    /**
+     * Returns the last stable offset (LSO): the start of the first undecided transaction, at most the high watermark.
+     */
     default long lastStableOffset(long highWatermark) {
         return highWatermark;
     }
 
-    /** Where the segment that is written now begins: all segments before it were rolled. */
+    /** Returns the base offset of the active segment. */
     long activeSegmentStart();
 
-    /** Appends a producer's batch: gives it offsets from the log's end on and the epoch. Throws Kafka's API exceptions. */
+    /** Appends a producer's batch, assigning its offsets and leader epoch. Throws Kafka API exceptions. */
     Appended appendAsLeader(LogSlice batch, int leaderEpoch);
 
-    /** Appends what a leader sent, offsets and epochs unchanged. */
+    /** Appends batches fetched from the leader, keeping their offsets and epochs. */
     void appendAsFollower(LogSlice batches);
 
     /**
-     * Reads whole batches.
+     * Reads complete batches.
      *
-     * @param fromOffset the first batch is the one that holds it
-     * @param maxBytes at most so many bytes
-     * @param upperBound batches below this offset only
-     * @param atLeastOneBatch gives the first batch even when it is larger
+     * @param fromOffset an offset in the first batch to read
+     * @param maxBytes the maximum number of bytes
+     * @param upperBound only batches below this offset are read
+     * @param atLeastOneBatch whether to return the first batch even if it exceeds {@code maxBytes}
      */
     LogSlice read(long fromOffset, int maxBytes, long upperBound, boolean atLeastOneBatch);
 
     /**
-     * Removes everything from the offset on; a batch that holds it goes whole. Epochs that begin at the new end or behind
-     * it go too, also when no record does (KAFKA-10706).
+     * Removes all records from the offset onwards, including the entire batch that contains it. Also removes the epochs
+     * that start at or after the new log end offset, even if no record is removed (KAFKA-10706).
      */
     void truncateTo(long offset);
 
-    /** Removes everything, and begins anew at the offset. */
+    /** Removes all records and restarts the log at the given offset. */
     void truncateFullyAndStartAt(long offset);
 
-    /** Gives up what lies before the offset, at most up to the high watermark. */
+    /** Advances the log start offset to the given offset, but not beyond the high watermark. */
     void advanceStartOffset(long offset, long highWatermark);
 
-    /** Notes that an epoch begins at an offset (KAFKA-7415: also when no record follows). Durable on return. */
+    /** Durably records the start offset of an epoch, even if no record follows (KAFKA-7415). */
     void assignEpoch(int epoch, long startOffset);
 
-    /** The log's epochs, to be read only. */
+    /** Returns the leader epoch cache. Callers must not modify it. */
     LeaderEpochs epochs();
 
-    /** Where an epoch ends in this log, see {@link LeaderEpochs#endOf}. */
+    /** Returns the end offset of an epoch in this log. See {@link LeaderEpochs#endOffsetFor}. */
     default EpochEnd endOfEpoch(int epoch) {
-        return epochs().endOf(epoch, endOffset());
+        return epochs().endOffsetFor(epoch, endOffset());
     }
 
     /**
-     * Outcome of a leader's append.
+     * The result of a leader append.
      *
-     * @param baseOffset offset of the batch's first record
-     * @param lastOffset offset of the batch's last record
-     * @param timeMs the time that the log gave the records; -1 if they keep the producer's
-     * @param duplicate whether an idempotent producer had sent the batch before: nothing was appended, and the offsets are
-     *     those of the first time
+     * @param baseOffset the offset of the batch's first record
+     * @param lastOffset the offset of the batch's last record
+     * @param timeMs the log append time; -1 if the records keep the producer's timestamps
+     * @param duplicate whether the batch is a retry by an idempotent producer. If so, nothing was appended and the
+     *     offsets are those of the original batch
      */
     record Appended(long baseOffset, long lastOffset, long timeMs, boolean duplicate) {}
 
     /** The logs of one broker. */
     interface ReplicaLogs {
-        /** The log of a partition, created empty if there is none. */
+        /** Returns the log of a partition, creating it if necessary. */
         ReplicaLog open(TopicPartition partition);
 
-        /** The high watermark that was checkpointed before the broker stopped; 0 if there is none. */
+        /** Returns the high watermark that was checkpointed before the broker stopped, or 0 if there is none. */
         long checkpointedHighWatermark(TopicPartition partition);
 
-        /** Removes the log. */
+        /** Deletes the log of a partition. */
         void delete(TopicPartition partition);
     }
 
-    /** A run of whole record batches. The core never looks inside: the server's are Kafka's bytes, the simulation's are lists. */
+    /** A sequence of complete record batches, opaque to the core: bytes in the server, lists in the simulation. */
     public interface LogSlice {
-        /** Nothing. */
+        /** The slice with no batches. */
         LogSlice EMPTY = new LogSlice() {
             @Override
             public int sizeInBytes() {
@@ -100,21 +102,21 @@ public interface ReplicaLog {
             }
         };
 
-        /** Size of all batches. */
+        /** Returns the total size of the batches. */
         int sizeInBytes();
 
         /**
-         * The batches in order, as their headers tell. Only a follower asks, to validate what it received; throws
-         * {@link org.apache.kafka.common.errors.CorruptRecordException} when a batch is damaged.
+         * Returns the offsets and epoch of each batch, in order. Followers use them to validate fetched data. Throws
+         * {@link org.apache.kafka.common.errors.CorruptRecordException} if a batch is corrupt.
          */
         List<Span> spans();
 
         /**
-         * One batch.
+         * The offset range and epoch of one batch.
          *
-         * @param baseOffset offset of its first record
-         * @param lastOffset offset of its last record
-         * @param leaderEpoch the epoch in which a leader wrote it
+         * @param baseOffset the offset of the first record
+         * @param lastOffset the offset of the last record
+         * @param leaderEpoch the leader epoch in which the batch was written
          */
         record Span(long baseOffset, long lastOffset, int leaderEpoch) {}
     }

@@ -3,17 +3,18 @@ package io.sunder.broker.replica;
 import java.util.Map;
 
 /**
- * The settings of one broker's replication, named as in {@code server.properties}.
+ * The replication settings of a broker, with their names in {@code server.properties}.
  *
  * @param brokerId {@code node.id}
- * @param lagTimeMaxMs {@code replica.lag.time.max.ms}: a follower not caught up for so long leaves the ISR
+ * @param lagTimeMaxMs {@code replica.lag.time.max.ms}: a follower that lags for longer is removed from the ISR
  * @param fetchWaitMaxMs {@code replica.fetch.wait.max.ms}
  * @param fetchMinBytes {@code replica.fetch.min.bytes}
- * @param fetchMaxBytes {@code replica.fetch.max.bytes}: a partition's share of a fetch
- * @param fetchResponseMaxBytes {@code replica.fetch.response.max.bytes}: a whole fetch
- * @param fetchBackoffMs {@code replica.fetch.backoff.ms}: pause after an error
- * @param minInsyncReplicas {@code min.insync.replicas}, unless a topic says otherwise
- * @param throttledRates {@code leader.} and {@code follower.replication.throttled.rate} by these names, in bytes a second, where set
+ * @param fetchMaxBytes {@code replica.fetch.max.bytes}: the limit per partition
+ * @param fetchResponseMaxBytes {@code replica.fetch.response.max.bytes}: the limit per response
+ * @param fetchBackoffMs {@code replica.fetch.backoff.ms}: the backoff after an error
+ * @param minInsyncReplicas {@code min.insync.replicas}, unless overridden for a topic
+ * @param throttledRates {@code leader.} and {@code follower.replication.throttled.rate} in bytes per second, keyed by
+ *     name, if set
  */
 public record ReplicaSettings(
         int brokerId,
@@ -25,7 +26,7 @@ public record ReplicaSettings(
         long fetchBackoffMs,
         int minInsyncReplicas,
         Map<String, Long> throttledRates) {
-    /** Kafka's defaults. */
+    /** Returns Kafka's defaults. */
     public static ReplicaSettings defaults(int brokerId) {
         return new ReplicaSettings(brokerId, 30_000, 500, 1, 1 << 20, 10 << 20, 1000, 1, Map.of());
     }

@@ -25,8 +25,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 
 /**
- * All replicas of one broker. Requests come in with a consumer for the answer, which is called at once or later; the other
- * inputs are changed metadata, outcomes of calls to {@link Peers}, and {@link #tick()}.
+ * All replicas of one broker, like Kafka's ReplicaManager. Each request has a response callback that is invoked
+ * immediately or later. The other inputs are metadata changes, outcomes of calls to {@link Peers}, and {@link #tick()}.
  */
 public final class Replicas {
     private final BrokerContext context;
@@ -37,9 +37,11 @@ public final class Replicas {
     private final Fetches fetches;
 
     /**
-     * @param image the metadata as this broker knows it; whoever applies records calls {@link #metadataChanged}
-     * @param brokerEpoch the epoch of this life, -1 before the registration
-     * @param logger hears of roles, truncations, changes of the ISR and errors in fetches
+     * Creates an instance with no replicas.
+     *
+     * @param image this broker's view of the metadata; call {@link #metadataChanged} after applying records to it
+     * @param brokerEpoch the epoch of this broker incarnation; -1 before registration
+     * @param logger receives role changes, truncations, ISR changes and fetch errors
      */
     public Replicas(
             ReplicaSettings settings,
@@ -52,12 +54,12 @@ public final class Replicas {
             Logger logger) {
         Throttles throttles = new Throttles(settings, image);
         this.context = new BrokerContext(
-                settings, behaviour, clock, image, peers, throttles, brokerEpoch, this::settle, logger);
+                settings, behaviour, clock, image, peers, throttles, brokerEpoch, this::onPartitionChange, logger);
         this.logs = logs;
         this.fetches = new Fetches(context, partitions);
     }
 
-    /** Takes the new states of partitions; settings are read from the image whenever they are needed. */
+    /** Applies the new states of the given partitions. Settings are read from the image on demand. */
     public void metadataChanged(Collection<TopicPartition> changed) {
         context.throttles().metadataChanged();
         for (TopicPartition id : changed) {
@@ -68,34 +70,34 @@ public final class Replicas {
             } else {
                 update(id, state.get());
             }
-            settle(id);
+            onPartitionChange(id);
         }
-        fetchers.values().forEach(LeaderFetcher::pump);
+        fetchers.values().forEach(LeaderFetcher::maybeSendRequest);
     }
 
     private void remove(TopicPartition id) {
-        Partition gone = partitions.remove(id);
+        Partition removed = partitions.remove(id);
         seenHighWatermarks.remove(id);
-        if (gone != null) {
+        if (removed != null) {
             fetchers.values().forEach(fetcher -> fetcher.remove(id));
-            gone.leader().ifPresent(LeaderState::stepDown);
+            removed.leader().ifPresent(LeaderState::stepDown);
             logs.delete(id);
         }
     }
 
     private void update(TopicPartition id, PartitionRegistration state) {
-        Partition known = partitions.get(id);
-        if (known == null) {
+        Partition existing = partitions.get(id);
+        if (existing == null) {
             partitions.put(id, new Partition(context, state, logs.open(id), logs.checkpointedHighWatermark(id)));
         } else {
-            known.apply(state);
+            existing.apply(state);
         }
     }
 
-    /** After anything that may have changed a partition: gives it to the right fetcher, looks at waiting fetches. */
-    private void settle(TopicPartition id) {
+    /** Assigns a partition that may have changed to the right fetcher, and tries to complete its delayed fetches. */
+    private void onPartitionChange(TopicPartition id) {
         Partition partition = partitions.get(id);
-        OptionalInt leader = partition == null ? OptionalInt.empty() : partition.follows();
+        OptionalInt leader = partition == null ? OptionalInt.empty() : partition.followedLeaderId();
         for (Map.Entry<Integer, LeaderFetcher> entry : fetchers.entrySet()) {
             if (leader.isEmpty() || leader.getAsInt() != entry.getKey()) {
                 entry.getValue().remove(id);
@@ -108,16 +110,16 @@ public final class Replicas {
                 fetcher.add(partition);
             }
         }
-        fetches.touched(id);
+        fetches.checkAndComplete(id);
     }
 
     /**
-     * A producer's batch for one partition.
+     * Appends a producer's batch to one partition. Kafka API exceptions from the log are propagated.
      *
-     * @param acksAll true to wait until it is committed; for acks=1 and acks=0 the answer comes at once
-     * @param timeoutMs how long to wait
-     * @param done hears NONE, or why the write failed or may have failed
-     * @return the offsets, empty when the batch was refused. Kafka's API exceptions of the log pass through.
+     * @param acksAll whether to wait until the batch is committed; false for acks=1 and acks=0
+     * @param timeoutMs the maximum time to wait
+     * @param done receives NONE, or the reason why the write failed or may have failed
+     * @return the offsets, or empty if the batch was rejected
      */
     public Optional<ReplicaLog.Appended> produce(
             TopicPartition id, LogSlice batch, boolean acksAll, int timeoutMs, Consumer<Errors> done) {
@@ -131,54 +133,56 @@ public final class Replicas {
         }
         Optional<ReplicaLog.Appended> appended = partition.append(batch, acksAll, timeoutMs, done);
         if (appended.isPresent()) {
-            fetches.touched(id);
+            fetches.checkAndComplete(id);
         }
         return appended;
     }
 
-    /** A fetch of a follower or a consumer; {@code done} gets the answer, at the latest after the call's wait. */
+    /**
+     * Handles a follower or consumer fetch. {@code done} receives the response within the request's maximum wait time.
+     */
     public void fetch(FetchCall call, Consumer<FetchReply> done) {
-        fetches.arrived(call, done);
+        fetches.fetch(call, done);
         if (call.fromFollower()) {
-            call.partitions().forEach(part -> touchIfRisen(part.id()));
+            call.partitions().forEach(part -> checkHighWatermark(part.id()));
         }
     }
 
-    /** A follower's progress can raise the high watermark, for which consumers wait. */
-    private void touchIfRisen(TopicPartition id) {
+    /** Tries to complete delayed fetches if follower progress has raised the high watermark. */
+    private void checkHighWatermark(TopicPartition id) {
         Partition partition = partitions.get(id);
         if (partition != null) {
             Long before = seenHighWatermarks.put(id, partition.highWatermark());
             if (before == null || before != partition.highWatermark()) {
-                fetches.touched(id);
+                fetches.checkAndComplete(id);
             }
         }
     }
 
-    /** Where epochs end (OffsetForLeaderEpoch). */
-    public EpochReply epochEnds(EpochCall call) {
-        List<EpochReply.Part> answers = new ArrayList<>();
-        for (EpochCall.Part asked : call.partitions()) {
-            Partition partition = partitions.get(asked.id());
-            answers.add(
+    /** Handles an OffsetForLeaderEpoch request. */
+    public EpochReply lastOffsetForLeaderEpoch(EpochCall call) {
+        List<EpochReply.Part> responses = new ArrayList<>();
+        for (EpochCall.Part request : call.partitions()) {
+            Partition partition = partitions.get(request.id());
+            responses.add(
                     partition == null
-                            ? new EpochReply.Part(asked.id(), Errors.UNKNOWN_TOPIC_OR_PARTITION, EpochEnd.UNDEFINED)
-                            : partition.endOfEpoch(asked));
+                            ? new EpochReply.Part(request.id(), Errors.UNKNOWN_TOPIC_OR_PARTITION, EpochEnd.UNDEFINED)
+                            : partition.endOfEpoch(request));
         }
-        return new EpochReply(answers);
+        return new EpochReply(responses);
     }
 
-    /** Lets time pass: expires what waits, shrinks ISRs, goes on fetching. Call it at least every half lag time. */
+    /** Expires delayed operations, shrinks ISRs and resumes fetching. Call it at least twice per maximum lag time. */
     public void tick() {
         for (Partition partition : partitions.values()) {
             partition.leader().ifPresent(LeaderState::tick);
-            touchIfRisen(partition.id());
+            checkHighWatermark(partition.id());
         }
         fetches.expire();
-        fetchers.values().forEach(LeaderFetcher::pump);
+        fetchers.values().forEach(LeaderFetcher::maybeSendRequest);
     }
 
-    /** When {@link #tick()} has something to do if nothing happens before, other than looking after the ISR. */
+    /** Returns the next time at which {@link #tick()} has work other than ISR maintenance. */
     public long nextDeadlineMs() {
         long next = fetches.nextDeadlineMs();
         for (LeaderFetcher fetcher : fetchers.values()) {
@@ -191,25 +195,27 @@ public final class Replicas {
         return next;
     }
 
-    /** The replica of a partition. */
+    /** Returns the local replica of a partition, if there is one. */
     public Optional<Partition> partition(TopicPartition id) {
         return Optional.ofNullable(partitions.get(id));
     }
 
-    /** All replicas. */
+    /** Returns all local replicas. */
     public Collection<Partition> partitions() {
         return Collections.unmodifiableCollection(partitions.values());
     }
 
-    /** Milliseconds in which replication throttles have held this broker back so far, as {@code leader} and as {@code follower}. */
+    /**
+     * Returns the total time in milliseconds that this broker was throttled as {@code leader} and as {@code follower}.
+     */
     public Map<String, Long> throttledMs() {
         Throttles throttles = context.throttles();
         return Map.of(
-                "leader", throttles.leader().heldMs(context.nowMs()),
-                "follower", throttles.follower().heldMs(context.nowMs()));
+                "leader", throttles.leader().throttledMs(context.nowMs()),
+                "follower", throttles.follower().throttledMs(context.nowMs()));
     }
 
-    /** How many fetchers own the partition: one on a follower, none on a leader. */
+    /** Returns the number of fetchers that own the partition: one on a follower, none on a leader. */
     public int fetchersOf(TopicPartition id) {
         return (int) fetchers.values().stream().filter(f -> f.owns(id)).count();
     }

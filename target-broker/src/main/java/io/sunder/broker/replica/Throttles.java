@@ -5,42 +5,43 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The replication throttles of a broker, set as Kafka's are: rates {@code leader.replication.throttled.rate} and {@code
- * follower.replication.throttled.rate} of the broker, and topics' lists {@code leader.replication.throttled.replicas} and
- * {@code follower.replication.throttled.replicas} of {@code partition:broker} pairs, or {@code *}.
+ * The replication throttles of a broker, configured as in Kafka. The broker settings
+ * {@code leader.replication.throttled.rate} and {@code follower.replication.throttled.rate} give the rates. The topic
+ * settings {@code leader.replication.throttled.replicas} and {@code follower.replication.throttled.replicas} list
+ * {@code partition:broker} pairs, or {@code *}.
  */
 final class Throttles {
     private final int brokerId;
-    private final Map<String, Long> ratesAtStart;
+    private final Map<String, Long> staticRates;
     private final MetadataImage image;
     private final Throttle leader = new Throttle("leader");
     private final Throttle follower = new Throttle("follower");
 
     Throttles(ReplicaSettings settings, MetadataImage image) {
         this.brokerId = settings.brokerId();
-        this.ratesAtStart = settings.throttledRates();
+        this.staticRates = settings.throttledRates();
         this.image = image;
     }
 
-    /** Reads the rates anew. */
+    /** Reloads the rates. */
     void metadataChanged() {
         leader.readRate();
         follower.readRate();
     }
 
-    /** Of what this broker sends to followers. */
+    /** Returns the throttle for data sent to followers. */
     Throttle leader() {
         return leader;
     }
 
-    /** Of what it fetches from leaders. */
+    /** Returns the throttle for data fetched from leaders. */
     Throttle follower() {
         return follower;
     }
 
     /**
-     * One side's: bytes a second, averaged over a second. What goes over is paid back before anything else passes, so that
-     * one big batch can't be stuck for ever.
+     * A token bucket that limits bytes per second, averaged over one second. The balance can go negative, so that a
+     * batch larger than the rate is not blocked forever; nothing else passes until the balance is positive again.
      */
     final class Throttle {
         private static final long UNLIMITED = Long.MAX_VALUE;
@@ -49,7 +50,7 @@ final class Throttles {
         private long bytesPerSecond = UNLIMITED;
         private double credit;
         private long updatedMs;
-        private double heldMs;
+        private double throttledMs;
 
         private Throttle(String side) {
             this.side = side;
@@ -61,12 +62,12 @@ final class Throttles {
             String rate = own.containsKey(name)
                     ? own.get(name)
                     : image.settings("broker:").get(name);
-            bytesPerSecond = rate == null ? ratesAtStart.getOrDefault(name, UNLIMITED) : Long.parseLong(rate);
+            bytesPerSecond = rate == null ? staticRates.getOrDefault(name, UNLIMITED) : Long.parseLong(rate);
             credit = bytesPerSecond == UNLIMITED ? 0 : Math.min(credit, (double) bytesPerSecond);
         }
 
-        /** Whether a replica gets nothing now. One in the ISR always does: others must not be made to leave it (KIP-73). */
-        boolean holdsBack(PartitionRegistration partition, int replica, long nowMs) {
+        /** Returns whether a replica is throttled now. ISR members never are, so that they stay in the ISR (KIP-73). */
+        boolean shouldThrottle(PartitionRegistration partition, int replica, long nowMs) {
             return listed(partition.id()) && exceeded(nowMs) && !partition.isr().contains(replica);
         }
 
@@ -83,30 +84,30 @@ final class Throttles {
             return bytesPerSecond != UNLIMITED && credit <= 0;
         }
 
-        /** Counts bytes that passed. */
-        void passed(TopicPartition id, long bytes, long nowMs) {
+        /** Records transferred bytes. */
+        void recordBytes(TopicPartition id, long bytes, long nowMs) {
             if (listed(id)) {
                 refill(nowMs);
                 credit -= bytesPerSecond == UNLIMITED ? 0 : (double) bytes;
             }
         }
 
-        /** Milliseconds until throttled bytes may pass again; 0 if they may now. */
+        /** Returns the milliseconds until the throttle allows data again; 0 if it does now. */
         long waitMs(long nowMs) {
             return exceeded(nowMs) ? (long) Math.ceil((1 - credit) * 1000.0 / (double) Math.max(1, bytesPerSecond)) : 0;
         }
 
-        /** Milliseconds, in all, in which throttled bytes had to wait, whether or not there were any. */
-        long heldMs(long nowMs) {
+        /** Returns the total milliseconds for which the quota was exceeded, whether or not data was waiting. */
+        long throttledMs(long nowMs) {
             refill(nowMs);
-            return (long) heldMs;
+            return (long) throttledMs;
         }
 
         private void refill(long nowMs) {
             if (bytesPerSecond != UNLIMITED) {
                 double full = (double) bytesPerSecond;
                 if (credit <= 0) {
-                    heldMs += Math.min((double) (nowMs - updatedMs), -credit * 1000.0 / Math.max(1, full));
+                    throttledMs += Math.min((double) (nowMs - updatedMs), -credit * 1000.0 / Math.max(1, full));
                 }
                 credit = Math.min(full, credit + full * ((double) (nowMs - updatedMs) / 1000.0));
             }

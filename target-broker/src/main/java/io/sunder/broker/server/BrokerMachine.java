@@ -12,36 +12,36 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.common.errors.KafkaStorageException;
 
-/** A broker's state machine as its thread drives it. */
+/** Drives a broker's state machine from the core thread. */
 final class BrokerMachine implements CoreThread.Machine {
     private static final long TICK_MS = 10;
 
     private final LogDirectory directory;
-    private final Runnable serving;
-    private final Consumer<Throwable> fatal;
-    private final CountDownLatch mayStop = new CountDownLatch(1);
+    private final Runnable onReady;
+    private final Consumer<Throwable> onFatalError;
+    private final CountDownLatch shutdownAllowed = new CountDownLatch(1);
     private Optional<BrokerNode> node = Optional.empty();
     private Optional<DiskLogs> logs = Optional.empty();
     private List<Runnable> coordinators = List.of();
     private boolean served;
     private boolean failed;
-    private long settingsAsOf;
+    private long settingsOffset;
 
     /**
-     * Without its broker yet.
+     * Creates an instance without a broker; {@link #attach} attaches one.
      *
-     * @param serving called once, when the broker may serve
-     * @param fatal hears that the log directory failed
+     * @param onReady called once, when the broker can start serving requests
+     * @param onFatalError called if the log directory fails
      */
-    BrokerMachine(LogDirectory directory, Runnable serving, Consumer<Throwable> fatal) {
+    BrokerMachine(LogDirectory directory, Runnable onReady, Consumer<Throwable> onFatalError) {
         this.directory = directory;
-        this.serving = serving;
-        this.fatal = fatal;
+        this.onReady = onReady;
+        this.onFatalError = onFatalError;
     }
 
-    void own(BrokerNode owned, DiskLogs itsLogs, List<Runnable> coordinatorTicks) {
-        node = Optional.of(owned);
-        logs = Optional.of(itsLogs);
+    void attach(BrokerNode broker, DiskLogs brokerLogs, List<Runnable> coordinatorTicks) {
+        node = Optional.of(broker);
+        logs = Optional.of(brokerLogs);
         coordinators = coordinatorTicks;
     }
 
@@ -49,25 +49,25 @@ final class BrokerMachine implements CoreThread.Machine {
         return node.orElseThrow().image();
     }
 
-    /** Waits, on another thread, until the controller lets the broker stop. */
-    void awaitMayStop(long limitMs) {
+    /** Waits until the controller allows the broker to shut down. Must not be called on the core thread. */
+    void awaitShutdownAllowed(long timeoutMs) {
         try {
-            mayStop.await(limitMs, TimeUnit.MILLISECONDS);
+            shutdownAllowed.await(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     @Override
-    public void afterRun() {
+    public void afterBatch() {
         long end = image().endOffset();
-        if (end != settingsAsOf) {
-            settingsAsOf = end;
+        if (end != settingsOffset) {
+            settingsOffset = end;
             logs.orElseThrow().settingsChanged();
         }
         if (!served && !node.orElseThrow().fenced()) {
             served = true;
-            serving.run();
+            onReady.run();
         }
     }
 
@@ -76,12 +76,12 @@ final class BrokerMachine implements CoreThread.Machine {
         BrokerNode broker = node.orElseThrow();
         broker.tick();
         coordinators.forEach(Runnable::run);
-        if (broker.mayStop()) {
-            mayStop.countDown();
+        if (broker.shouldShutDown()) {
+            shutdownAllowed.countDown();
         }
         if (!failed && directory.failure().isPresent()) {
             failed = true;
-            fatal.accept(new KafkaStorageException(directory.failure().get()));
+            onFatalError.accept(new KafkaStorageException(directory.failure().get()));
         }
     }
 

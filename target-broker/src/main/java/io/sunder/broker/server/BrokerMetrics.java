@@ -30,19 +30,19 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.ToLongFunction;
 
 /**
- * A broker's metrics: counters of what is fetched from it, and its state, which its own thread tells at each scrape; {@code
- * sunder_broker_up} alone if it gives no answer. Served over HTTP, under {@code /metrics}, in Prometheus' text format.
+ * A broker's metrics, served in Prometheus text format at {@code /metrics}: fetch counters, and gauges that are read on
+ * the core thread at each scrape. If that thread does not respond, {@code sunder_broker_up} is the only gauge.
  */
 final class BrokerMetrics implements MultiCollector, AutoCloseable {
     private static final String PREFIX = "sunder_broker_";
-    private static final int PATIENCE_S = 5;
+    private static final int SCRAPE_TIMEOUT_SECONDS = 5;
 
     private final BrokerCore core;
-    private final Counter fetches = counter("fetch_requests", "Answered fetch requests");
-    private final Counter fetchedBytes = counter("fetched_bytes", "Bytes of records in answers to fetch requests");
+    private final Counter fetches = counter("fetch_requests", "Completed fetch requests");
+    private final Counter fetchedBytes = counter("fetched_bytes", "Bytes of records in fetch responses");
     private Optional<HTTPServer> server = Optional.empty();
 
-    /** Not served yet. */
+    /** Creates the metrics without starting the HTTP server. */
     BrokerMetrics(BrokerCore core) {
         this.core = core;
     }
@@ -56,11 +56,11 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
     }
 
     /**
-     * Serves them.
+     * Starts the HTTP server.
      *
-     * @param port where; 0 is any free one
-     * @return the port in use
-     * @throws UncheckedIOException if the port cannot be had
+     * @param port the port, or 0 for any free port
+     * @return the bound port
+     * @throws UncheckedIOException if the port cannot be bound
      */
     int serve(InetAddress address, int port) {
         PrometheusRegistry registry = new PrometheusRegistry();
@@ -76,17 +76,17 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
             server = Optional.of(started);
             return started.getPort();
         } catch (IOException e) {
-            throw new UncheckedIOException("metrics can't be served at " + address + ":" + port, e);
+            throw new UncheckedIOException("cannot serve metrics at " + address + ":" + port, e);
         }
     }
 
-    /** The port in use, if they are served. */
+    /** Returns the bound port, if the HTTP server is running. */
     OptionalInt port() {
         return server.map(s -> OptionalInt.of(s.getPort())).orElse(OptionalInt.empty());
     }
 
-    /** A fetch was answered. */
-    void fetched(boolean follower, long sizeInBytes) {
+    /** Records a completed fetch. */
+    void recordFetch(boolean follower, long sizeInBytes) {
         String from = follower ? "follower" : "consumer";
         fetches.labelValues(from).inc();
         fetchedBytes.labelValues(from).inc(sizeInBytes);
@@ -96,60 +96,71 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
     public MetricSnapshots collect() {
         List<MetricSnapshot> state = new ArrayList<>();
         try {
-            state.addAll(core.thread().ask(this::state).toCompletableFuture().get(PATIENCE_S, TimeUnit.SECONDS));
+            state.addAll(core.thread()
+                    .submit(this::state)
+                    .toCompletableFuture()
+                    .get(SCRAPE_TIMEOUT_SECONDS, TimeUnit.SECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // It is not up: that is what the gauge says.
+            // The "up" gauge reports the failure.
         }
-        state.add(gauge("up", "Whether the broker's state machine answers", state.isEmpty() ? 0 : 1));
+        state.add(gauge("up", "Whether the broker's state machine is responsive", state.isEmpty() ? 0 : 1));
         return MetricSnapshots.of(state.toArray(MetricSnapshot[]::new));
     }
 
-    /** On the core's thread. */
+    /** Reads the gauges. Must run on the core thread. */
     private List<MetricSnapshot> state() {
         BrokerNode node = core.node();
         Collection<Partition> replicas = node.replicas().partitions();
         long fencedBrokers = node.image().brokers().values().stream()
                 .filter(BrokerState::fenced)
                 .count();
-        long leads = replicas.stream().filter(Partition::leads).count();
+        long leads = replicas.stream().filter(Partition::isLeader).count();
         long under = replicas.stream()
-                .filter(r -> r.leads()
+                .filter(r -> r.isLeader()
                         && r.state().isr().size() < r.state().replicas().size())
                 .count();
         return List.of(
                 gauge("fenced", "Whether the broker has no session with the controller", node.fenced() ? 1 : 0),
                 gauge(
                         "metadata_records",
-                        "Metadata records that the broker knows",
+                        "Metadata records applied by the broker",
                         node.image().endOffset()),
                 gauge("fenced_brokers", "Registered brokers without a session", fencedBrokers),
                 gauge("leaders", "Partitions that the broker leads", leads),
-                gauge("under_replicated_partitions", "Partitions led here whose ISR lacks a replica", under),
-                each(replicas, "high_watermark", "Offset below which all is committed", Partition::highWatermark),
-                each(
+                gauge("under_replicated_partitions", "Partitions led by the broker that are under-replicated", under),
+                perReplica(
+                        replicas,
+                        "high_watermark",
+                        "Offset below which all records are committed",
+                        Partition::highWatermark),
+                perReplica(
                         replicas,
                         "log_end_offset",
                         "Offset of the next record",
                         r -> r.log().endOffset()),
-                each(
+                perReplica(
                         replicas,
                         "log_start_offset",
                         "Offset of the first record",
                         r -> r.log().startOffset()),
-                each(
+                perReplica(
                         replicas,
                         "leader_epoch",
-                        "Epoch of the leader that the replica knows",
+                        "Current leader epoch of the replica",
                         r -> r.state().leaderEpoch()),
-                each(
+                perReplica(
                         replicas,
                         "isr_size",
                         "Replicas in the ISR",
                         r -> r.state().isr().size()),
-                lags(replicas, "follower_lag_records", "Records that a follower lacks", Partition.Lag::records),
-                lags(replicas, "follower_lag_milliseconds", "Time since a follower had everything", Partition.Lag::ms),
+                lags(replicas, "follower_lag_records", "Records by which a follower lags", Partition.Lag::records),
+                lags(
+                        replicas,
+                        "follower_lag_milliseconds",
+                        "Time since a follower was last caught up",
+                        Partition.Lag::ms),
                 throttled(node.replicas().throttledMs()));
     }
 
@@ -163,7 +174,7 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
                                 "follower",
                                 Integer.toString(lag.replica()),
                                 "seen_by",
-                                replica.leads() ? "leader" : "follower"));
+                                replica.isLeader() ? "leader" : "follower"));
                 gauge.dataPoint(new GaugeDataPointSnapshot((double) value.applyAsLong(lag), labels, null));
             }
         }
@@ -173,13 +184,13 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
     private static CounterSnapshot throttled(Map<String, Long> throttledMs) {
         CounterSnapshot.Builder counter = CounterSnapshot.builder()
                 .name(PREFIX + "replication_throttled_milliseconds")
-                .help("Time in which a replication throttle held back followers outside the ISR");
+                .help("Time for which a replication throttle limited followers outside the ISR");
         throttledMs.forEach((side, ms) ->
                 counter.dataPoint(new CounterDataPointSnapshot((double) ms, Labels.of("side", side), null, 0)));
         return counter.build();
     }
 
-    private static GaugeSnapshot each(
+    private static GaugeSnapshot perReplica(
             Collection<Partition> replicas, String name, String help, ToLongFunction<Partition> value) {
         GaugeSnapshot.Builder gauge = named(name, help);
         replicas.forEach(replica -> gauge.dataPoint(

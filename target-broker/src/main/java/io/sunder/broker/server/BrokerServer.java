@@ -41,11 +41,11 @@ import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running broker. */
+/** A running broker: its listeners, core thread, log directory and coordinators. */
 public final class BrokerServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerServer.class);
     private static final int MAX_REQUEST_BYTES = 100 << 20;
-    /** What the controller answers for clients. */
+    /** The client APIs that are forwarded to the controller. */
     private static final List<ApiKeys> FORWARDED = List.of(
             ApiKeys.CREATE_TOPICS,
             ApiKeys.DELETE_TOPICS,
@@ -71,11 +71,12 @@ public final class BrokerServer implements AutoCloseable {
     private final LocalTransactions transactions;
     private final Housekeeping housekeeping;
     private final BrokerMetrics metrics;
-    private final List<Endpoint> told = new ArrayList<>();
+    private final List<Endpoint> advertisedEndpoints = new ArrayList<>();
     private final Map<String, Integer> ports = new HashMap<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
 
-    private BrokerServer(ServerSettings settings, InetSocketAddress controllerAddress, Consumer<Throwable> fatal) {
+    private BrokerServer(
+            ServerSettings settings, InetSocketAddress controllerAddress, Consumer<Throwable> onFatalError) {
         this.settings = settings;
         LogConfig defaults = settings.logDefaults();
         MetaProperties meta = MetaProperties.of(settings.logDirectory(), settings.clusterId(), settings.nodeId());
@@ -87,8 +88,8 @@ public final class BrokerServer implements AutoCloseable {
                 serverLoops,
                 settings.number("socket.request.max.bytes", MAX_REQUEST_BYTES),
                 settings.duration("connections.max.idle.ms", 600_000));
-        this.machine = new BrokerMachine(directory, this::serve, fatal);
-        this.thread = new CoreThread("broker-" + settings.nodeId(), machine, fatal);
+        this.machine = new BrokerMachine(directory, this::serve, onFatalError);
+        this.thread = new CoreThread("broker-" + settings.nodeId(), machine, onFatalError);
         this.controller = new ControllerClient(
                 settings.nodeId(),
                 meta.clusterId(),
@@ -98,7 +99,7 @@ public final class BrokerServer implements AutoCloseable {
                 thread);
         this.leaders = new LeaderClient(
                 settings.nodeId(),
-                settings.interBrokerListener(),
+                settings.listeners().interBroker(),
                 settings.number("replica.socket.timeout.ms", 30_000),
                 peerLoops,
                 thread,
@@ -130,47 +131,48 @@ public final class BrokerServer implements AutoCloseable {
                         () -> UUID.randomUUID().toString()),
                 settings.number("offsets.commit.timeout.ms", 5000));
         this.transactions = new LocalTransactions(
-                groups, settings.transactions(), leaders::ask, new ProducerIds(core, controller)::next);
-        machine.own(node, logs, List.of(groups::tick, transactions::tick));
-        this.housekeeping = new Housekeeping(directory, core, settings, fatal);
+                groups, settings.transactions(), leaders::sendRequest, new ProducerIds(core, controller)::next);
+        machine.attach(node, logs, List.of(groups::tick, transactions::tick));
+        this.housekeeping = new Housekeeping(directory, core, settings, onFatalError);
     }
 
-    /** Takes the ports, and gives what the controller is to tell others of them. */
+    /** Binds the listeners and returns the endpoints to register with the controller. */
     private List<Endpoint> bind() {
-        List<Endpoint> advertised = settings.advertisedListeners();
-        for (Endpoint bound : settings.brokerListeners()) {
+        List<Endpoint> advertised = settings.listeners().advertised();
+        for (Endpoint bound : settings.listeners().broker()) {
             int port;
             try {
                 port = network.bind(bound);
             } catch (KafkaException e) {
                 network.close();
-                Threads.end(serverLoops);
-                Threads.end(peerLoops);
+                Threads.shutdown(serverLoops);
+                Threads.shutdown(peerLoops);
                 directory.abandon();
                 throw e;
             }
             ports.put(bound.listener(), port);
-            Endpoint tell = advertised.get(told.size());
-            told.add(new Endpoint(
+            Endpoint configured = advertised.get(advertisedEndpoints.size());
+            advertisedEndpoints.add(new Endpoint(
                     bound.listener(),
-                    tell.host().isEmpty() ? "localhost" : tell.host(),
-                    tell.port() == 0 ? port : tell.port()));
+                    configured.host().isEmpty() ? "localhost" : configured.host(),
+                    configured.port() == 0 ? port : configured.port()));
         }
-        return told;
+        return advertisedEndpoints;
     }
 
     /**
-     * Starts a broker. It serves once the controller knows it, see {@link #ready}.
+     * Starts a broker. It serves requests once the controller has unfenced it; see {@link #ready}.
      *
-     * @param fatal hears of a failure after which the process must end
+     * @param onFatalError called on a failure after which the process must exit
      */
-    public static BrokerServer start(ServerSettings settings, Consumer<Throwable> fatal) {
-        return start(settings, settings.controllerAddress(), fatal);
+    public static BrokerServer start(ServerSettings settings, Consumer<Throwable> onFatalError) {
+        return start(settings, settings.controllerAddress(), onFatalError);
     }
 
-    /** The same with a controller whose port no setting could tell. */
-    static BrokerServer start(ServerSettings settings, InetSocketAddress controllerAddress, Consumer<Throwable> fatal) {
-        BrokerServer server = new BrokerServer(settings, controllerAddress, fatal);
+    /** Starts a broker with an explicit controller address, for a controller that is bound to an ephemeral port. */
+    static BrokerServer start(
+            ServerSettings settings, InetSocketAddress controllerAddress, Consumer<Throwable> onFatalError) {
+        BrokerServer server = new BrokerServer(settings, controllerAddress, onFatalError);
         try {
             server.serveMetrics();
             server.housekeeping.start();
@@ -182,35 +184,36 @@ public final class BrokerServer implements AutoCloseable {
         return server;
     }
 
-    /** {@code sunder.metrics.port} and {@code sunder.metrics.address}; off unless the port is given. */
+    /** Serves metrics on {@code sunder.metrics.address} if {@code sunder.metrics.port} is set. */
     private void serveMetrics() {
         int port = settings.number("sunder.metrics.port", -1);
         if (port >= 0) {
-            LOG.info("metrics are at port {}", metrics.serve(settings.metricsAddress(), port));
+            LOG.info("Serving metrics on port {}", metrics.serve(settings.metricsAddress(), port));
         }
     }
 
-    /** The port of the metrics, if they are served. */
+    /** Returns the metrics port, if metrics are served. */
     public OptionalInt metricsPort() {
         return metrics.port();
     }
 
-    /** Completes when the broker serves its clients. */
+    /** Returns a future that completes when the broker serves requests. */
     public CompletableFuture<Void> ready() {
         return ready;
     }
 
-    /** Its first listener as it is advertised: {@code HOST:PORT}. */
+    /** Returns the advertised address of the first listener as {@code HOST:PORT}. */
     public String bootstrapServers() {
-        return Utils.formatAddress(told.get(0).host(), told.get(0).port());
+        return Utils.formatAddress(
+                advertisedEndpoints.get(0).host(), advertisedEndpoints.get(0).port());
     }
 
-    /** The port of a listener. */
+    /** Returns the bound port of a listener. */
     public int port(String listener) {
         return ports.get(listener);
     }
 
-    /** The controller has unfenced the broker, and it knows all metadata up to then. */
+    /** Starts serving requests. Called once the broker is unfenced and has caught up with the metadata. */
     private void serve() {
         network.accept(new ApiTable(handlers(), settings.features()));
 
@@ -241,20 +244,21 @@ public final class BrokerServer implements AutoCloseable {
         handlers.put(ApiKeys.FIND_COORDINATOR, new FindCoordinatorHandler(core, creation));
         handlers.put(ApiKeys.DELETE_RECORDS, new LogRequests(core)::deleteRecords);
         handlers.put(ApiKeys.DESCRIBE_PRODUCERS, new LogRequests(core)::describeProducers);
-        handlers.putAll(new Descriptions(core, directory, settings.nodeId(), settings.values(), settings.logDefaults())
-                .handlers());
+        handlers.putAll(
+                new DescribeHandlers(core, directory, settings.nodeId(), settings.values(), settings.logDefaults())
+                        .handlers());
         handlers.putAll(CoordinatorApis.of(
-                groups, transactions, call -> creation.begin(call, List.of(Topic.GROUP_METADATA_TOPIC_NAME))));
+                groups, transactions, call -> creation.createAsync(call, List.of(Topic.GROUP_METADATA_TOPIC_NAME))));
         FORWARDED.forEach(
                 api -> handlers.put(api, call -> controller.forward(call).thenApply(Optional::of)));
         return handlers;
     }
 
-    /** Gives up its leaderships, then stops in order. */
+    /** Performs a controlled shutdown: hands over leadership, then stops cleanly. */
     @Override
     public void close() {
         thread.execute(node::stop);
-        machine.awaitMayStop(settings.shutdownTimeoutMs());
+        machine.awaitShutdownAllowed(settings.shutdownTimeoutMs());
         network.close();
         housekeeping.close();
         housekeeping.checkpoint();
@@ -264,7 +268,7 @@ public final class BrokerServer implements AutoCloseable {
         LOG.info("broker {} has stopped", settings.nodeId());
     }
 
-    /** Stops as a crash does: nothing is written any more, nobody is told. */
+    /** Stops as in a crash, without flushing or notifying the controller. */
     public void kill() {
         network.close();
         housekeeping.close();
@@ -277,11 +281,11 @@ public final class BrokerServer implements AutoCloseable {
         metrics.close();
         leaders.close();
         controller.close();
-        Threads.end(serverLoops);
-        Threads.end(peerLoops);
+        Threads.shutdown(serverLoops);
+        Threads.shutdown(peerLoops);
     }
 
-    /** The machine's clocks, for the group coordinator. */
+    /** The system clocks, for the group coordinator. */
     private static final class SystemClock implements GroupClock {
         @Override
         public long nowMs() {

@@ -39,7 +39,7 @@ import org.apache.kafka.common.requests.FetchResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The way to the controller: a connection for each purpose, so that a slow answer holds up nothing else. */
+/** A broker's client for the controller. It uses one connection per purpose, so a slow response delays nothing else. */
 public final class ControllerClient implements ControllerLink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerClient.class);
     private static final int LONG_POLL_MS = 500;
@@ -56,11 +56,11 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
     private final NodeConnection forwarding;
 
     /**
-     * Without any connection yet.
+     * Creates the client without connecting.
      *
-     * @param address the controller, by name
+     * @param address the controller's unresolved address
      * @param timeoutMs {@code controller.socket.timeout.ms}
-     * @param core where outcomes are told
+     * @param core the executor on which outcomes are delivered
      */
     public ControllerClient(
             int brokerId,
@@ -82,7 +82,7 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
         this.forwarding = new NodeConnection(loops, host, port, "broker-" + brokerId + "-forwarding");
     }
 
-    /** Asks again and again while the controller can't be reached: at the start of a cluster it may come up later. */
+    /** Retries while the controller is unreachable, because it may start after the brokers. */
     @Override
     public void register(Registration registration, Outcome<Long> outcome) {
         register(registration, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs), outcome);
@@ -96,14 +96,14 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
                     if (failure == null) {
                         core.execute(() -> outcome.reply(epoch));
                     } else if (System.nanoTime() < deadlineNanos) {
-                        LOG.debug("not registered: {}", failure.toString());
-                        later(() -> register(registration, deadlineNanos, outcome));
+                        LOG.debug("Registration failed: {}", failure.toString());
+                        afterBackoff(() -> register(registration, deadlineNanos, outcome));
                     } else {
                         LOG.warn(
-                                "not registered with the controller at {}: {}",
+                                "Unable to register with the controller at {}: {}",
                                 heartbeats.target(),
                                 failure.toString());
-                        core.execute(outcome::lost);
+                        core.execute(outcome::onFailure);
                     }
                 });
     }
@@ -117,14 +117,14 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
         return data.brokerEpoch();
     }
 
-    private void later(Runnable task) {
+    private void afterBackoff(Runnable task) {
         CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS, loops)
                 .execute(task);
     }
 
     @Override
     public void heartbeat(Heartbeat heartbeat, Outcome<Heartbeat.Reply> outcome) {
-        LeaderClient.tell(
+        LeaderClient.deliver(
                 heartbeats
                         .send(ControllerMessages.heartbeat(heartbeat), timeoutMs)
                         .thenApply(response -> ControllerMessages.reply((BrokerHeartbeatResponse) response)),
@@ -132,7 +132,7 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
                 core);
     }
 
-    /** Waits on until there are records: only they, or a lost connection, are an answer. */
+    /** Polls until there are records. The outcome is either new records or a failure. */
     @Override
     public void metadata(long fromOffset, Outcome<List<MetadataRecord>> outcome) {
         int waitMs = Math.min(LONG_POLL_MS, Math.max(1, timeoutMs / 2));
@@ -140,8 +140,8 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
                 .thenApply(response -> records((FetchResponse) response, fromOffset))
                 .whenComplete((records, failure) -> {
                     if (failure != null) {
-                        LOG.debug("no metadata: {}", failure.toString());
-                        later(() -> core.execute(outcome::lost));
+                        LOG.debug("Metadata fetch failed: {}", failure.toString());
+                        afterBackoff(() -> core.execute(outcome::onFailure));
                     } else if (records.isEmpty()) {
                         metadata(fromOffset, outcome);
                     } else {
@@ -157,7 +157,7 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
         var partition = response.data().responses().get(0).partitions().get(0);
         Errors error = Errors.forCode(partition.errorCode());
         if (error != Errors.NONE) {
-            LOG.error("the controller refuses to send metadata from {} on: {}", fromOffset, error);
+            LOG.error("The controller rejected the metadata fetch from offset {}: {}", fromOffset, error);
             throw error.exception();
         }
         return MetadataBatches.decode((MemoryRecords) partition.records(), fromOffset);
@@ -166,22 +166,18 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
     void alterIsr(AlterIsr call, Map<String, Uuid> topicIds, Outcome<AlterIsrReply> outcome) {
         Uuid topicId = topicIds.get(call.partition().topic());
         if (topicId == null) {
-            core.execute(outcome::lost);
+            core.execute(outcome::onFailure);
             return;
         }
-        LeaderClient.tell(
+        LeaderClient.deliver(
                 changes.send(ControllerMessages.alterPartition(call, topicId), timeoutMs)
                         .thenApply(response -> ControllerMessages.reply((AlterPartitionResponse) response)),
                 outcome,
                 core);
     }
 
-    /**
-     * Asks for producer ids that nobody else gets.
-     *
-     * @return the first one and how many
-     */
-    public CompletionStage<ProducerIdBlock> producerIds(long brokerEpoch) {
+    /** Allocates a block of producer ids. */
+    public CompletionStage<ProducerIdBlock> allocateProducerIds(long brokerEpoch) {
         var request = new AllocateProducerIdsRequest.Builder(new AllocateProducerIdsRequestData()
                         .setBrokerId(brokerId)
                         .setBrokerEpoch(brokerEpoch))
@@ -197,10 +193,10 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
     }
 
     /**
-     * Passes a client's request on in an Envelope, as brokers do with requests that change the metadata.
+     * Forwards a client request to the controller in an Envelope, as brokers do for requests that change metadata.
      *
-     * @return the controller's answer to the request; completes exceptionally with one of Kafka's API exceptions if none
-     *     comes in time ({@code NOT_CONTROLLER}, {@code REQUEST_TIMED_OUT}), which says nothing of whether it took effect
+     * @return the controller's response. If none arrives in time, the stage fails with a Kafka API exception
+     *     ({@code NOT_CONTROLLER} or {@code REQUEST_TIMED_OUT}), and the request may or may not have taken effect
      */
     public CompletionStage<AbstractResponse> forward(Call call) {
         ByteBuffer wrapped = call.request().serializeWithHeader(call.header());
@@ -210,24 +206,22 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
         return forwarding
                 .send(envelope, timeoutMs)
                 .exceptionally(failure -> {
-                    throw unreached(failure);
+                    throw toApiException(failure);
                 })
                 .thenApply(response -> {
-                    EnvelopeResponse answer = (EnvelopeResponse) response;
-                    if (answer.error() != Errors.NONE) {
-                        throw answer.error().exception();
+                    EnvelopeResponse envelopeResponse = (EnvelopeResponse) response;
+                    if (envelopeResponse.error() != Errors.NONE) {
+                        throw envelopeResponse.error().exception();
                     }
-                    return AbstractResponse.parseResponse(answer.responseData(), call.header());
+                    return AbstractResponse.parseResponse(envelopeResponse.responseData(), call.header());
                 });
     }
 
-    private static ApiException unreached(Throwable failure) {
-        Throwable cause = failure instanceof java.util.concurrent.CompletionException && failure.getCause() != null
-                ? failure.getCause()
-                : failure;
+    private static ApiException toApiException(Throwable failure) {
+        Throwable cause = Errors.maybeUnwrapException(failure);
         return cause instanceof TimeoutException
                 ? new TimeoutException(cause.getMessage())
-                : new NotControllerException("the controller can't be reached: " + cause.getMessage());
+                : new NotControllerException("the controller is unreachable: " + cause.getMessage());
     }
 
     @Override
@@ -236,10 +230,10 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
     }
 
     /**
-     * Producer ids that one broker may give away.
+     * A block of producer ids allocated to one broker.
      *
-     * @param first the first one
-     * @param count how many
+     * @param first the first id
+     * @param count the number of ids
      */
     public record ProducerIdBlock(long first, int count) {}
 }

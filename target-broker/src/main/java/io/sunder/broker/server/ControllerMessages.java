@@ -25,7 +25,7 @@ import org.apache.kafka.common.requests.BrokerRegistrationRequest;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/** What a broker says to the controller, in Kafka's requests. */
+/** Converts between the core's controller messages and Kafka's requests and responses. */
 final class ControllerMessages {
     private static final int METADATA_BYTES = 8 << 20;
 
@@ -103,9 +103,9 @@ final class ControllerMessages {
     }
 
     static AlterIsrReply reply(AlterPartitionResponse response) {
-        Errors whole = Errors.forCode(response.data().errorCode());
-        if (whole != Errors.NONE) {
-            return new AlterIsrReply(whole, Optional.empty());
+        Errors topLevelError = Errors.forCode(response.data().errorCode());
+        if (topLevelError != Errors.NONE) {
+            return new AlterIsrReply(topLevelError, Optional.empty());
         }
         var partition = response.data().topics().get(0).partitions().get(0);
         Errors error = Errors.forCode(partition.errorCode());

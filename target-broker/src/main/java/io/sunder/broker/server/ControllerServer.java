@@ -32,10 +32,10 @@ public final class ControllerServer implements AutoCloseable {
     private final ScheduledExecutorService background;
     private final List<Integer> ports = new ArrayList<>();
 
-    private ControllerServer(ServerSettings settings, Consumer<Throwable> fatal) {
+    private ControllerServer(ServerSettings settings, Consumer<Throwable> onFatalError) {
         MetaProperties meta = MetaProperties.of(settings.metadataDirectory(), settings.clusterId(), settings.nodeId());
         this.log = MetadataLog.open(settings.metadataDirectory(), meta, System::currentTimeMillis);
-        this.controller = new ControllerThread(settings.controllerSettings(), settings.behaviour(), log, fatal);
+        this.controller = new ControllerThread(settings.controllerSettings(), settings.behaviour(), log, onFatalError);
         this.loops = new MultiThreadIoEventLoopGroup(1, Threads.named("controller-network"), NioIoHandler.newFactory());
         this.network = new NetworkServer(
                 loops,
@@ -45,12 +45,12 @@ public final class ControllerServer implements AutoCloseable {
     }
 
     /**
-     * Starts a controller; it serves on return.
+     * Starts a controller. It is serving requests when this method returns.
      *
-     * @param fatal hears of a failure after which the process must end
+     * @param onFatalError called on a failure after which the process must exit
      */
-    public static ControllerServer start(ServerSettings settings, Consumer<Throwable> fatal) {
-        ControllerServer server = new ControllerServer(settings, fatal);
+    public static ControllerServer start(ServerSettings settings, Consumer<Throwable> onFatalError) {
+        ControllerServer server = new ControllerServer(settings, onFatalError);
         try {
             server.open(settings);
         } catch (RuntimeException e) {
@@ -64,13 +64,13 @@ public final class ControllerServer implements AutoCloseable {
         controller.start();
         ApiTable table = new ApiTable(ControllerApis.of(controller, settings.number("num.partitions", 1), (short)
                 settings.number("default.replication.factor", 1)));
-        for (Endpoint endpoint : settings.controllerEndpoints()) {
+        for (Endpoint endpoint : settings.listeners().controller()) {
             ports.add(network.bind(endpoint));
         }
         network.accept(table);
         ScheduledFuture<?> unused = background.scheduleWithFixedDelay(log::housekeep, 1, 1, TimeUnit.SECONDS);
         LOG.info(
-                "controller {} of cluster {} serves the ports {} in its life {}, from record {} on",
+                "Controller {} of cluster {} is listening on ports {} in epoch {}, at metadata offset {}",
                 settings.nodeId(),
                 controller.clusterId(),
                 ports,
@@ -78,19 +78,19 @@ public final class ControllerServer implements AutoCloseable {
                 log.endOffset());
     }
 
-    /** The port of its first listener. */
+    /** Returns the port of the first listener. */
     public int port() {
         return ports.get(0);
     }
 
-    /** Stops in order. */
+    /** Shuts down cleanly. */
     @Override
     public void close() {
         stop();
         log.close();
     }
 
-    /** Stops as a crash does: nothing is written any more. */
+    /** Stops as in a crash, without flushing. */
     public void kill() {
         stop();
         log.abandon();
@@ -99,7 +99,7 @@ public final class ControllerServer implements AutoCloseable {
     private void stop() {
         network.close();
         controller.close();
-        Threads.end(background);
-        Threads.end(loops);
+        Threads.shutdown(background);
+        Threads.shutdown(loops);
     }
 }

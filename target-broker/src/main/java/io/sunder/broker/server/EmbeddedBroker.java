@@ -24,7 +24,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node in this JVM: a broker, a controller, or both.
+ * A node that runs in this JVM: a broker, a controller, or both.
  *
  * <pre>{@code
  * try (EmbeddedBroker broker = EmbeddedBroker.start(Map.of("num.partitions", "3"))) {
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  */
 public final class EmbeddedBroker implements AutoCloseable {
-    private static final int READY_WITHIN_S = 60;
+    private static final int STARTUP_TIMEOUT_SECONDS = 60;
 
     private final Deque<Runnable> toClose = new ConcurrentLinkedDeque<>();
     private final CompletableFuture<String> bootstrapServers = new CompletableFuture<>();
@@ -43,40 +43,42 @@ public final class EmbeddedBroker implements AutoCloseable {
     private EmbeddedBroker() {}
 
     /**
-     * Starts a cluster of one on free ports of the loopback interface; it serves on return.
+     * Starts a single-node cluster on free loopback ports, and waits until it serves requests.
      *
-     * @param overrides keys of {@code server.properties}, which win over the {@link #sample}
-     * @throws KafkaException if a setting can't be used, or it doesn't come to serve
+     * @param overrides {@code server.properties} entries that override the {@link #sample}
+     * @throws KafkaException if a setting is invalid or the broker does not become ready
      */
     public static EmbeddedBroker start(Map<String, String> overrides) {
         Map<String, String> values = withPort(read(new ByteArrayInputStream(sample())), 0);
         values.putAll(overrides);
 
-        EmbeddedBroker node = launch(values, why -> {});
+        EmbeddedBroker node = launch(values, cause -> {});
         try {
-            node.bootstrapServers.orTimeout(READY_WITHIN_S, TimeUnit.SECONDS).join();
+            node.bootstrapServers
+                    .orTimeout(STARTUP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .join();
             return node;
         } catch (CompletionException e) {
             node.close();
-            throw new KafkaException("the broker did not come to serve: " + e.getCause(), e);
+            throw new KafkaException("the broker did not become ready: " + e.getCause(), e);
         }
     }
 
     /**
-     * Starts a node with exactly these settings, and doesn't wait for its controller. Without {@code log.dirs} its data lie in a
-     * temporary folder until it is closed.
+     * Starts a node with exactly these settings, without waiting for the controller. If {@code log.dirs} is not set,
+     * the node uses a temporary directory that is deleted on close.
      *
-     * @param fatal hears of a failure after which it must not go on
-     * @throws KafkaException if a setting, a port or the folder can't be used; nothing is left then
+     * @param onFatalError called on a failure after which the node cannot continue
+     * @throws KafkaException if a setting, a port or the directory cannot be used; all resources are then released
      */
-    public static EmbeddedBroker launch(Map<String, String> values, Consumer<Throwable> fatal) {
+    public static EmbeddedBroker launch(Map<String, String> values, Consumer<Throwable> onFatalError) {
         EmbeddedBroker node = new EmbeddedBroker();
         try {
             Map<String, String> all = new TreeMap<>(values);
             if (!all.containsKey("log.dirs") && !all.containsKey("log.dir")) {
-                all.put("log.dirs", node.temporaryFolder().toString());
+                all.put("log.dirs", node.createTempDirectory().toString());
             }
-            node.open(new ServerSettings(all).check(), fatal.andThen(node::failed));
+            node.open(new ServerSettings(all).check(), onFatalError.andThen(node::failed));
             return node;
         } catch (RuntimeException e) {
             node.close();
@@ -84,48 +86,51 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
-    private void open(ServerSettings settings, Consumer<Throwable> fatal) {
+    private void open(ServerSettings settings, Consumer<Throwable> onFatalError) {
         InetSocketAddress controllerAddress = settings.controllerAddress();
         if (settings.roles().contains("controller")) {
-            ControllerServer controller = ControllerServer.start(settings, fatal);
+            ControllerServer controller = ControllerServer.start(settings, onFatalError);
             closeLater(controller::close, controller::kill);
-            if (settings.controllerEndpoints().get(0).port() == 0) {
+            if (settings.listeners().controller().get(0).port() == 0) {
                 controllerAddress =
                         InetSocketAddress.createUnresolved(controllerAddress.getHostString(), controller.port());
             }
         }
         if (settings.roles().contains("broker")) {
-            BrokerServer broker = BrokerServer.start(settings, controllerAddress, fatal);
+            BrokerServer broker = BrokerServer.start(settings, controllerAddress, onFatalError);
             closeLater(broker::close, broker::kill);
             var unused = broker.ready().thenRun(() -> bootstrapServers.complete(broker.bootstrapServers()));
         } else {
-            bootstrapServers.completeExceptionally(new KafkaException("a controller serves no clients"));
+            bootstrapServers.completeExceptionally(new KafkaException("a controller-only node does not serve clients"));
         }
     }
 
-    private void closeLater(Runnable inOrder, Runnable asACrash) {
-        toClose.push(() -> (broken ? asACrash : inOrder).run());
+    private void closeLater(Runnable graceful, Runnable abrupt) {
+        toClose.push(() -> (broken ? abrupt : graceful).run());
     }
 
-    /** Ends as a process would, so that clients are refused and don't hang; not on the thread that failed, which is waited for. */
-    private void failed(Throwable why) {
-        LoggerFactory.getLogger(EmbeddedBroker.class).error("the node halts", why);
+    /**
+     * Stops the node as if its process had died, so that clients are refused instead of hanging. Uses a new thread,
+     * because closing joins the thread that failed.
+     */
+    private void failed(Throwable cause) {
+        LoggerFactory.getLogger(EmbeddedBroker.class).error("Halting the node after a fatal error", cause);
         broken = true;
-        bootstrapServers.completeExceptionally(why);
+        bootstrapServers.completeExceptionally(cause);
         Threads.named("halt").newThread(this::close).start();
     }
 
-    private Path temporaryFolder() {
+    private Path createTempDirectory() {
         try {
-            Path folder = Files.createTempDirectory("sunder-broker-");
-            toClose.push(() -> Utils.closeQuietly(() -> Utils.delete(folder.toFile()), folder.toString()));
-            return folder;
+            Path directory = Files.createTempDirectory("sunder-broker-");
+            toClose.push(() -> Utils.closeQuietly(() -> Utils.delete(directory.toFile()), directory.toString()));
+            return directory;
         } catch (IOException e) {
-            throw new KafkaException("no temporary folder can be made; set log.dirs: " + e, e);
+            throw new KafkaException("cannot create a temporary directory; set log.dirs: " + e, e);
         }
     }
 
-    /** The {@code server.properties} of a cluster of one, with comments. */
+    /** Returns the commented {@code server.properties} of a single-node cluster. */
     public static byte[] sample() {
         try (InputStream in = EmbeddedBroker.class.getResourceAsStream("server.properties")) {
             return in.readAllBytes();
@@ -134,7 +139,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
-    /** The settings in a {@code server.properties}, in a map that may be changed. */
+    /** Parses a {@code server.properties} file into a mutable map. */
     public static Map<String, String> read(InputStream in) {
         try {
             Properties properties = new Properties();
@@ -145,14 +150,16 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
-    /** The same settings with another port for the first listener of clients; with 0, any free port for all that listens. */
+    /**
+     * Returns the settings with a new port for the first client listener. Port 0 selects free ports for all listeners.
+     */
     public static Map<String, String> withPort(Map<String, String> values, int port) {
         Map<String, String> changed = new TreeMap<>(values);
         changed.putIfAbsent("listeners", "PLAINTEXT://:9092");
         String names = port == 0
                 ? "[^,:]+"
                 : new ServerSettings(changed)
-                        .brokerListeners().stream()
+                        .listeners().broker().stream()
                                 .findFirst()
                                 .map(first -> Pattern.quote(first.listener()))
                                 .orElse("[^,:]+");
@@ -164,17 +171,17 @@ public final class EmbeddedBroker implements AutoCloseable {
         return changed;
     }
 
-    /** Completes with {@link #bootstrapServers} once the broker serves. */
+    /** Returns a stage that completes with {@link #bootstrapServers} once the broker serves requests. */
     public CompletionStage<String> ready() {
         return bootstrapServers.minimalCompletionStage();
     }
 
-    /** What clients are to connect to: {@code HOST:PORT}. Waits until the broker serves. */
+    /** Waits until the broker serves requests, and returns its address as {@code HOST:PORT}. */
     public String bootstrapServers() {
         return bootstrapServers.join();
     }
 
-    /** Stops in order; no effect the second time. */
+    /** Shuts down cleanly. Later calls have no effect. */
     @Override
     public void close() {
         Runnable last = toClose.poll();

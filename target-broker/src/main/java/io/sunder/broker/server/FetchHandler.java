@@ -30,64 +30,51 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 
-/** Answers fetches of consumers and followers. There are no fetch sessions: each request names all its partitions. */
-final class FetchHandler implements RequestHandler {
-    private static final short FIRST_WITH_TOPIC_IDS = 13;
-
-    private final BrokerCore core;
-    private final BrokerMetrics metrics;
-    private final int maxBytes;
-    private final boolean rackAware;
-
-    /**
-     * Over the broker's replicas.
-     *
-     * @param maxBytes {@code fetch.max.bytes}: a whole answer
-     * @param rackAware whether consumers are sent to replicas in their own rack
-     * @param metrics hears of every answer
-     */
-    FetchHandler(BrokerCore core, int maxBytes, boolean rackAware, BrokerMetrics metrics) {
-        this.core = core;
-        this.metrics = metrics;
-        this.maxBytes = maxBytes;
-        this.rackAware = rackAware;
-    }
+/**
+ * Handles consumer and follower fetches. Fetch sessions are not supported: each request lists all its partitions.
+ *
+ * @param maxBytes {@code fetch.max.bytes}: the limit per response
+ * @param rackAware whether consumers are redirected to replicas in their own rack
+ * @param metrics records every response
+ */
+record FetchHandler(BrokerCore core, int maxBytes, boolean rackAware, BrokerMetrics metrics) implements RequestHandler {
+    private static final short MIN_VERSION_WITH_TOPIC_IDS = 13;
 
     @Override
-    public CompletionStage<Optional<AbstractResponse>> answer(Call call) {
+    public CompletionStage<Optional<AbstractResponse>> handle(Call call) {
         FetchRequest request = (FetchRequest) call.request();
         if (request.metadata().sessionId() != 0) {
             return CompletableFuture.completedFuture(Optional.of(
                     FetchResponse.of(new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code()))));
         }
-        return core.begin(answer -> fetch(request, answer));
+        return core.submit(future -> fetch(request, future));
     }
 
-    private void fetch(FetchRequest request, CompletableFuture<Optional<AbstractResponse>> answer) {
+    private void fetch(FetchRequest request, CompletableFuture<Optional<AbstractResponse>> future) {
         FetchResponseData data = new FetchResponseData();
         List<FetchCall.Part> wanted = new ArrayList<>();
         List<PartitionData> slots = new ArrayList<>();
         boolean urgent = false;
         for (FetchTopic topic : request.data().topics()) {
             Optional<String> name = core.nameOf(topic.topic(), topic.topicId());
-            FetchableTopicResponse told =
+            FetchableTopicResponse topicResponse =
                     new FetchableTopicResponse().setTopic(topic.topic()).setTopicId(topic.topicId());
-            data.responses().add(told);
-            for (FetchPartition asked : topic.partitions()) {
-                PartitionData slot = new PartitionData().setPartitionIndex(asked.partition());
-                told.partitions().add(slot);
+            data.responses().add(topicResponse);
+            for (FetchPartition requested : topic.partitions()) {
+                PartitionData slot = new PartitionData().setPartitionIndex(requested.partition());
+                topicResponse.partitions().add(slot);
                 if (name.isEmpty()) {
-                    boolean byId = request.version() >= FIRST_WITH_TOPIC_IDS;
+                    boolean byId = request.version() >= MIN_VERSION_WITH_TOPIC_IDS;
                     fail(slot, byId ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION);
                     urgent = true;
                     continue;
                 }
-                TopicPartition id = new TopicPartition(name.get(), asked.partition());
-                if (sentElsewhere(request, id, asked.fetchOffset(), slot)) {
+                TopicPartition id = new TopicPartition(name.get(), requested.partition());
+                if (maybeRedirect(request, id, requested.fetchOffset(), slot)) {
                     urgent = true;
                     continue;
                 }
-                wanted.add(part(id, asked));
+                wanted.add(part(id, requested));
                 slots.add(slot);
             }
         }
@@ -103,28 +90,28 @@ final class FetchHandler implements RequestHandler {
             try {
                 fill(slots, reply);
                 for (int i = 0; i < slots.size(); i++) {
-                    tellTransactions(call, wanted.get(i), slots.get(i));
+                    addTransactionState(call, wanted.get(i), slots.get(i));
                 }
-                metrics.fetched(request.isFromFollower(), sizeOf(slots));
-                answer.complete(Optional.of(FetchResponse.of(data)));
-            } catch (RuntimeException e) { // the log was deleted meanwhile; the core must not hear of it
-                answer.completeExceptionally(e);
+                metrics.recordFetch(request.isFromFollower(), sizeOf(slots));
+                future.complete(Optional.of(FetchResponse.of(data)));
+            } catch (RuntimeException e) { // the log was deleted; do not throw into the core
+                future.completeExceptionally(e);
             }
         });
     }
 
-    private static FetchCall.Part part(TopicPartition id, FetchPartition asked) {
+    private static FetchCall.Part part(TopicPartition id, FetchPartition requested) {
         return new FetchCall.Part(
                 id,
-                asked.currentLeaderEpoch(),
-                asked.fetchOffset(),
-                asked.lastFetchedEpoch(),
-                asked.logStartOffset(),
-                asked.partitionMaxBytes());
+                requested.currentLeaderEpoch(),
+                requested.fetchOffset(),
+                requested.lastFetchedEpoch(),
+                requested.logStartOffset(),
+                requested.partitionMaxBytes());
     }
 
-    /** Tells a consumer in another rack of the replica there, instead of sending it records. */
-    private boolean sentElsewhere(FetchRequest request, TopicPartition id, long offset, PartitionData slot) {
+    /** Sets a preferred read replica in the consumer's rack instead of returning records. Returns whether it did. */
+    private boolean maybeRedirect(FetchRequest request, TopicPartition id, long offset, PartitionData slot) {
         if (!rackAware || request.isFromFollower() || request.rackId().isEmpty()) {
             return false;
         }
@@ -145,27 +132,27 @@ final class FetchHandler implements RequestHandler {
     private static void fill(List<PartitionData> slots, FetchReply reply) {
         Iterator<PartitionData> slot = slots.iterator();
         for (FetchReply.Part part : reply.partitions()) {
-            PartitionData told = slot.next()
+            PartitionData response = slot.next()
                     .setErrorCode(part.error().code())
                     .setHighWatermark(part.highWatermark())
                     .setLogStartOffset(part.logStartOffset())
                     .setRecords(
                             part.records() instanceof KafkaBatches stored ? stored.forResponse() : MemoryRecords.EMPTY);
-            part.diverging().ifPresent(end -> told.setDivergingEpoch(diverging(end)));
+            part.diverging().ifPresent(end -> response.setDivergingEpoch(diverging(end)));
         }
     }
 
-    /** Up to where transactions are decided, and which of those in the answer a consumer has to pass over. */
-    private void tellTransactions(FetchCall call, FetchCall.Part asked, PartitionData told) {
-        Optional<Partition> partition = core.replicas().partition(asked.id());
-        if (partition.isEmpty() || told.errorCode() != Errors.NONE.code()) {
+    /** Adds the last stable offset, and the aborted transactions that a read_committed consumer must skip. */
+    private void addTransactionState(FetchCall call, FetchCall.Part requested, PartitionData response) {
+        Optional<Partition> partition = core.replicas().partition(requested.id());
+        if (partition.isEmpty() || response.errorCode() != Errors.NONE.code()) {
             return;
         }
-        told.setLastStableOffset(partition.get().lastStableOffset());
+        response.setLastStableOffset(partition.get().lastStableOffset());
         if (call.readCommitted()) {
             PartitionLog log = (PartitionLog) partition.get().log();
-            told.setAbortedTransactions(
-                    log.abortedIn(new KafkaBatches(FetchResponse.recordsOrFail(told)), asked.offset()).stream()
+            response.setAbortedTransactions(
+                    log.abortedIn(new KafkaBatches(FetchResponse.recordsOrFail(response)), requested.offset()).stream()
                             .map(range -> new FetchResponseData.AbortedTransaction()
                                     .setProducerId(range.producerId())
                                     .setFirstOffset(range.firstOffset()))

@@ -19,46 +19,37 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 
 /**
- * Tells which broker coordinates a group or a transactional id: the leader of its partition of the coordinators' topic. The first
- * one who asks has that topic created. There are no share groups.
+ * Handles FindCoordinator. The coordinator of a group or transactional id is the leader of its partition of the
+ * internal topic. The first request triggers the creation of that topic. Share groups are not supported.
  */
-public final class FindCoordinatorHandler implements RequestHandler {
+record FindCoordinatorHandler(BrokerCore core, TopicCreation creation) implements RequestHandler {
     private static final Map<Byte, String> TOPICS = Map.of(
             CoordinatorType.GROUP.id(),
             Topic.GROUP_METADATA_TOPIC_NAME,
             CoordinatorType.TRANSACTION.id(),
             Topic.TRANSACTION_STATE_TOPIC_NAME);
 
-    private final BrokerCore core;
-    private final TopicCreation creation;
-
-    /** Over the broker's metadata. */
-    public FindCoordinatorHandler(BrokerCore core, TopicCreation creation) {
-        this.core = core;
-        this.creation = creation;
-    }
-
     @Override
-    public CompletionStage<Optional<AbstractResponse>> answer(Call call) {
+    public CompletionStage<Optional<AbstractResponse>> handle(Call call) {
         FindCoordinatorRequest request = (FindCoordinatorRequest) call.request();
         return core.respond(() -> response(call, request));
     }
 
     private AbstractResponse response(Call call, FindCoordinatorRequest request) {
-        FindCoordinatorRequestData asked = request.data();
-        String topic = TOPICS.get(asked.keyType());
+        FindCoordinatorRequestData data = request.data();
+        String topic = TOPICS.get(data.keyType());
         if (topic != null && !core.image().topics().containsKey(topic)) {
-            creation.begin(call, List.of(topic));
+            creation.createAsync(call, List.of(topic));
         }
         MetadataView view = new MetadataView(core.image(), call.listener());
         boolean batched = request.version() >= FindCoordinatorRequest.MIN_BATCHED_VERSION;
         if (batched) {
-            List<Coordinator> found = asked.coordinatorKeys().stream()
-                    .map(key -> topic != null ? coordinator(view, topic, key) : refused(key))
+            List<Coordinator> found = data.coordinatorKeys().stream()
+                    .map(key -> topic != null ? coordinator(view, topic, key) : unsupported(key))
                     .toList();
             return new FindCoordinatorResponse(new FindCoordinatorResponseData().setCoordinators(found));
         }
-        Coordinator one = topic != null ? coordinator(view, topic, asked.key()) : refused(asked.key());
+        Coordinator one = topic != null ? coordinator(view, topic, data.key()) : unsupported(data.key());
         return new FindCoordinatorResponse(new FindCoordinatorResponseData()
                 .setErrorCode(one.errorCode())
                 .setErrorMessage(one.errorMessage())
@@ -74,8 +65,8 @@ public final class FindCoordinatorHandler implements RequestHandler {
                         Errors.COORDINATOR_NOT_AVAILABLE, key, Node.noNode()));
     }
 
-    private static Coordinator refused(String key) {
+    private static Coordinator unsupported(String key) {
         return FindCoordinatorResponse.prepareCoordinatorResponse(Errors.INVALID_REQUEST, key, Node.noNode())
-                .setErrorMessage("this broker has no share groups");
+                .setErrorMessage("this broker does not support share groups");
     }
 }

@@ -18,22 +18,22 @@ import org.apache.kafka.common.errors.KafkaStorageException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a broker's disk needs from time to time: flushes, checkpoints of high watermarks, retention, compaction. */
+/** Runs a broker's periodic disk tasks: flushes, high watermark checkpoints, retention and compaction. */
 final class Housekeeping implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
     private final LogDirectory directory;
     private final BrokerCore core;
     private final ServerSettings settings;
-    private final Consumer<Throwable> fatal;
+    private final Consumer<Throwable> onFatalError;
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(Threads.named("housekeeping"));
 
-    Housekeeping(LogDirectory directory, BrokerCore core, ServerSettings settings, Consumer<Throwable> fatal) {
+    Housekeeping(LogDirectory directory, BrokerCore core, ServerSettings settings, Consumer<Throwable> onFatalError) {
         this.directory = directory;
         this.core = core;
         this.settings = settings;
-        this.fatal = fatal;
+        this.onFatalError = onFatalError;
     }
 
     void start() {
@@ -43,8 +43,8 @@ final class Housekeeping implements AutoCloseable {
         every(period("log.cleaner.backoff.ms", 15_000), this::compact);
     }
 
-    private long period(String key, long otherwiseMs) {
-        return Math.max(1, settings.duration(key, otherwiseMs));
+    private long period(String key, long defaultMs) {
+        return Math.max(1, settings.duration(key, defaultMs));
     }
 
     private void every(long periodMs, Runnable task) {
@@ -54,7 +54,7 @@ final class Housekeeping implements AutoCloseable {
                         task.run();
                     } catch (KafkaStorageException e) {
                         if (directory.failure().isPresent()) {
-                            fatal.accept(e);
+                            onFatalError.accept(e);
                         }
                     } catch (RuntimeException e) {
                         LOG.error("housekeeping failed", e);
@@ -65,21 +65,21 @@ final class Housekeeping implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
-    /** Writes the high watermarks as they are now. */
+    /** Checkpoints the current high watermarks. */
     void checkpoint() {
-        Map<TopicPartition, Long> now = offsets(Partition::highWatermark);
-        if (!now.isEmpty()) {
-            directory.checkpointHighWatermarks(now);
+        Map<TopicPartition, Long> highWatermarks = offsets(Partition::highWatermark);
+        if (!highWatermarks.isEmpty()) {
+            directory.checkpointHighWatermarks(highWatermarks);
         }
     }
 
-    private Map<TopicPartition, Long> offsets(ToLongFunction<Partition> which) {
+    private Map<TopicPartition, Long> offsets(ToLongFunction<Partition> offsetOf) {
         try {
             return core.thread()
-                    .ask(() -> {
+                    .submit(() -> {
                         Map<TopicPartition, Long> found = new HashMap<>();
                         for (Partition partition : core.node().replicas().partitions()) {
-                            found.put(partition.id(), which.applyAsLong(partition));
+                            found.put(partition.id(), offsetOf.applyAsLong(partition));
                         }
                         return found;
                     })
@@ -89,7 +89,7 @@ final class Housekeeping implements AutoCloseable {
             Thread.currentThread().interrupt();
             return Map.of();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("high watermarks are not known: {}", e.toString());
+            LOG.warn("Failed to read the high watermarks: {}", e.toString());
             return Map.of();
         }
     }
@@ -106,6 +106,6 @@ final class Housekeeping implements AutoCloseable {
 
     @Override
     public void close() {
-        Threads.end(executor);
+        Threads.shutdown(executor);
     }
 }

@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The way to the leaders: one connection to each for the fetcher, and others for transactions. All calls come on the core's thread. */
+/**
+ * A broker's client for other brokers, with one connection per broker for fetching and separate ones for transaction
+ * requests. Call it only on the core thread.
+ */
 public final class LeaderClient implements Peers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderClient.class);
 
@@ -44,17 +47,17 @@ public final class LeaderClient implements Peers, AutoCloseable {
     private final Supplier<MetadataImage> image;
     private final ControllerClient controller;
     private final Map<Route, NodeConnection> connections = new HashMap<>();
-    private final Set<Integer> silent = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> unresponsive = ConcurrentHashMap.newKeySet();
 
     private record Route(int broker, String purpose) {}
 
     /**
-     * Without any connection yet.
+     * Creates the client without connecting.
      *
-     * @param listener the name of the listener by which brokers reach each other
+     * @param listener the name of the inter-broker listener
      * @param timeoutMs {@code replica.socket.timeout.ms}
-     * @param core where outcomes are told
-     * @param image the metadata, asked for on the core's thread
+     * @param core the executor on which outcomes are delivered
+     * @param image supplies the metadata; called on the core thread
      */
     public LeaderClient(
             int brokerId,
@@ -83,7 +86,7 @@ public final class LeaderClient implements Peers, AutoCloseable {
     }
 
     @Override
-    public void epochEnds(int leader, EpochCall call, Outcome<EpochReply> outcome) {
+    public void fetchEpochEndOffsets(int leader, EpochCall call, Outcome<EpochReply> outcome) {
         send(
                 leader,
                 () -> LeaderMessages.request(call, brokerId),
@@ -100,29 +103,29 @@ public final class LeaderClient implements Peers, AutoCloseable {
             int leader, Supplier<AbstractRequest> request, Function<AbstractResponse, T> reply, Outcome<T> outcome) {
         Optional<NodeConnection> connection = connectionTo(new Route(leader, "fetcher-0"));
         if (connection.isEmpty()) {
-            core.execute(outcome::lost);
+            core.execute(outcome::onFailure);
             return;
         }
         try {
-            tell(
+            deliver(
                     connection
                             .get()
                             .send(request.get(), timeoutMs)
                             .thenApply(reply)
-                            .whenComplete((told, failure) -> note(leader, failure)),
+                            .whenComplete((result, failure) -> logReachability(leader, failure)),
                     outcome,
                     core);
         } catch (InvalidRequestException e) {
-            LOG.debug("nothing is asked of broker {}: {}", leader, e.getMessage());
-            core.execute(outcome::lost);
+            LOG.debug("Not sending a request to broker {}: {}", leader, e.getMessage());
+            core.execute(outcome::onFailure);
         }
     }
 
-    /** Tells when a leader ceases to answer, and when it answers again; not each attempt between. */
-    private void note(int leader, @Nullable Throwable failure) {
-        if (failure == null && silent.remove(leader)) {
-            LOG.info("[ReplicaFetcher replicaId={}, leaderId={}] The leader answers again", brokerId, leader);
-        } else if (failure != null && silent.add(leader)) {
+    /** Logs the first failure of a leader and its recovery, but not the attempts in between. */
+    private void logReachability(int leader, @Nullable Throwable failure) {
+        if (failure == null && unresponsive.remove(leader)) {
+            LOG.info("[ReplicaFetcher replicaId={}, leaderId={}] The leader is responding again", brokerId, leader);
+        } else if (failure != null && unresponsive.add(leader)) {
             LOG.warn(
                     "[ReplicaFetcher replicaId={}, leaderId={}] Error in response for fetch request: {}",
                     brokerId,
@@ -131,20 +134,20 @@ public final class LeaderClient implements Peers, AutoCloseable {
         }
     }
 
-    /** Asks another broker, on a connection that serves this API alone. The answer comes on the core's thread. */
-    CompletionStage<AbstractResponse> ask(int broker, AbstractRequest request) {
+    /** Sends a request to a broker on a connection dedicated to its API. The stage completes on the core thread. */
+    CompletionStage<AbstractResponse> sendRequest(int broker, AbstractRequest request) {
         return connectionTo(new Route(broker, request.apiKey().name))
-                .map(connection -> connection.send(request, timeoutMs).whenCompleteAsync((told, failure) -> {}, core))
+                .map(connection -> connection.send(request, timeoutMs).whenCompleteAsync((result, failure) -> {}, core))
                 .orElseGet(() -> CompletableFuture.failedFuture(Errors.BROKER_NOT_AVAILABLE.exception()));
     }
 
-    static <T> void tell(CompletionStage<T> answer, Outcome<T> outcome, Executor core) {
-        answer.whenComplete((reply, failure) -> core.execute(() -> {
+    static <T> void deliver(CompletionStage<T> stage, Outcome<T> outcome, Executor core) {
+        stage.whenComplete((reply, failure) -> core.execute(() -> {
             if (failure == null) {
                 outcome.reply(reply);
             } else {
-                LOG.debug("no answer: {}", failure.toString());
-                outcome.lost();
+                LOG.debug("Request failed: {}", failure.toString());
+                outcome.onFailure();
             }
         }));
     }
@@ -158,18 +161,18 @@ public final class LeaderClient implements Peers, AutoCloseable {
         if (endpoint.isEmpty()) {
             return Optional.empty();
         }
-        NodeConnection known = connections.get(route);
+        NodeConnection existing = connections.get(route);
         String target = endpoint.get().host() + ":" + endpoint.get().port();
-        if (known != null && known.target().equals(target)) {
-            return Optional.of(known);
+        if (existing != null && existing.target().equals(target)) {
+            return Optional.of(existing);
         }
-        if (known != null) {
-            known.close();
+        if (existing != null) {
+            existing.close();
         }
-        NodeConnection made = new NodeConnection(
+        NodeConnection created = new NodeConnection(
                 loops, endpoint.get().host(), endpoint.get().port(), "broker-" + brokerId + "-" + route.purpose());
-        connections.put(route, made);
-        return Optional.of(made);
+        connections.put(route, created);
+        return Optional.of(created);
     }
 
     @Override

@@ -34,12 +34,12 @@ import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochRequest;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
 
-/** What a follower asks its leader, fetches and questions for epoch ends, as Kafka's requests; and the responses as the core's replies. */
+/** Converts between the core's follower messages and Kafka's Fetch and OffsetForLeaderEpoch requests and responses. */
 final class LeaderMessages {
     private LeaderMessages() {}
 
     /**
-     * The request; partitions keep their order, so a topic may come more than once.
+     * Builds a Fetch request. Partition order is preserved, so a topic can appear more than once.
      *
      * @throws InvalidRequestException if a topic has no id
      */
@@ -50,13 +50,13 @@ final class LeaderMessages {
                 .setMaxWaitMs(call.maxWaitMs())
                 .setMinBytes(call.minBytes())
                 .setMaxBytes(call.maxBytes());
-        String before = "";
+        String previousTopic = "";
         for (FetchCall.Part part : call.partitions()) {
-            if (!part.id().topic().equals(before)) {
-                before = part.id().topic();
-                Uuid id = topicIds.get(before);
+            if (!part.id().topic().equals(previousTopic)) {
+                previousTopic = part.id().topic();
+                Uuid id = topicIds.get(previousTopic);
                 if (id == null) {
-                    throw new InvalidRequestException("no id is known of topic " + before);
+                    throw new InvalidRequestException("unknown topic id for topic " + previousTopic);
                 }
                 data.topics().add(new FetchTopic().setTopicId(id));
             }
@@ -75,46 +75,46 @@ final class LeaderMessages {
     }
 
     /**
-     * The reply to a call.
+     * Converts a Fetch response.
      *
-     * @throws InvalidRequestException if the response refuses the whole request, or is to another one
+     * @throws InvalidRequestException if the response has a top-level error or does not match the request
      */
     static FetchReply reply(FetchCall call, FetchResponse response) {
         if (response.error() != Errors.NONE) {
-            throw new InvalidRequestException("the fetch was refused: " + response.error());
+            throw new InvalidRequestException("the fetch failed: " + response.error());
         }
         List<FetchReply.Part> parts = new ArrayList<>();
-        Iterator<FetchCall.Part> asked = call.partitions().iterator();
+        Iterator<FetchCall.Part> requested = call.partitions().iterator();
         for (FetchableTopicResponse topic : response.data().responses()) {
-            for (PartitionData told : topic.partitions()) {
-                if (!asked.hasNext()) {
-                    throw new InvalidRequestException("more partitions were answered than asked for");
+            for (PartitionData received : topic.partitions()) {
+                if (!requested.hasNext()) {
+                    throw new InvalidRequestException("the response has more partitions than the request");
                 }
-                FetchCall.Part part = asked.next();
-                if (part.id().partition() != told.partitionIndex()) {
+                FetchCall.Part part = requested.next();
+                if (part.id().partition() != received.partitionIndex()) {
                     throw new InvalidRequestException(
-                            "partition " + told.partitionIndex() + " was answered in place of " + part.id());
+                            "the response has partition " + received.partitionIndex() + ", expected " + part.id());
                 }
-                parts.add(reply(part, told));
+                parts.add(reply(part, received));
             }
         }
-        if (asked.hasNext()) {
-            throw new InvalidRequestException("fewer partitions were answered than asked for");
+        if (requested.hasNext()) {
+            throw new InvalidRequestException("the response has fewer partitions than the request");
         }
         return new FetchReply(parts);
     }
 
-    private static FetchReply.Part reply(FetchCall.Part part, PartitionData told) {
-        LogSlice records = told.records() instanceof MemoryRecords bytes && bytes.sizeInBytes() > 0
+    private static FetchReply.Part reply(FetchCall.Part part, PartitionData received) {
+        LogSlice records = received.records() instanceof MemoryRecords bytes && bytes.sizeInBytes() > 0
                 ? new KafkaBatches(bytes)
                 : LogSlice.EMPTY;
         Optional<EpochEnd> diverging =
-                FetchResponse.divergingEpoch(told).map(end -> new EpochEnd(end.epoch(), end.endOffset()));
+                FetchResponse.divergingEpoch(received).map(end -> new EpochEnd(end.epoch(), end.endOffset()));
         return new FetchReply.Part(
                 part.id(),
-                Errors.forCode(told.errorCode()),
-                told.highWatermark(),
-                told.logStartOffset(),
+                Errors.forCode(received.errorCode()),
+                received.highWatermark(),
+                received.logStartOffset(),
                 diverging,
                 records);
     }
@@ -138,24 +138,24 @@ final class LeaderMessages {
     }
 
     /**
-     * The reply to a call.
+     * Converts an OffsetForLeaderEpoch response.
      *
-     * @throws InvalidRequestException if one partition was not answered
+     * @throws InvalidRequestException if a requested partition is missing
      */
     static EpochReply reply(EpochCall call, OffsetsForLeaderEpochResponse response) {
-        Map<TopicPartition, EpochEndOffset> told = new HashMap<>();
+        Map<TopicPartition, EpochEndOffset> received = new HashMap<>();
         response.data()
                 .topics()
                 .forEach(topic -> topic.partitions()
-                        .forEach(end -> told.put(new TopicPartition(topic.topic(), end.partition()), end)));
+                        .forEach(end -> received.put(new TopicPartition(topic.topic(), end.partition()), end)));
         List<EpochReply.Part> parts = new ArrayList<>();
-        for (EpochCall.Part asked : call.partitions()) {
-            EpochEndOffset end = told.get(asked.id());
+        for (EpochCall.Part requested : call.partitions()) {
+            EpochEndOffset end = received.get(requested.id());
             if (end == null) {
-                throw new InvalidRequestException("no epoch end was told of " + asked.id());
+                throw new InvalidRequestException("the response has no epoch end offset for " + requested.id());
             }
             parts.add(new EpochReply.Part(
-                    asked.id(), Errors.forCode(end.errorCode()), new EpochEnd(end.leaderEpoch(), end.endOffset())));
+                    requested.id(), Errors.forCode(end.errorCode()), new EpochEnd(end.leaderEpoch(), end.endOffset())));
         }
         return new EpochReply(parts);
     }

@@ -8,23 +8,23 @@ import java.util.Set;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/** What a node is and where it listens. */
+/** Parses a node's roles and listeners from its settings. */
 record Listeners(SettingValues values) {
-    /** Names of the listeners that are the controller's: {@code controller.listener.names}. */
+    /** Returns the names in {@code controller.listener.names}. */
     private List<String> controllerNames() {
         return values.list("controller.listener.names", "CONTROLLER").stream()
                 .map(name -> name.toUpperCase(Locale.ROOT))
                 .toList();
     }
 
-    /** What a broker listens on. */
+    /** Returns the broker listeners. */
     List<Endpoint> broker() {
         return all().stream()
                 .filter(e -> !controllerNames().contains(e.listener()))
                 .toList();
     }
 
-    /** What a controller listens on. */
+    /** Returns the controller listeners. */
     List<Endpoint> controller() {
         List<Endpoint> found = all().stream()
                 .filter(e -> controllerNames().contains(e.listener()))
@@ -45,7 +45,7 @@ record Listeners(SettingValues values) {
         return all;
     }
 
-    /** Only of listeners in use: Kafka's own sample names every protocol in its map. */
+    /** Checks only listeners that are in use, because Kafka's sample configuration maps every protocol. */
     private void requirePlaintext(String name) {
         String protocol = values.list("listener.security.protocol.map", "").stream()
                 .map(entry -> entry.toUpperCase(Locale.ROOT).split("\\s*:\\s*", 2))
@@ -56,11 +56,13 @@ record Listeners(SettingValues values) {
         if (!protocol.equals("PLAINTEXT")) {
             throw new ConfigException(
                     "the listener " + name + " has the protocol " + protocol
-                            + ", and this broker speaks PLAINTEXT only: it neither encrypts nor authenticates; change listeners or listener.security.protocol.map");
+                            + ", but this broker supports only PLAINTEXT (no encryption or authentication); change listeners or listener.security.protocol.map");
         }
     }
 
-    /** What the broker tells others to connect to; listeners that are not advertised are told as they are bound. */
+    /**
+     * Returns the advertised broker listeners. A listener that is not in {@code advertised.listeners} is used as bound.
+     */
     List<Endpoint> advertised() {
         List<Endpoint> advertised = parsed("advertised.listeners", values.text("advertised.listeners", ""));
         List<Endpoint> all = new ArrayList<>();
@@ -73,18 +75,18 @@ record Listeners(SettingValues values) {
         return all;
     }
 
-    /** The listener by which brokers reach each other. */
+    /** Returns the name of the inter-broker listener. */
     String interBroker() {
         String name = values.text(
                         "inter.broker.listener.name", values.text("security.inter.broker.protocol", "PLAINTEXT"))
                 .toUpperCase(Locale.ROOT);
         if (broker().stream().noneMatch(e -> e.listener().equals(name))) {
-            throw new ConfigException("inter.broker.listener.name", name, "is none of " + broker());
+            throw new ConfigException("inter.broker.listener.name", name, "expected one of " + broker());
         }
         return name;
     }
 
-    /** {@code process.roles}: broker, controller or both. */
+    /** Returns {@code process.roles}: broker, controller or both. */
     Set<String> roles() {
         Set<String> roles = Set.copyOf(values.list("process.roles", "broker,controller"));
         if (roles.isEmpty() || !Set.of("broker", "controller").containsAll(roles)) {
@@ -95,9 +97,9 @@ record Listeners(SettingValues values) {
     }
 
     /**
-     * Reads {@code NAME://HOST:PORT,...}.
+     * Parses {@code NAME://HOST:PORT,...}.
      *
-     * @throws ConfigException if it has another form, or names a listener twice
+     * @throws ConfigException if the text is malformed or names a listener twice
      */
     private static List<Endpoint> parsed(String key, String text) {
         List<Endpoint> all = new ArrayList<>();
@@ -105,7 +107,7 @@ record Listeners(SettingValues values) {
             if (!entry.isBlank()) {
                 Endpoint one = parse(key, entry.trim());
                 if (all.stream().anyMatch(e -> e.listener().equals(one.listener()))) {
-                    throw new ConfigException(key, text, "the listener " + one.listener() + " comes twice");
+                    throw new ConfigException(key, text, "the listener " + one.listener() + " is defined twice");
                 }
                 all.add(one);
             }
@@ -122,11 +124,11 @@ record Listeners(SettingValues values) {
         try {
             String host = entry.substring(scheme + 3, colon);
             return new Endpoint(
-                    entry.substring(0, scheme).toUpperCase(java.util.Locale.ROOT),
+                    entry.substring(0, scheme).toUpperCase(Locale.ROOT),
                     host.startsWith("[") ? host.substring(1, host.length() - 1) : host,
                     Integer.parseInt(entry.substring(colon + 1)));
         } catch (NumberFormatException e) {
-            throw new ConfigException(key, entry, "the port is no number");
+            throw new ConfigException(key, entry, "the port is not a number");
         }
     }
 }

@@ -25,44 +25,44 @@ import org.apache.kafka.common.requests.DeleteRecordsResponse;
 import org.apache.kafka.common.requests.DescribeProducersRequest;
 import org.apache.kafka.common.requests.DescribeProducersResponse;
 
-/** What administrators ask of a partition's log: to give up its first records (DeleteRecords), and who writes to it (DescribeProducers). */
+/** Handles DeleteRecords and DescribeProducers requests. */
 record LogRequests(BrokerCore core) {
     CompletionStage<Optional<AbstractResponse>> deleteRecords(Call call) {
-        DeleteRecordsRequestData asked = ((DeleteRecordsRequest) call.request()).data();
-        return core.begin(answer -> {
+        DeleteRecordsRequestData request = ((DeleteRecordsRequest) call.request()).data();
+        return core.submit(future -> {
             DeleteRecordsResponseData data = new DeleteRecordsResponseData();
             CompletionStage<Void> all = CompletableFuture.completedFuture(null);
-            for (DeleteRecordsTopic topic : asked.topics()) {
-                DeleteRecordsTopicResult told = new DeleteRecordsTopicResult().setName(topic.name());
-                data.topics().add(told);
+            for (DeleteRecordsTopic topic : request.topics()) {
+                DeleteRecordsTopicResult response = new DeleteRecordsTopicResult().setName(topic.name());
+                data.topics().add(response);
                 for (DeleteRecordsPartition part : topic.partitions()) {
                     all = all.thenAcceptBoth(
                             delete(
                                     new TopicPartition(topic.name(), part.partitionIndex()),
                                     part.offset(),
-                                    asked.timeoutMs()),
-                            (nothing, result) -> told.partitions().add(result));
+                                    request.timeoutMs()),
+                            (ignored, result) -> response.partitions().add(result));
                 }
             }
-            all.thenRun(() -> answer.complete(Optional.of(new DeleteRecordsResponse(data))));
+            all.thenRun(() -> future.complete(Optional.of(new DeleteRecordsResponse(data))));
         });
     }
 
     private CompletionStage<DeleteRecordsPartitionResult> delete(TopicPartition id, long offset, int timeoutMs) {
         CompletableFuture<Errors> done = new CompletableFuture<>();
-        Optional<Partition> led = core.led(id);
+        Optional<Partition> leader = core.leaderPartition(id);
         if (Topic.isInternal(id.topic())) {
             done.complete(Errors.INVALID_TOPIC_EXCEPTION);
-        } else if (led.isEmpty()) {
-            done.complete(core.whyNotLed(id));
-        } else if (logOf(led.get()).config().cleanup().compacts()
-                && !logOf(led.get()).config().cleanup().deletes()) {
+        } else if (leader.isEmpty()) {
+            done.complete(core.notLeaderError(id));
+        } else if (logOf(leader.get()).config().cleanup().compacts()
+                && !logOf(leader.get()).config().cleanup().deletes()) {
             done.complete(Errors.POLICY_VIOLATION);
         } else {
-            led.get()
+            leader.get()
                     .deleteRecords(
                             offset == DeleteRecordsRequest.HIGH_WATERMARK
-                                    ? led.get().highWatermark()
+                                    ? leader.get().highWatermark()
                                     : offset,
                             timeoutMs,
                             done::complete);
@@ -70,14 +70,15 @@ record LogRequests(BrokerCore core) {
         return done.thenApply(error -> new DeleteRecordsPartitionResult()
                 .setPartitionIndex(id.partition())
                 .setErrorCode(error.code())
-                .setLowWatermark(error == Errors.NONE ? led.orElseThrow().log().startOffset() : -1));
+                .setLowWatermark(
+                        error == Errors.NONE ? leader.orElseThrow().log().startOffset() : -1));
     }
 
     private static PartitionLog logOf(Partition partition) {
         return (PartitionLog) partition.log();
     }
 
-    /** Followers answer, too. */
+    /** Handles DescribeProducers on leaders and followers. */
     CompletionStage<Optional<AbstractResponse>> describeProducers(Call call) {
         return core.respond(() -> {
             DescribeProducersResponseData data = new DescribeProducersResponseData();
@@ -94,19 +95,19 @@ record LogRequests(BrokerCore core) {
     }
 
     private PartitionResponse producers(TopicPartition id) {
-        PartitionResponse told = new PartitionResponse().setPartitionIndex(id.partition());
+        PartitionResponse response = new PartitionResponse().setPartitionIndex(id.partition());
         Optional<Partition> replica = core.replicas().partition(id);
         if (replica.isEmpty()) {
-            return told.setErrorCode(core.whyNotLed(id).code());
+            return response.setErrorCode(core.notLeaderError(id).code());
         }
-        return told.setActiveProducers(logOf(replica.get()).producers().values().stream()
-                .map(known -> new DescribeProducersResponseData.ProducerState()
-                        .setProducerId(known.producerId())
-                        .setProducerEpoch(known.epoch())
-                        .setLastSequence(known.lastSequence())
-                        .setLastTimestamp(known.lastTimestampMs())
-                        .setCoordinatorEpoch(known.coordinatorEpoch())
-                        .setCurrentTxnStartOffset(known.transactionStart()))
+        return response.setActiveProducers(logOf(replica.get()).producers().values().stream()
+                .map(producer -> new DescribeProducersResponseData.ProducerState()
+                        .setProducerId(producer.producerId())
+                        .setProducerEpoch(producer.epoch())
+                        .setLastSequence(producer.lastSequence())
+                        .setLastTimestamp(producer.lastTimestampMs())
+                        .setCoordinatorEpoch(producer.coordinatorEpoch())
+                        .setCurrentTxnStartOffset(producer.transactionStart()))
                 .toList());
     }
 }

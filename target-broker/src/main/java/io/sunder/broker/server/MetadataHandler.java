@@ -17,30 +17,16 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 
-/** Tells who leads what, as far as this broker knows, and where the brokers are. Creates topics if it may. */
-public final class MetadataHandler implements RequestHandler {
-    private final BrokerCore core;
-    private final String clusterId;
-    private final int brokerId;
-    private final boolean createsTopics;
-    private final TopicCreation creation;
-
-    /**
-     * Over the broker's metadata.
-     *
-     * @param createsTopics {@code auto.create.topics.enable}
-     */
-    public MetadataHandler(
-            BrokerCore core, String clusterId, int brokerId, boolean createsTopics, TopicCreation creation) {
-        this.core = core;
-        this.clusterId = clusterId;
-        this.brokerId = brokerId;
-        this.createsTopics = createsTopics;
-        this.creation = creation;
-    }
-
+/**
+ * Handles Metadata requests from this broker's view of the cluster, and creates missing topics if allowed.
+ *
+ * @param autoCreateTopics {@code auto.create.topics.enable}
+ */
+record MetadataHandler(
+        BrokerCore core, String clusterId, int brokerId, boolean autoCreateTopics, TopicCreation creation)
+        implements RequestHandler {
     @Override
-    public CompletionStage<Optional<AbstractResponse>> answer(Call call) {
+    public CompletionStage<Optional<AbstractResponse>> handle(Call call) {
         return core.respond(() -> response(call, (MetadataRequest) call.request()));
     }
 
@@ -55,33 +41,33 @@ public final class MetadataHandler implements RequestHandler {
             return new MetadataResponse(data, request.version());
         }
         List<String> missing = new ArrayList<>();
-        for (MetadataRequestTopic asked : request.data().topics()) {
-            data.topics().add(topic(view, asked, missing));
+        for (MetadataRequestTopic requested : request.data().topics()) {
+            data.topics().add(topic(view, requested, missing));
         }
-        if (createsTopics && request.allowAutoTopicCreation() && !missing.isEmpty()) {
-            creation.begin(call, missing);
+        if (autoCreateTopics && request.allowAutoTopicCreation() && !missing.isEmpty()) {
+            creation.createAsync(call, missing);
         }
         return new MetadataResponse(data, request.version());
     }
 
-    private MetadataResponseTopic topic(MetadataView view, MetadataRequestTopic asked, List<String> missing) {
-        Optional<String> name = core.nameOf(asked.name(), asked.topicId());
+    private MetadataResponseTopic topic(MetadataView view, MetadataRequestTopic requested, List<String> missing) {
+        Optional<String> name = core.nameOf(requested.name(), requested.topicId());
         if (name.isEmpty()) {
             return new MetadataResponseTopic()
                     .setName(null)
-                    .setTopicId(asked.topicId())
+                    .setTopicId(requested.topicId())
                     .setErrorCode(Errors.UNKNOWN_TOPIC_ID.code());
         }
         if (core.image().topics().containsKey(name.get())) {
             return view.topic(name.get());
         }
-        MetadataResponseTopic told = new MetadataResponseTopic().setName(name.get());
+        MetadataResponseTopic response = new MetadataResponseTopic().setName(name.get());
         try {
             Topic.validate(name.get());
             missing.add(name.get());
-            return told.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+            return response.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
         } catch (InvalidTopicException e) {
-            return told.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code());
+            return response.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code());
         }
     }
 }

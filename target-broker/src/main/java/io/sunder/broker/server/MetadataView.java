@@ -14,21 +14,21 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The metadata as a client sees them who came by one listener.
+ * The metadata as seen by the clients of one listener.
  *
- * @param image what the broker knows
- * @param listener the listener's name: brokers are told by their endpoints of the same one
+ * @param image this broker's view of the metadata
+ * @param listener the listener name, which selects the endpoint reported for each broker
  */
 record MetadataView(MetadataImage image, String listener) {
 
-    /** Where clients of the listener reach a broker. */
+    /** Returns a broker's endpoint for the listener. */
     Optional<Endpoint> endpoint(BrokerState broker) {
         return broker.endpoints().stream()
                 .filter(e -> e.listener().equals(listener))
                 .findFirst();
     }
 
-    /** The brokers that have a session. */
+    /** Returns the unfenced brokers. */
     MetadataResponseBrokerCollection brokers() {
         MetadataResponseBrokerCollection brokers = new MetadataResponseBrokerCollection();
         image.brokers().values().stream()
@@ -42,7 +42,7 @@ record MetadataView(MetadataImage image, String listener) {
         return brokers;
     }
 
-    /** A broker that has a session and can be reached by the listener. */
+    /** Returns a broker if it is unfenced and has an endpoint for the listener. */
     Optional<Node> node(int id) {
         return image.broker(id)
                 .filter(b -> !b.fenced())
@@ -50,7 +50,7 @@ record MetadataView(MetadataImage image, String listener) {
                 .map(e -> new Node(id, e.host(), e.port()));
     }
 
-    /** A topic that exists. */
+    /** Returns the metadata of an existing topic. */
     MetadataResponseTopic topic(String name) {
         MetadataResponseTopic topic = new MetadataResponseTopic()
                 .setName(name)

@@ -28,69 +28,73 @@ import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochRequest;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
 
-/** Where something is in the logs: offsets by place or time (ListOffsets), and the ends of epochs (OffsetForLeaderEpoch). */
+/** Handles ListOffsets and OffsetForLeaderEpoch requests. */
 record OffsetQueries(BrokerCore core) {
-    private static final short FIRST_WITH_LEADER_EPOCH = 4;
-    private static final short FIRST_WITH_NOT_AVAILABLE = 5;
+    private static final short MIN_VERSION_WITH_LEADER_EPOCH = 4;
+    private static final short MIN_VERSION_WITH_OFFSET_NOT_AVAILABLE = 5;
 
     /**
-     * The first offset, the next to be readable, or that of a time. Only a leader answers, but to a debugger, who wants to know
-     * how far a replica reaches.
+     * Looks up the earliest offset, the latest offset or the offset of a timestamp. Only the leader responds, except
+     * that any replica returns its log end offset to the debugging replica id.
      */
     CompletionStage<Optional<AbstractResponse>> list(Call call) {
         ListOffsetsRequest request = (ListOffsetsRequest) call.request();
         return core.respond(() -> {
             ListOffsetsResponseData data = new ListOffsetsResponseData();
             for (ListOffsetsTopic topic : request.topics()) {
-                ListOffsetsTopicResponse told = new ListOffsetsTopicResponse().setName(topic.name());
-                topic.partitions().forEach(asked -> told.partitions().add(find(topic.name(), asked, request)));
-                data.topics().add(told);
+                ListOffsetsTopicResponse response = new ListOffsetsTopicResponse().setName(topic.name());
+                topic.partitions()
+                        .forEach(requested -> response.partitions().add(find(topic.name(), requested, request)));
+                data.topics().add(response);
             }
             return new ListOffsetsResponse(data);
         });
     }
 
-    private ListOffsetsPartitionResponse find(String topic, ListOffsetsPartition asked, ListOffsetsRequest request) {
+    private ListOffsetsPartitionResponse find(
+            String topic, ListOffsetsPartition requested, ListOffsetsRequest request) {
         short version = request.version();
-        ListOffsetsPartitionResponse told =
-                new ListOffsetsPartitionResponse().setPartitionIndex(asked.partitionIndex());
-        TopicPartition id = new TopicPartition(topic, asked.partitionIndex());
+        ListOffsetsPartitionResponse response =
+                new ListOffsetsPartitionResponse().setPartitionIndex(requested.partitionIndex());
+        TopicPartition id = new TopicPartition(topic, requested.partitionIndex());
         Optional<Partition> partition = core.replicas().partition(id);
         if (partition.isEmpty()) {
-            return told.setErrorCode(core.whyNotLed(id).code());
+            return response.setErrorCode(core.notLeaderError(id).code());
         }
         if (request.replicaId() == ListOffsetsRequest.DEBUGGING_REPLICA_ID
-                && asked.timestamp() == ListOffsetsRequest.LATEST_TIMESTAMP) {
-            return told.setOffset(partition.get().log().endOffset());
+                && requested.timestamp() == ListOffsetsRequest.LATEST_TIMESTAMP) {
+            return response.setOffset(partition.get().log().endOffset());
         }
-        Partition.ListedOffset latest = partition.get().latestVisible(asked.currentLeaderEpoch());
+        Partition.ListedOffset latest = partition.get().latestOffset(requested.currentLeaderEpoch());
         boolean earliest = List.of(ListOffsetsRequest.EARLIEST_TIMESTAMP, ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP)
-                .contains(asked.timestamp());
-        boolean unsure = latest.error() == Errors.OFFSET_NOT_AVAILABLE;
-        if (latest.error() != Errors.NONE && !(unsure && earliest)) {
-            boolean old = unsure && version < FIRST_WITH_NOT_AVAILABLE;
-            return told.setErrorCode((old ? Errors.LEADER_NOT_AVAILABLE : latest.error()).code());
+                .contains(requested.timestamp());
+        boolean offsetNotAvailable = latest.error() == Errors.OFFSET_NOT_AVAILABLE;
+        if (latest.error() != Errors.NONE && !(offsetNotAvailable && earliest)) {
+            boolean old = offsetNotAvailable && version < MIN_VERSION_WITH_OFFSET_NOT_AVAILABLE;
+            return response.setErrorCode((old ? Errors.LEADER_NOT_AVAILABLE : latest.error()).code());
         }
         if (request.isolationLevel() == IsolationLevel.READ_COMMITTED) {
             latest = new Partition.ListedOffset(
                     latest.error(), partition.get().lastStableOffset(), latest.leaderEpoch());
         }
-        offset(partition.get(), asked.timestamp(), latest, told);
-        // An older client's answer has no place for it, and must not fail for that.
-        return version < FIRST_WITH_LEADER_EPOCH ? told.setLeaderEpoch(ListOffsetsResponse.UNKNOWN_EPOCH) : told;
+        offset(partition.get(), requested.timestamp(), latest, response);
+        // Older response versions have no leader epoch field, and serialization fails if it is set.
+        return version < MIN_VERSION_WITH_LEADER_EPOCH
+                ? response.setLeaderEpoch(ListOffsetsResponse.UNKNOWN_EPOCH)
+                : response;
     }
 
     private static ListOffsetsPartitionResponse offset(
-            Partition partition, long timestamp, Partition.ListedOffset latest, ListOffsetsPartitionResponse told) {
+            Partition partition, long timestamp, Partition.ListedOffset latest, ListOffsetsPartitionResponse response) {
         PartitionLog log = (PartitionLog) partition.log();
         if (timestamp == ListOffsetsRequest.LATEST_TIMESTAMP) {
-            return told.setOffset(latest.offset()).setLeaderEpoch(latest.leaderEpoch());
+            return response.setOffset(latest.offset()).setLeaderEpoch(latest.leaderEpoch());
         }
         if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP
                 || timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP) {
             long start = log.startOffset();
-            return told.setOffset(start)
-                    .setLeaderEpoch(log.epochs().epochAt(start).orElse(-1));
+            return response.setOffset(start)
+                    .setLeaderEpoch(log.epochs().epochForOffset(start).orElse(-1));
         }
         Optional<TimestampAndOffset> found = Optional.empty();
         if (timestamp == ListOffsetsRequest.MAX_TIMESTAMP) {
@@ -99,26 +103,27 @@ record OffsetQueries(BrokerCore core) {
             found = log.offsetForTimestamp(timestamp);
         }
         found.filter(f -> f.offset < latest.offset())
-                .ifPresent(f ->
-                        told.setOffset(f.offset).setTimestamp(f.timestamp).setLeaderEpoch(f.leaderEpoch.orElse(-1)));
-        return told;
+                .ifPresent(f -> response.setOffset(f.offset)
+                        .setTimestamp(f.timestamp)
+                        .setLeaderEpoch(f.leaderEpoch.orElse(-1)));
+        return response;
     }
 
-    /** Tells followers and consumers where leader epochs end. */
+    /** Returns the end offsets of leader epochs to followers and consumers. */
     CompletionStage<Optional<AbstractResponse>> epochEnds(Call call) {
-        List<EpochCall.Part> questions = new ArrayList<>();
+        List<EpochCall.Part> parts = new ArrayList<>();
         ((OffsetsForLeaderEpochRequest) call.request())
                 .data()
                 .topics()
                 .forEach(topic -> topic.partitions()
-                        .forEach(p -> questions.add(new EpochCall.Part(
+                        .forEach(p -> parts.add(new EpochCall.Part(
                                 new TopicPartition(topic.topic(), p.partition()),
                                 p.currentLeaderEpoch(),
                                 p.leaderEpoch()))));
-        return core.respond(() -> ends(core.replicas().epochEnds(new EpochCall(questions))));
+        return core.respond(() -> toResponse(core.replicas().lastOffsetForLeaderEpoch(new EpochCall(parts))));
     }
 
-    private static AbstractResponse ends(EpochReply reply) {
+    private static AbstractResponse toResponse(EpochReply reply) {
         OffsetForLeaderEpochResponseData data = new OffsetForLeaderEpochResponseData();
         for (EpochReply.Part part : reply.partitions()) {
             OffsetForLeaderTopicResult topic = data.topics().find(part.id().topic());

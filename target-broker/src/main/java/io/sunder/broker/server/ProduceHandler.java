@@ -33,10 +33,10 @@ import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Appends the batches of producers. Writes of one connection are appended in the order in which they came. */
+/** Handles Produce requests. The writes of one connection are appended in the order of their arrival. */
 public final class ProduceHandler implements RequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ProduceHandler.class);
-    private static final short FIRST_THAT_ADDS_TO_TRANSACTIONS = 12;
+    private static final short MIN_VERSION_WITH_TRANSACTION_V2 = 12;
 
     private final BrokerCore core;
     private final LocalTransactions transactions;
@@ -45,7 +45,7 @@ public final class ProduceHandler implements RequestHandler {
 
     private record FirstWriter(TopicPartition partition, ProducerIdAndEpoch producer) {}
 
-    /** Over the broker's replicas. */
+    /** Creates the handler. */
     public ProduceHandler(BrokerCore core, LocalTransactions transactions, Behaviour behaviour) {
         this.core = core;
         this.transactions = transactions;
@@ -53,98 +53,99 @@ public final class ProduceHandler implements RequestHandler {
     }
 
     @Override
-    public CompletionStage<Optional<AbstractResponse>> answer(Call call) {
+    public CompletionStage<Optional<AbstractResponse>> handle(Call call) {
         ProduceRequest request = (ProduceRequest) call.request();
         if (request.acks() < -1 || request.acks() > 1) {
             return CompletableFuture.failedFuture(
-                    new InvalidRequiredAcksException("acks is -1, 0 or 1, not " + request.acks()));
+                    new InvalidRequiredAcksException("acks must be -1, 0 or 1, not " + request.acks()));
         }
 
-        return core.begin(answer -> new PendingProduce(request, answer).append());
+        return core.submit(future -> new PendingProduce(request, future).append());
     }
 
-    /** One Produce request on its way: answered when every partition of it is. */
+    /** A Produce request in progress. It completes when all its partitions have completed. */
     private final class PendingProduce {
         private final ProduceRequest request;
-        private final CompletableFuture<Optional<AbstractResponse>> answer;
+        private final CompletableFuture<Optional<AbstractResponse>> future;
         private final ProduceResponseData data = new ProduceResponseData();
-        private int open = 1;
+        private int pending = 1;
 
-        PendingProduce(ProduceRequest request, CompletableFuture<Optional<AbstractResponse>> answer) {
+        PendingProduce(ProduceRequest request, CompletableFuture<Optional<AbstractResponse>> future) {
             this.request = request;
-            this.answer = answer;
+            this.future = future;
         }
 
         void append() {
             for (TopicProduceData topic : request.data().topicData()) {
                 Optional<String> name = core.nameOf(topic.name(), topic.topicId());
-                TopicProduceResponse answers =
+                TopicProduceResponse topicResponse =
                         new TopicProduceResponse().setName(topic.name()).setTopicId(topic.topicId());
-                data.responses().add(answers);
+                data.responses().add(topicResponse);
                 for (PartitionProduceData part : topic.partitionData()) {
-                    PartitionProduceResponse told = new PartitionProduceResponse().setIndex(part.index());
-                    answers.partitionResponses().add(told);
+                    PartitionProduceResponse response = new PartitionProduceResponse().setIndex(part.index());
+                    topicResponse.partitionResponses().add(response);
                     if (Topic.isInternal(name.orElse(""))) {
-                        // what brokers trust to have written themselves
-                        told.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code()).setBaseOffset(-1);
+                        // Only brokers may write to internal topics.
+                        response.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code())
+                                .setBaseOffset(-1);
                     } else if (name.isEmpty()) {
-                        told.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()).setBaseOffset(-1);
+                        response.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()).setBaseOffset(-1);
                     } else {
-                        open++;
-                        admit(new TopicPartition(name.get(), part.index()), part, told);
+                        pending++;
+                        verifyAndAppend(new TopicPartition(name.get(), part.index()), part, response);
                     }
                 }
             }
-            closeOne();
+            countDown();
         }
 
-        private void admit(TopicPartition id, PartitionProduceData part, PartitionProduceResponse told) {
-            told.setBaseOffset(-1).setLogAppendTimeMs(-1).setLogStartOffset(-1);
+        private void verifyAndAppend(TopicPartition id, PartitionProduceData part, PartitionProduceResponse response) {
+            response.setBaseOffset(-1).setLogAppendTimeMs(-1).setLogStartOffset(-1);
             KafkaBatches batch =
                     new KafkaBatches(part.records() instanceof MemoryRecords records ? records : MemoryRecords.EMPTY);
             RecordBatch first;
             try {
                 first = batch.inMemory().firstBatch();
             } catch (KafkaException e) {
-                refused(id, told, e);
+                reject(id, response, e);
                 return;
             }
             if (first == null || !first.isTransactional()) {
-                append(id, batch, request.acks() == -1, told);
+                append(id, batch, request.acks() == -1, response);
             } else if (request.transactionalId() == null) {
-                finished(told, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+                complete(response, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
             } else {
-                admitted(id, first).thenAccept(error -> {
-                    open++; // the offsets must be set before the answer leaves
+                verifyTransaction(id, first).thenAccept(error -> {
+                    pending++; // the offsets must be set before the response is sent
                     if (error == Errors.NONE) {
                         lowestSequences.remove(
                                 new FirstWriter(id, new ProducerIdAndEpoch(first.producerId(), first.producerEpoch())));
-                        append(id, batch, request.acks() == -1 && !behaviour.has(Defect.RP_6018), told);
+                        append(id, batch, request.acks() == -1 && !behaviour.has(Defect.RP_6018), response);
                     } else if (error == Errors.COORDINATOR_NOT_AVAILABLE) {
-                        // As Kafka says it: an error on which every client sends again.
-                        finished(
-                                told.setErrorMessage(
-                                        "the transaction's coordinator can't tell now whether the partition is in it"),
+                        // Like Kafka, return an error that every client retries.
+                        complete(
+                                response.setErrorMessage(
+                                        "unable to verify with the transaction coordinator that the partition is in the transaction"),
                                 Errors.NOT_ENOUGH_REPLICAS);
                     } else {
-                        finished(told, error);
+                        complete(response, error);
                     }
-                    closeOne();
+                    countDown();
                 });
             }
         }
 
-        private CompletionStage<Errors> admitted(TopicPartition id, RecordBatch batch) {
+        private CompletionStage<Errors> verifyTransaction(TopicPartition id, RecordBatch batch) {
             ProducerIdAndEpoch producer = new ProducerIdAndEpoch(batch.producerId(), batch.producerEpoch());
-            boolean adds = request.version() >= FIRST_THAT_ADDS_TO_TRANSACTIONS;
+            boolean addPartition = request.version() >= MIN_VERSION_WITH_TRANSACTION_V2;
             if (transactions
                     .stateOf(id, producer)
                     .filter(ProducerState::isUnknown)
                     .isPresent()) {
-                // The log takes any sequence from a stranger, but a later batch must not overtake one that was turned
-                // away.
+                // The log accepts any sequence from an unknown producer, but a later batch must not overtake one that
+                // was rejected.
                 FirstWriter writer = new FirstWriter(id, producer);
-                int lowest = adds
+                int lowest = addPartition
                         ? 0
                         : Math.min(
                                 batch.baseSequence(),
@@ -154,15 +155,15 @@ public final class ProduceHandler implements RequestHandler {
                     return CompletableFuture.completedFuture(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
                 }
             }
-            return transactions.admit(request.transactionalId(), producer, id, adds);
+            return transactions.verify(request.transactionalId(), producer, id, addPartition);
         }
 
-        private void append(TopicPartition id, KafkaBatches batch, boolean acksAll, PartitionProduceResponse told) {
+        private void append(TopicPartition id, KafkaBatches batch, boolean acksAll, PartitionProduceResponse response) {
             try {
-                Optional<Appended> appended =
-                        core.replicas().produce(id, batch, acksAll, request.timeout(), error -> finished(told, error));
+                Optional<Appended> appended = core.replicas()
+                        .produce(id, batch, acksAll, request.timeout(), error -> complete(response, error));
                 if (appended.isPresent()) {
-                    told.setBaseOffset(appended.get().baseOffset())
+                    response.setBaseOffset(appended.get().baseOffset())
                             .setLogAppendTimeMs(appended.get().timeMs())
                             .setLogStartOffset(core.replicas()
                                     .partition(id)
@@ -171,30 +172,32 @@ public final class ProduceHandler implements RequestHandler {
                                     .orElse(-1L));
                 }
             } catch (RuntimeException e) {
-                refused(id, told, e);
+                reject(id, response, e);
             }
         }
 
-        private void refused(TopicPartition id, PartitionProduceResponse told, RuntimeException why) {
-            Errors error = Errors.forException(why);
+        private void reject(TopicPartition id, PartitionProduceResponse response, RuntimeException cause) {
+            Errors error = Errors.forException(cause);
             if (error == Errors.UNKNOWN_SERVER_ERROR || error == Errors.KAFKA_STORAGE_ERROR) {
-                LOG.error("Error processing append operation on partition {}", id, why);
+                LOG.error("Error processing append operation on partition {}", id, cause);
             } else {
-                LOG.warn("Error processing append operation on partition {}: {}", id, why.toString());
+                LOG.warn("Error processing append operation on partition {}: {}", id, cause.toString());
             }
-            told.setErrorMessage(why.getMessage());
-            finished(told, error);
+            response.setErrorMessage(cause.getMessage());
+            complete(response, error);
         }
 
-        private void finished(PartitionProduceResponse told, Errors error) {
-            told.setErrorCode(error.code());
-            closeOne();
+        private void complete(PartitionProduceResponse response, Errors error) {
+            response.setErrorCode(error.code());
+            countDown();
         }
 
-        /** The offsets are set by the time the last one closes, since {@link #append()} itself is the last to close at once. */
-        private void closeOne() {
-            open--;
-            if (open > 0) {
+        /**
+         * Sends the response after the last completion. {@link #append()} holds one count until it has set the offsets.
+         */
+        private void countDown() {
+            pending--;
+            if (pending > 0) {
                 return;
             }
             if (request.acks() == 0) {
@@ -202,9 +205,9 @@ public final class ProduceHandler implements RequestHandler {
                         .flatMap(topic -> topic.partitionResponses().stream())
                         .anyMatch(part -> part.errorCode() != Errors.NONE.code());
                 if (failed) {
-                    answer.completeExceptionally(Errors.INVALID_REQUEST.exception("a write with acks=0 failed"));
+                    future.completeExceptionally(Errors.INVALID_REQUEST.exception("a write with acks=0 failed"));
                 } else {
-                    answer.complete(Optional.empty());
+                    future.complete(Optional.empty());
                 }
                 return;
             }
@@ -213,7 +216,7 @@ public final class ProduceHandler implements RequestHandler {
                         .filter(part -> part.errorCode() != Errors.NONE.code())
                         .forEach(part -> part.setBaseOffset(-1).setLogAppendTimeMs(-1));
             }
-            answer.complete(Optional.of(new ProduceResponse(data)));
+            future.complete(Optional.of(new ProduceResponse(data)));
         }
     }
 }

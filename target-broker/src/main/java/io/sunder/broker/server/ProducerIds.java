@@ -8,13 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 
-/** Gives producers their ids, out of blocks that come from the controller. On the core thread. */
+/** Assigns producer ids from blocks allocated by the controller. Use it only on the core thread. */
 final class ProducerIds {
     private final BrokerCore core;
     private final ControllerClient controller;
     private final Queue<CompletableFuture<Long>> waiting = new ArrayDeque<>();
     private ProducerIdBlock block = new ProducerIdBlock(0, 0);
-    private boolean asking;
+    private boolean requestInFlight;
 
     ProducerIds(BrokerCore core, ControllerClient controller) {
         this.core = core;
@@ -22,10 +22,10 @@ final class ProducerIds {
     }
 
     CompletionStage<Long> next() {
-        CompletableFuture<Long> answer = new CompletableFuture<>();
-        waiting.add(answer);
+        CompletableFuture<Long> future = new CompletableFuture<>();
+        waiting.add(future);
         serve();
-        return answer;
+        return future;
     }
 
     private void serve() {
@@ -34,28 +34,28 @@ final class ProducerIds {
             block = new ProducerIdBlock(id + 1, block.count() - 1);
             waiting.poll().complete(id);
         }
-        if (!waiting.isEmpty() && !asking) {
-            asking = true;
+        if (!waiting.isEmpty() && !requestInFlight) {
+            requestInFlight = true;
             controller
-                    .producerIds(core.node().brokerEpoch())
-                    .whenComplete((given, failure) -> core.thread().execute(() -> {
-                        asking = false;
+                    .allocateProducerIds(core.node().brokerEpoch())
+                    .whenComplete((allocated, failure) -> core.thread().execute(() -> {
+                        requestInFlight = false;
                         if (failure == null) {
-                            block = given;
+                            block = allocated;
                             serve();
                         } else {
-                            refuseAll(failure);
+                            failAll(failure);
                         }
                     }));
         }
     }
 
-    /** With an error on which producers ask again. */
-    private void refuseAll(Throwable failure) {
+    /** Fails all waiting requests with an error that producers retry. */
+    private void failAll(Throwable failure) {
         while (!waiting.isEmpty()) {
             waiting.poll()
                     .completeExceptionally(new CoordinatorLoadInProgressException(
-                            "no producer ids from the controller: " + failure.getMessage()));
+                            "failed to get producer ids from the controller: " + failure.getMessage()));
         }
     }
 }

@@ -7,7 +7,6 @@ import io.sunder.broker.defect.Defect;
 import io.sunder.broker.defect.ProtocolEra;
 import io.sunder.broker.group.GroupSettings;
 import io.sunder.broker.log.LogConfig;
-import io.sunder.broker.replica.BrokerState.Endpoint;
 import io.sunder.broker.replica.ReplicaSettings;
 import io.sunder.broker.server.TopicCreation.InternalTopic;
 import io.sunder.broker.transaction.TransactionCoordinator.TransactionSettings;
@@ -27,14 +26,14 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.internals.Topic;
 
 /**
- * The settings of one node, by the names that Kafka gives them. Values are checked when they are asked for; {@link #check}
- * asks for all. All methods throw {@link ConfigException} for a value that can't be used.
+ * The settings of a node, under Kafka's names. Values are validated when they are read, and {@link #check} reads all of
+ * them. Every method throws {@link ConfigException} for an invalid value.
  */
 public final class ServerSettings {
     private static final String DEFAULT_CLUSTER = "c3VuZGVyLWNsdXN0ZXItMQ";
 
-    /** Settings of Kafka's that promise clients what this broker doesn't do, each with the value that promises nothing. */
-    private static final Map<String, String> NOT_DONE = Map.ofEntries(
+    /** Kafka settings that this broker does not implement, each with the only value that is accepted. */
+    private static final Map<String, String> UNSUPPORTED = Map.ofEntries(
             Map.entry("authorizer.class.name", ""),
             Map.entry("create.topic.policy.class.name", ""),
             Map.entry("alter.config.policy.class.name", ""),
@@ -54,31 +53,31 @@ public final class ServerSettings {
     private final SettingValues values;
     private final Listeners listeners;
 
-    /** The settings with these values. */
+    /** Creates settings from the given entries. */
     public ServerSettings(Map<String, String> values) {
         this.values = new SettingValues(values);
         this.listeners = new Listeners(this.values);
     }
 
-    /** All of them as they were given. */
+    /** Returns all entries as given. */
     public Map<String, String> values() {
         return values.all();
     }
 
     /**
-     * A line for each setting that nobody has asked for, to be called once everything has started: it means nothing here, or
-     * it is misspelled.
+     * Returns a warning for each setting that was never read because it is unsupported or misspelled. Call after
+     * startup.
      */
     public List<String> warnings() {
         return values.warnings();
     }
 
-    /** Asks for everything once, so that a wrong value is told of before anything starts. */
+    /** Reads all settings, so that an invalid value is reported before anything starts. */
     public ServerSettings check() {
-        NOT_DONE.forEach((key, harmless) -> {
-            if (!text(key, harmless).equalsIgnoreCase(harmless)) {
+        UNSUPPORTED.forEach((key, accepted) -> {
+            if (!text(key, accepted).equalsIgnoreCase(accepted)) {
                 throw new ConfigException(
-                        key, text(key, ""), "this broker can't do that, and won't pretend to; leave the setting out");
+                        key, text(key, ""), "this broker does not support that value; remove the setting");
             }
         });
         nodeId();
@@ -95,44 +94,28 @@ public final class ServerSettings {
         controllerSettings();
         groups();
         if (roles().contains("broker")) {
-            interBrokerListener();
-            advertisedListeners();
+            listeners.interBroker();
+            listeners.advertised();
             shutdownTimeoutMs();
         }
         return this;
     }
 
-    /** {@code node.id}, or {@code broker.id} as it was once called. */
+    /** Returns {@code node.id}, or the legacy {@code broker.id}. */
     public int nodeId() {
         return SettingValues.parsed("node.id", values.required("node.id", text("broker.id", "")));
     }
 
-    /** {@code process.roles}: broker, controller or both. */
+    /** Returns {@code process.roles}: broker, controller or both. */
     public Set<String> roles() {
         return listeners.roles();
     }
 
-    /** What a broker listens on. */
-    public List<Endpoint> brokerListeners() {
-        return listeners.broker();
+    Listeners listeners() {
+        return listeners;
     }
 
-    /** What a controller listens on. */
-    public List<Endpoint> controllerEndpoints() {
-        return listeners.controller();
-    }
-
-    /** What the broker tells others to connect to; listeners that are not advertised are told as they are bound. */
-    public List<Endpoint> advertisedListeners() {
-        return listeners.advertised();
-    }
-
-    /** The listener by which brokers reach each other. */
-    public String interBrokerListener() {
-        return listeners.interBroker();
-    }
-
-    /** Where the controller is: {@code controller.quorum.bootstrap.servers} or {@code controller.quorum.voters}. */
+    /** Returns the address in {@code controller.quorum.bootstrap.servers} or {@code controller.quorum.voters}. */
     public InetSocketAddress controllerAddress() {
         List<String> found = values.list("controller.quorum.bootstrap.servers", "");
         String key = "controller.quorum.bootstrap.servers";
@@ -142,7 +125,9 @@ public final class ServerSettings {
         }
         if (found.size() != 1) {
             throw new ConfigException(
-                    key, String.join(",", found), "this broker has exactly one controller; expected one HOST:PORT");
+                    key,
+                    String.join(",", found),
+                    "this broker supports exactly one controller; expected one HOST:PORT");
         }
         String address = found.get(0).substring(found.get(0).indexOf('@') + 1);
         int colon = address.lastIndexOf(':');
@@ -153,59 +138,60 @@ public final class ServerSettings {
                 address.substring(0, colon), SettingValues.parsed(key, address.substring(colon + 1)));
     }
 
-    /** The one directory of {@code log.dirs}. */
+    /** Returns the single directory in {@code log.dirs}. */
     public Path logDirectory() {
         List<String> directories = values.list("log.dirs", text("log.dir", "/tmp/kafka-logs"));
         if (directories.size() != 1) {
-            throw new ConfigException("log.dirs", String.join(",", directories), "this broker keeps one directory");
+            throw new ConfigException(
+                    "log.dirs", String.join(",", directories), "this broker supports only one directory");
         }
         return Path.of(directories.get(0));
     }
 
-    /** Where the controller keeps its log: apart from the broker's if both run in one process. */
+    /** Returns the metadata log directory. In a combined node it is separate from the broker's log directory. */
     public Path metadataDirectory() {
         Path shared = logDirectory();
-        Path otherwise = roles().size() == 1 ? shared : shared.resolve("controller");
+        Path defaultValue = roles().size() == 1 ? shared : shared.resolve("controller");
         String given = text("metadata.log.dir", "");
-        return given.isEmpty() || Path.of(given).equals(shared) ? otherwise : Path.of(given);
+        return given.isEmpty() || Path.of(given).equals(shared) ? defaultValue : Path.of(given);
     }
 
-    /** The cluster that a new directory is made for; an existing one keeps its own. */
+    /** Returns the cluster id for a new log directory. An existing directory keeps its own. */
     public String clusterId() {
         return text("sunder.cluster.id", DEFAULT_CLUSTER);
     }
 
-    /** {@code broker.rack}, or "". */
+    /** Returns {@code broker.rack}, or "". */
     public String rack() {
         return text("broker.rack", "");
     }
 
-    /** Whether consumers are sent to replicas in their own rack (KIP-392). */
+    /** Returns whether consumers are redirected to replicas in their own rack (KIP-392). */
     public boolean rackAwareReads() {
         String selector = text("replica.selector.class", "");
         if (!selector.isEmpty() && !selector.endsWith("RackAwareReplicaSelector")) {
             throw new ConfigException(
-                    "replica.selector.class", selector, "this broker has RackAwareReplicaSelector only");
+                    "replica.selector.class", selector, "this broker supports only RackAwareReplicaSelector");
         }
         return !selector.isEmpty();
     }
 
-    /** Where metrics are served: {@code sunder.metrics.address}, the loopback address unless given. */
+    /** Returns {@code sunder.metrics.address}, by default the loopback address. */
     public InetAddress metricsAddress() {
         String given = text("sunder.metrics.address", "");
         try {
             return given.isEmpty() ? InetAddress.getLoopbackAddress() : InetAddress.getByName(given);
         } catch (UnknownHostException e) {
-            throw new ConfigException("sunder.metrics.address", given, "there is no such address");
+            throw new ConfigException("sunder.metrics.address", given, "the address cannot be resolved");
         }
     }
 
-    /** Whether topics come into being when a client asks for them. */
+    /** Returns {@code auto.create.topics.enable}. */
     public boolean autoCreateTopics() {
         return flag("auto.create.topics.enable", true);
     }
 
-    /** What the replication core reads. */
+    /** Returns the replication settings. */
     public ReplicaSettings replicas() {
         ReplicaSettings defaults = ReplicaSettings.defaults(nodeId());
         return new ReplicaSettings(
@@ -222,7 +208,7 @@ public final class ServerSettings {
                         .collect(Collectors.toUnmodifiableMap(key -> key, key -> duration(key, -1))));
     }
 
-    /** What the group coordinator reads. */
+    /** Returns the group coordinator's settings. */
     public GroupSettings groups() {
         GroupSettings defaults = GroupSettings.defaults();
         return new GroupSettings(
@@ -237,7 +223,7 @@ public final class ServerSettings {
                 values.atLeast("group.consumer.heartbeat.interval.ms", defaults.consumerHeartbeatMs(), 1));
     }
 
-    /** What the transaction coordinator reads. */
+    /** Returns the transaction coordinator's settings. */
     public TransactionSettings transactions() {
         return new TransactionSettings(
                 values.atLeast("transaction.max.timeout.ms", 900_000, 1),
@@ -245,14 +231,14 @@ public final class ServerSettings {
                 values.atLeast("transactional.id.expiration.ms", 604_800_000, 1));
     }
 
-    /** The levels by which clients choose their protocols. */
+    /** Returns the feature levels that clients use to select their protocols. */
     public Map<String, Short> features() {
         return Map.of(
                 "transaction.version", (short) (behaviour().has(Defect.KAFKA_17754) ? 1 : 2), "group.version", (short)
                         1);
     }
 
-    /** How the coordinators' topics are made, by their names. */
+    /** Returns the specifications of the internal topics, by topic name. */
     public Map<String, InternalTopic> internalTopics() {
         return Map.of(
                 Topic.GROUP_METADATA_TOPIC_NAME,
@@ -277,7 +263,7 @@ public final class ServerSettings {
                 settings);
     }
 
-    /** What the controller's state machine reads. */
+    /** Returns the controller's settings. */
     public ControllerSettings controllerSettings() {
         return new ControllerSettings(
                 duration("broker.session.timeout.ms", 9000),
@@ -293,17 +279,17 @@ public final class ServerSettings {
                 values.atLeast("leader.imbalance.per.broker.percentage", 10, 0));
     }
 
-    /** How long a broker that stops waits for the controller to take its leaderships: {@code sunder.shutdown.timeout.ms}. */
+    /** Returns {@code sunder.shutdown.timeout.ms}: the maximum time to wait for a controlled shutdown. */
     public long shutdownTimeoutMs() {
         return values.atLeast("sunder.shutdown.timeout.ms", 8000, 0);
     }
 
-    /** The settings of logs without any of their topic. */
+    /** Returns the default log settings. */
     public LogConfig logDefaults() {
         return LogConfig.ofBroker(values.all()).withBehaviour(behaviour());
     }
 
-    /** Which protocol to speak, and what to do wrong: {@code sunder.protocol.era} and {@code sunder.defect}. */
+    /** Returns the protocol era and the planted defects: {@code sunder.protocol.era} and {@code sunder.defect}. */
     public Behaviour behaviour() {
         Behaviour planted = Behaviour.of(
                 values.list("sunder.defect", "").stream().map(Defect::parse).toList());
@@ -321,21 +307,21 @@ public final class ServerSettings {
         }
     }
 
-    private String text(String key, String otherwise) {
-        return values.text(key, otherwise);
+    private String text(String key, String defaultValue) {
+        return values.text(key, defaultValue);
     }
 
-    /** A whole number. */
-    public int number(String key, int otherwise) {
-        return values.number(key, otherwise);
+    /** Returns an {@code int} setting. */
+    public int number(String key, int defaultValue) {
+        return values.number(key, defaultValue);
     }
 
-    /** A whole number, most often of milliseconds. */
-    public long duration(String key, long otherwise) {
-        return values.duration(key, otherwise);
+    /** Returns a {@code long} setting, usually in milliseconds. */
+    public long duration(String key, long defaultValue) {
+        return values.duration(key, defaultValue);
     }
 
-    private boolean flag(String key, boolean otherwise) {
-        return values.flag(key, otherwise);
+    private boolean flag(String key, boolean defaultValue) {
+        return values.flag(key, defaultValue);
     }
 }

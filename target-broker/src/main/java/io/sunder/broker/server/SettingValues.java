@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
-/** Settings as they were given, read one by one; remembers which somebody asked for, and so finds what is misspelled. */
+/** Typed access to raw settings. Tracks which keys were read, to detect unsupported and misspelled ones. */
 final class SettingValues {
-    private static final int MOST_EDITS = 2;
+    private static final int MAX_EDIT_DISTANCE = 2;
 
     private final Map<String, String> values;
-    private final Set<String> asked = ConcurrentHashMap.newKeySet();
+    private final Set<String> usedKeys = ConcurrentHashMap.newKeySet();
 
     SettingValues(Map<String, String> values) {
         this.values = Map.copyOf(values);
@@ -27,41 +27,41 @@ final class SettingValues {
         return new TreeMap<>(values);
     }
 
-    /** A line for each setting that nobody has asked for: it means nothing here, or it is misspelled. */
+    /** Returns a warning for each setting that was never read. */
     List<String> warnings() {
         return all().keySet().stream()
-                .filter(key -> !asked.contains(key) && !LogConfig.readsOfBroker(key))
+                .filter(key -> !usedKeys.contains(key) && !LogConfig.isBrokerLogSetting(key))
                 .map(key -> key + " is not a setting of this broker and is ignored"
-                        + nearest(key, asked)
+                        + nearest(key, usedKeys)
                                 .map(near -> "; did you mean " + near + "?")
                                 .orElse(""))
                 .toList();
     }
 
-    String text(String key, String otherwise) {
-        asked.add(key);
-        return values.getOrDefault(key, otherwise).trim();
+    String text(String key, String defaultValue) {
+        usedKeys.add(key);
+        return values.getOrDefault(key, defaultValue).trim();
     }
 
-    /** A list with commas. */
-    List<String> list(String key, String otherwise) {
-        return Arrays.stream(text(key, otherwise).split(",", -1))
+    /** Returns a comma-separated list. */
+    List<String> list(String key, String defaultValue) {
+        return Arrays.stream(text(key, defaultValue).split(",", -1))
                 .map(String::trim)
                 .filter(part -> !part.isEmpty())
                 .toList();
     }
 
-    int number(String key, int otherwise) {
-        return parsed(key, text(key, Integer.toString(otherwise)));
+    int number(String key, int defaultValue) {
+        return parsed(key, text(key, Integer.toString(defaultValue)));
     }
 
-    /** A whole number, most often of milliseconds. */
-    long duration(String key, long otherwise) {
-        String text = text(key, Long.toString(otherwise));
+    /** Returns a {@code long} setting, usually in milliseconds. */
+    long duration(String key, long defaultValue) {
+        String text = text(key, Long.toString(defaultValue));
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new ConfigException(key, text, "expected a whole number");
+            throw new ConfigException(key, text, "expected an integer");
         }
     }
 
@@ -69,46 +69,46 @@ final class SettingValues {
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw new ConfigException(key, text, "expected a whole number");
+            throw new ConfigException(key, text, "expected an integer");
         }
     }
 
-    boolean flag(String key, boolean otherwise) {
-        return (Boolean) ConfigDef.parseType(key, text(key, Boolean.toString(otherwise)), ConfigDef.Type.BOOLEAN);
+    boolean flag(String key, boolean defaultValue) {
+        return (Boolean) ConfigDef.parseType(key, text(key, Boolean.toString(defaultValue)), ConfigDef.Type.BOOLEAN);
     }
 
-    int atLeast(String key, int otherwise, int least) {
-        int value = number(key, otherwise);
-        if (value < least) {
-            throw new ConfigException(key, value, "expected " + least + " or more");
+    int atLeast(String key, int defaultValue, int min) {
+        int value = number(key, defaultValue);
+        if (value < min) {
+            throw new ConfigException(key, value, "expected " + min + " or more");
         }
         return value;
     }
 
-    String required(String key, String otherwise) {
-        String text = text(key, otherwise);
+    String required(String key, String defaultValue) {
+        String text = text(key, defaultValue);
         if (text.isEmpty()) {
-            throw new ConfigException(key, text, "it must be set");
+            throw new ConfigException(key, text, "a value is required");
         }
         return text;
     }
 
-    /** The word that is at most {@value #MOST_EDITS} characters added, removed or replaced away, and the least. */
-    static Optional<String> nearest(String typed, Collection<String> words) {
+    /** Returns the closest candidate within an edit distance of {@value #MAX_EDIT_DISTANCE}. */
+    static Optional<String> nearest(String typed, Collection<String> candidates) {
         Optional<String> best = Optional.empty();
-        int least = MOST_EDITS + 1;
-        for (String word : words.stream().sorted().toList()) {
-            int edits = edits(typed, word);
-            if (edits < least) {
-                least = edits;
-                best = Optional.of(word);
+        int min = MAX_EDIT_DISTANCE + 1;
+        for (String candidate : candidates.stream().sorted().toList()) {
+            int editDistance = editDistance(typed, candidate);
+            if (editDistance < min) {
+                min = editDistance;
+                best = Optional.of(candidate);
             }
         }
         return best;
     }
 
-    /** Levenshtein's distance, row by row. */
-    private static int edits(String from, String to) {
+    /** Computes the Levenshtein distance. */
+    private static int editDistance(String from, String to) {
         int[] above = new int[to.length() + 1];
         for (int j = 0; j <= to.length(); j++) {
             above[j] = j;

@@ -6,11 +6,11 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Starts and ends threads. */
+/** Creates and shuts down threads. */
 final class Threads {
     private Threads() {}
 
-    /** Daemon threads with a number behind the name. */
+    /** Returns a factory of numbered daemon threads. */
     static ThreadFactory named(String name) {
         AtomicInteger next = new AtomicInteger();
         return task -> {
@@ -20,12 +20,12 @@ final class Threads {
         };
     }
 
-    static void end(EventLoopGroup loops) {
+    static void shutdown(EventLoopGroup loops) {
         loops.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
     }
 
-    /** Lets what runs finish: an interrupt would close the file that it uses. */
-    static void end(ExecutorService executor) {
+    /** Waits for running tasks instead of interrupting them, because an interrupt closes the file channel in use. */
+    static void shutdown(ExecutorService executor) {
         executor.shutdown();
         try {
             executor.awaitTermination(10, TimeUnit.SECONDS);

@@ -17,68 +17,68 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has the controller create topics that clients asked for. Clients ask again, and find them then. */
+/** Creates topics automatically through the controller. Clients find the topics when they retry. */
 public final class TopicCreation {
     private static final Logger LOG = LoggerFactory.getLogger(TopicCreation.class);
 
     private final int brokerId;
     private final Map<String, InternalTopic> internal;
     private final ControllerClient controller;
-    private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+    private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
-    /** How a coordinators' topic is made. */
+    /** The specification of an internal topic. */
     public record InternalTopic(int partitions, short replicas, Map<String, String> settings) {}
 
-    /** Through the controller. */
+    /** Creates an instance that forwards its requests to the given controller. */
     public TopicCreation(int brokerId, Map<String, InternalTopic> internal, ControllerClient controller) {
         this.brokerId = brokerId;
         this.internal = internal;
         this.controller = controller;
     }
 
-    /** Begins to create the topics that are not begun yet. */
-    void begin(Call call, List<String> names) {
-        List<String> anew = names.stream().filter(underWay::add).toList();
-        if (anew.isEmpty()) {
+    /** Starts creating the given topics, except those whose creation is already in flight. */
+    void createAsync(Call call, List<String> names) {
+        List<String> toCreate = names.stream().filter(inFlight::add).toList();
+        if (toCreate.isEmpty()) {
             return;
         }
         CreateTopicsRequestData data = new CreateTopicsRequestData();
-        anew.forEach(name -> data.topics().add(topic(name)));
+        toCreate.forEach(name -> data.topics().add(topic(name)));
         short version = ApiKeys.CREATE_TOPICS.latestVersion();
         RequestHeader header = new RequestHeader(ApiKeys.CREATE_TOPICS, version, "broker-" + brokerId, 0);
         controller
                 .forward(new Call(
                         header, new CreateTopicsRequest.Builder(data).build(version), call.address(), call.listener()))
-                .whenComplete((answer, failure) -> {
-                    underWay.removeAll(anew);
+                .whenComplete((response, failure) -> {
+                    inFlight.removeAll(toCreate);
                     if (failure == null) {
-                        warn(answer);
+                        warn(response);
                     } else {
-                        LOG.warn("topics {} can't be created: {}", anew, failure.toString());
+                        LOG.warn("Failed to create topics {}: {}", toCreate, failure.toString());
                     }
                 });
     }
 
     private CreatableTopic topic(String name) {
         CreatableTopic topic = new CreatableTopic().setName(name);
-        InternalTopic shape = internal.get(name);
-        if (shape == null) {
+        InternalTopic spec = internal.get(name);
+        if (spec == null) {
             return topic.setNumPartitions(CreateTopicsRequest.NO_NUM_PARTITIONS)
                     .setReplicationFactor(CreateTopicsRequest.NO_REPLICATION_FACTOR);
         }
-        shape.settings()
+        spec.settings()
                 .forEach((key, value) -> topic.configs()
                         .add(new CreatableTopicConfig().setName(key).setValue(value)));
-        return topic.setNumPartitions(shape.partitions()).setReplicationFactor(shape.replicas());
+        return topic.setNumPartitions(spec.partitions()).setReplicationFactor(spec.replicas());
     }
 
-    private static void warn(AbstractResponse answer) {
-        ((CreateTopicsResponse) answer)
+    private static void warn(AbstractResponse response) {
+        ((CreateTopicsResponse) response)
                 .data().topics().stream()
                         .filter(topic -> topic.errorCode() != Errors.NONE.code()
                                 && topic.errorCode() != Errors.TOPIC_ALREADY_EXISTS.code())
                         .forEach(topic -> LOG.warn(
-                                "topic {} can't be created: {} {}",
+                                "Failed to create topic {}: {} {}",
                                 topic.name(),
                                 Errors.forCode(topic.errorCode()),
                                 topic.errorMessage()));

@@ -1,4 +1,4 @@
-/** A broker's and a controller's process: threads, start, stop, and what happens when the disk fails. */
+/** The broker and controller servers: request handlers, threads, startup, shutdown and disk failure handling. */
 @NullMarked
 package io.sunder.broker.server;
 

@@ -26,37 +26,39 @@ import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transactions of one partition of {@code __transaction_state}, from the start of a leadership to its end. A change counts once
- * its record is committed. A transaction is decided by one record; then its markers are written, by this coordinator or a later
- * one, until each of its partitions has one.
+ * The transactions of one {@code __transaction_state} partition during one leader epoch. A change takes effect once its
+ * record is committed. A single record decides a transaction; this coordinator or a successor then writes a marker to
+ * each of its partitions.
  *
- * <p>Not thread-safe: calls and completions come from one thread. Answers fail with Kafka's API exceptions.
+ * <p>Not thread-safe: calls and completions must occur on one thread. Results fail with Kafka API exceptions.
  */
 public final class TransactionCoordinator {
-    /** So long a request waits for the change before it, which spares most producers a retry after each commit. */
-    private static final long PATIENCE_MS = 100;
+    /**
+     * Maximum time that a request waits for the preceding change. It saves most producers a retry after each commit.
+     */
+    private static final long QUEUE_TIMEOUT_MS = 100;
 
     private static final long RETRY_MS = 50;
 
-    /** What a coordinator needs of the cluster. */
+    /** The cluster operations that a coordinator needs. */
     public interface TransactionPeers {
-        /** A producer id that nobody else gets. */
+        /** Allocates a unique producer id. */
         CompletionStage<Long> producerId();
 
-        /** Has the leader of a partition write a marker; completes once that is committed, or no longer needed. */
+        /** Sends a marker to a partition's leader. Completes once the marker is committed or no longer needed. */
         CompletionStage<Void> write(TopicPartition partition, TransactionMarker marker);
     }
 
     /**
-     * The end of a transaction, as its partitions are told.
+     * The commit or abort marker that is written to the partitions of a transaction.
      *
-     * @param bumped whether the producer's epoch is a later one than that of the transaction's records
+     * @param bumped whether the producer epoch is higher than that of the transaction's records
      */
     public record TransactionMarker(
             ProducerIdAndEpoch producer, boolean commit, int coordinatorEpoch, boolean bumped) {}
 
     /**
-     * The settings, in ms.
+     * The coordinator's settings, in milliseconds.
      *
      * @param maxTimeoutMs {@code transaction.max.timeout.ms}
      * @param checkIntervalMs {@code transaction.abort.timed.out.transaction.cleanup.interval.ms}
@@ -64,7 +66,7 @@ public final class TransactionCoordinator {
      */
     public record TransactionSettings(int maxTimeoutMs, long checkIntervalMs, long idExpirationMs) {}
 
-    private record Queued(String id, long sinceMs, Runnable step, CompletableFuture<?> answer) {}
+    private record Queued(String id, long sinceMs, Runnable step, CompletableFuture<?> future) {}
 
     private final TransactionSettings settings;
     private final LongSupplier clock;
@@ -73,8 +75,8 @@ public final class TransactionCoordinator {
     private final TransactionPeers peers;
     private final Map<String, TransactionMetadata> transactions = new TreeMap<>();
 
-    /** Of decided transactions: the partitions that lack their marker. */
-    private final Map<String, Set<TopicPartition>> unmarked = new HashMap<>();
+    /** For each decided transaction, the partitions that still need a marker. */
+    private final Map<String, Set<TopicPartition>> pendingMarkers = new HashMap<>();
 
     private final Set<String> changing = new HashSet<>();
     private final List<Queued> queue = new ArrayList<>();
@@ -84,10 +86,10 @@ public final class TransactionCoordinator {
     private long lastCheckMs;
 
     /**
-     * One that has its log still to read, by {@link #tick}.
+     * Creates a coordinator that loads its log in {@link #tick}.
      *
-     * @param clock ms since 1970
-     * @param epoch the leader epoch of the partition, by which markers of earlier coordinators are refused
+     * @param clock the time in milliseconds since the epoch
+     * @param epoch the partition's leader epoch, which fences the markers of previous coordinators
      */
     public TransactionCoordinator(
             TransactionSettings settings, LongSupplier clock, CoordinatorLog log, int epoch, TransactionPeers peers) {
@@ -98,148 +100,151 @@ public final class TransactionCoordinator {
         this.peers = peers;
     }
 
-    /** Whether it has read its log; nothing may be asked before. */
+    /** Returns whether the log has been loaded. No requests may be made before then. */
     public boolean loaded() {
         return loaded;
     }
 
-    /** All that it knows, by transactional id. */
+    /** Returns the metadata of all transactional ids. */
     public Map<String, TransactionMetadata> transactions() {
         return Collections.unmodifiableMap(transactions);
     }
 
     /**
-     * InitProducerId: fences whoever had the transactional id, and aborts what that one left open.
+     * Handles InitProducerId: fences the previous producer of the transactional id and aborts its open transaction.
      *
-     * @param asker who the producer has been so far (KIP-360); {@link ProducerIdAndEpoch#NONE} for a new one
+     * @param caller the producer's current id and epoch (KIP-360); {@link ProducerIdAndEpoch#NONE} for a new producer
      */
-    public CompletionStage<ProducerIdAndEpoch> init(String id, int timeoutMs, ProducerIdAndEpoch asker) {
+    public CompletionStage<ProducerIdAndEpoch> init(String id, int timeoutMs, ProducerIdAndEpoch caller) {
         if (timeoutMs <= 0 || timeoutMs > settings.maxTimeoutMs()) {
-            return refused(Errors.INVALID_TRANSACTION_TIMEOUT);
+            return failWith(Errors.INVALID_TRANSACTION_TIMEOUT);
         }
-        return inTurn(id, () -> {
-            TransactionMetadata known = transactions.get(id);
-            if (known != null && asker.isValid() && !asker.equals(known.producer())) {
-                return asker.equals(known.previous())
-                        ? completedFuture(known.producer())
-                        : refused(Errors.PRODUCER_FENCED);
+        return enqueue(id, () -> {
+            TransactionMetadata current = transactions.get(id);
+            if (current != null && caller.isValid() && !caller.equals(current.producer())) {
+                return caller.equals(current.previous())
+                        ? completedFuture(current.producer())
+                        : failWith(Errors.PRODUCER_FENCED);
             }
-            if (known != null && known.ongoing()) {
-                return decide(id, false, true, asker).thenCompose(fenced -> refused(Errors.CONCURRENT_TRANSACTIONS));
+            if (current != null && current.ongoing()) {
+                return decide(id, false, true, caller).thenCompose(fenced -> failWith(Errors.CONCURRENT_TRANSACTIONS));
             }
             CompletionStage<ProducerIdAndEpoch> next =
-                    known == null || known.producer().epoch >= TransactionMetadata.LAST_EPOCH
+                    current == null || current.producer().epoch >= TransactionMetadata.MAX_PRODUCER_EPOCH
                             ? peers.producerId().thenApply(fresh -> new ProducerIdAndEpoch(fresh, (short) 0))
-                            : completedFuture(known.nextEpoch());
+                            : completedFuture(current.nextEpoch());
             return next.thenCompose(
-                    producer -> save(id, TransactionMetadata.empty(producer, asker, timeoutMs, clock.getAsLong())));
+                    producer -> save(id, TransactionMetadata.empty(producer, caller, timeoutMs, clock.getAsLong())));
         });
     }
 
     /**
-     * AddPartitionsToTxn; the first of them begin a transaction.
+     * Handles AddPartitionsToTxn. The first partition that is added starts a transaction.
      *
-     * @param verifyOnly adds nothing, and fails with TRANSACTION_ABORTABLE unless they are in the transaction already
+     * @param verifyOnly whether to only verify that the partitions were added, failing with TRANSACTION_ABORTABLE if
+     *     not
      */
     public CompletionStage<ProducerIdAndEpoch> add(
-            String id, ProducerIdAndEpoch asker, Collection<TopicPartition> partitions, boolean verifyOnly) {
-        return inTurn(id, () -> {
-            TransactionMetadata known = transactions.get(id);
-            if (known == null || !asker.equals(known.producer())) {
-                return stranger(known, asker);
+            String id, ProducerIdAndEpoch caller, Collection<TopicPartition> partitions, boolean verifyOnly) {
+        return enqueue(id, () -> {
+            TransactionMetadata current = transactions.get(id);
+            if (current == null || !caller.equals(current.producer())) {
+                return producerMismatch(current, caller);
             }
-            if (known.ongoing() && known.partitions().containsAll(partitions)) {
-                return completedFuture(asker);
+            if (current.ongoing() && current.partitions().containsAll(partitions)) {
+                return completedFuture(caller);
             }
             return verifyOnly
-                    ? refused(Errors.TRANSACTION_ABORTABLE)
-                    : save(id, known.with(partitions, clock.getAsLong()));
+                    ? failWith(Errors.TRANSACTION_ABORTABLE)
+                    : save(id, current.with(partitions, clock.getAsLong()));
         });
     }
 
     /**
-     * EndTxn: answered once the decision is committed, before the markers are.
+     * Handles EndTxn. Completes once the decision is committed, before the markers are written.
      *
-     * @param bump whether the producer takes a new epoch, by which late requests of this transaction are refused (KIP-890)
-     * @return who the producer is from now on
+     * @param bump whether to bump the producer epoch, which fences delayed requests of this transaction (KIP-890)
+     * @return the producer id and epoch for the next transaction
      */
-    public CompletionStage<ProducerIdAndEpoch> end(String id, ProducerIdAndEpoch asker, boolean commit, boolean bump) {
-        return inTurn(id, () -> {
-            TransactionMetadata known = transactions.get(id);
-            boolean repeated = known != null
-                    && known.status().completed()
-                    && asker.isValid()
-                    && asker.equals(bump ? known.previous() : known.producer());
+    public CompletionStage<ProducerIdAndEpoch> end(String id, ProducerIdAndEpoch caller, boolean commit, boolean bump) {
+        return enqueue(id, () -> {
+            TransactionMetadata current = transactions.get(id);
+            boolean repeated = current != null
+                    && current.status().completed()
+                    && caller.isValid()
+                    && caller.equals(bump ? current.previous() : current.producer());
             if (repeated) {
-                return known.commits() == commit
-                        ? completedFuture(known.producer())
-                        : refused(Errors.INVALID_TXN_STATE);
+                return current.commits() == commit
+                        ? completedFuture(current.producer())
+                        : failWith(Errors.INVALID_TXN_STATE);
             }
-            if (known == null || !asker.equals(known.producer())) {
-                return stranger(known, asker);
+            if (current == null || !caller.equals(current.producer())) {
+                return producerMismatch(current, caller);
             }
-            // Who aborts can't know whether its first write has arrived; the new epoch sees to it that it never does.
-            return known.ongoing() || (bump && !commit)
-                    ? decide(id, commit, bump, asker)
-                    : refused(Errors.INVALID_TXN_STATE);
+            // An aborting producer cannot know whether its first write has arrived. The new epoch fences that write.
+            return current.ongoing() || (bump && !commit)
+                    ? decide(id, commit, bump, caller)
+                    : failWith(Errors.INVALID_TXN_STATE);
         });
     }
 
-    private static <T> CompletionStage<T> stranger(@Nullable TransactionMetadata known, ProducerIdAndEpoch asker) {
-        return refused(
-                known != null && known.producer().producerId == asker.producerId
+    private static <T> CompletionStage<T> producerMismatch(
+            @Nullable TransactionMetadata current, ProducerIdAndEpoch caller) {
+        return failWith(
+                current != null && current.producer().producerId == caller.producerId
                         ? Errors.PRODUCER_FENCED
                         : Errors.INVALID_PRODUCER_ID_MAPPING);
     }
 
-    private static <T> CompletionStage<T> refused(Errors error) {
+    private static <T> CompletionStage<T> failWith(Errors error) {
         return failedFuture(error.exception());
     }
 
     private CompletionStage<ProducerIdAndEpoch> decide(
-            String id, boolean commit, boolean bump, ProducerIdAndEpoch mayAskAgain) {
-        TransactionMetadata known = transactions.get(id);
-        CompletionStage<Long> nextId = bump && known.producer().epoch >= TransactionMetadata.LAST_EPOCH
+            String id, boolean commit, boolean bump, ProducerIdAndEpoch previousProducer) {
+        TransactionMetadata current = transactions.get(id);
+        CompletionStage<Long> nextId = bump && current.producer().epoch >= TransactionMetadata.MAX_PRODUCER_EPOCH
                 ? peers.producerId()
                 : completedFuture(-1L);
-        return nextId.thenCompose(next -> save(id, known.prepare(commit, bump, mayAskAgain, next, clock.getAsLong())));
+        return nextId.thenCompose(
+                next -> save(id, current.prepare(commit, bump, previousProducer, next, clock.getAsLong())));
     }
 
     private CompletionStage<ProducerIdAndEpoch> save(String id, TransactionMetadata next) {
         return log.append(List.of(new SimpleRecord(next.updateMs(), TransactionMetadata.key(id), next.value())))
-                .exceptionallyCompose(failure -> refused(CoordinatorLog.forClients(failure)))
+                .exceptionallyCompose(failure -> failWith(CoordinatorLog.toClientError(failure)))
                 .thenApply(committed -> {
-                    take(id, next);
+                    applyState(id, next);
                     return next.successor();
                 });
     }
 
-    private void take(String id, TransactionMetadata next) {
+    private void applyState(String id, TransactionMetadata next) {
         transactions.put(id, next);
         if (next.status().prepared()) {
-            unmarked.put(id, new HashSet<>(next.partitions()));
+            pendingMarkers.put(id, new HashSet<>(next.partitions()));
         } else {
-            unmarked.remove(id);
+            pendingMarkers.remove(id);
         }
     }
 
-    /** The second phase. What fails is tried again by {@link #tick}. */
+    /** Writes the markers and completes the transaction. {@link #tick} retries after a failure. */
     private CompletionStage<ProducerIdAndEpoch> finish(String id) {
         TransactionMetadata decided = transactions.get(id);
         TransactionMarker marker =
                 new TransactionMarker(decided.producer(), decided.commits(), epoch, decided.bumped());
-        Set<TopicPartition> left = unmarked.get(id);
-        return CompletableFuture.allOf(List.copyOf(left).stream()
+        Set<TopicPartition> remaining = pendingMarkers.get(id);
+        return CompletableFuture.allOf(List.copyOf(remaining).stream()
                         .map(partition -> peers.write(partition, marker)
-                                .thenRun(() -> left.remove(partition))
+                                .thenRun(() -> remaining.remove(partition))
                                 .toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .thenCompose(marked -> save(id, decided.complete(clock.getAsLong())));
     }
 
-    /** One change of a transactional id at a time, and none between a decision and its last marker. */
-    private <T> CompletionStage<T> inTurn(String id, Supplier<CompletionStage<T>> step) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    /** Serializes the changes of a transactional id. None runs between a decision and its last marker. */
+    private <T> CompletionStage<T> enqueue(String id, Supplier<CompletionStage<T>> step) {
+        CompletableFuture<T> future = new CompletableFuture<>();
         queue.add(new Queued(
                 id,
                 clock.getAsLong(),
@@ -247,18 +252,18 @@ public final class TransactionCoordinator {
                         id,
                         () -> step.get().whenComplete((result, failure) -> {
                             if (failure == null) {
-                                answer.complete(result);
+                                future.complete(result);
                             } else {
-                                answer.completeExceptionally(failure);
+                                future.completeExceptionally(failure);
                             }
                         })),
-                answer));
+                future));
         serveNext(id);
-        return answer;
+        return future;
     }
 
     private boolean isFree(String id) {
-        return !changing.contains(id) && !unmarked.containsKey(id);
+        return !changing.contains(id) && !pendingMarkers.containsKey(id);
     }
 
     private void serveNext(String id) {
@@ -271,11 +276,11 @@ public final class TransactionCoordinator {
     }
 
     private void change(String id, Supplier<CompletionStage<?>> step) {
-        boolean wasDecided = unmarked.containsKey(id);
+        boolean wasDecided = pendingMarkers.containsKey(id);
         changing.add(id);
         step.get().whenComplete((result, failure) -> {
             changing.remove(id);
-            if (!wasDecided && unmarked.containsKey(id)) {
+            if (!wasDecided && pendingMarkers.containsKey(id)) {
                 change(id, () -> finish(id));
             } else {
                 serveNext(id);
@@ -283,19 +288,19 @@ public final class TransactionCoordinator {
         });
     }
 
-    /** Loads on, or lets time pass; call it every few ms. */
+    /** Continues loading, or retries markers and expires timeouts. Call it every few milliseconds. */
     public void tick() {
         if (!loaded) {
             load();
             return;
         }
-        // Distances without their sign: a clock that was set back must not hold anything up.
+        // Use absolute differences, so that a clock that was set back does not delay anything.
         long now = clock.getAsLong();
-        refuse(queued -> Math.abs(now - queued.sinceMs()) >= PATIENCE_MS, Errors.CONCURRENT_TRANSACTIONS);
+        failQueued(queued -> Math.abs(now - queued.sinceMs()) >= QUEUE_TIMEOUT_MS, Errors.CONCURRENT_TRANSACTIONS);
         if (Math.abs(now - lastRetryMs) >= RETRY_MS) {
             lastRetryMs = now;
-            for (String id : List.copyOf(unmarked.keySet())) {
-                if (unmarked.containsKey(id) && !changing.contains(id)) {
+            for (String id : List.copyOf(pendingMarkers.keySet())) {
+                if (pendingMarkers.containsKey(id) && !changing.contains(id)) {
                     change(id, () -> finish(id));
                 }
             }
@@ -307,10 +312,10 @@ public final class TransactionCoordinator {
     }
 
     private void expire(String id, long now) {
-        TransactionMetadata known = transactions.get(id);
-        if (known.ongoing() && now - known.startMs() > known.timeoutMs()) {
-            change(id, () -> decide(id, false, true, known.producer()));
-        } else if (!known.ongoing() && now - known.updateMs() > settings.idExpirationMs()) {
+        TransactionMetadata current = transactions.get(id);
+        if (current.ongoing() && now - current.startMs() > current.timeoutMs()) {
+            change(id, () -> decide(id, false, true, current.producer()));
+        } else if (!current.ongoing() && now - current.updateMs() > settings.idExpirationMs()) {
             change(
                     id,
                     () -> log.append(List.of(new SimpleRecord(now, TransactionMetadata.key(id), null)))
@@ -323,24 +328,24 @@ public final class TransactionCoordinator {
         for (Record record : chunk.records()) {
             String id = TransactionMetadata.readKey(record.key());
             if (record.hasValue()) {
-                take(id, TransactionMetadata.readValue(record.value()));
+                applyState(id, TransactionMetadata.readValue(record.value()));
             } else {
                 transactions.remove(id);
-                unmarked.remove(id);
+                pendingMarkers.remove(id);
             }
         }
         nextOffset = chunk.nextOffset();
-        loaded = chunk.whole();
+        loaded = chunk.complete();
     }
 
-    private void refuse(Predicate<Queued> which, Errors error) {
-        List<Queued> refused = queue.stream().filter(which).toList();
-        queue.removeAll(refused);
-        refused.forEach(queued -> queued.answer().completeExceptionally(error.exception()));
+    private void failQueued(Predicate<Queued> condition, Errors error) {
+        List<Queued> matching = queue.stream().filter(condition).toList();
+        queue.removeAll(matching);
+        matching.forEach(queued -> queued.future().completeExceptionally(error.exception()));
     }
 
-    /** The leadership is over: whoever waits is sent to the next coordinator. */
+    /** Fails the queued requests with NOT_COORDINATOR after leadership is lost. */
     public void close() {
-        refuse(queued -> true, Errors.NOT_COORDINATOR);
+        failQueued(queued -> true, Errors.NOT_COORDINATOR);
     }
 }

@@ -18,14 +18,14 @@ import org.apache.kafka.coordinator.transaction.generated.TransactionLogValue;
 import org.apache.kafka.coordinator.transaction.generated.TransactionLogValue.PartitionsSchema;
 
 /**
- * What is known of one transactional id; each record of the log holds all of it.
+ * The state of one transactional id. Each record of the transaction log contains the full state.
  *
- * @param producer who may write now; while a transaction is being ended, in whose name its markers are written
- * @param previous who that was before, if it may still ask because an answer was lost; else {@link ProducerIdAndEpoch#NONE}
- * @param nextProducerId the id that follows this transaction because the epochs are used up; else -1
- * @param startMs when the last transaction began, in ms since 1970; -1 before the first
- * @param updateMs when this was written
- * @param bumped whether the markers carry a later epoch than the transaction's records (transaction version 2)
+ * @param producer the current producer id and epoch, also used for the markers while a transaction is ending
+ * @param previous the previous id and epoch, if a retry may still use them; otherwise {@link ProducerIdAndEpoch#NONE}
+ * @param nextProducerId the producer id to use after this transaction if the epochs are exhausted; otherwise -1
+ * @param startMs the start of the last transaction in milliseconds since the epoch; -1 if there was none
+ * @param updateMs the time of this update
+ * @param bumped whether the markers have a higher epoch than the transaction's records (transaction version 2)
  */
 public record TransactionMetadata(
         ProducerIdAndEpoch producer,
@@ -37,12 +37,12 @@ public record TransactionMetadata(
         long startMs,
         long updateMs,
         boolean bumped) {
-    /** The last epoch that a producer gets: one is left to fence it with. */
-    static final short LAST_EPOCH = Short.MAX_VALUE - 1;
+    /** The highest epoch given to a producer. One more is reserved for fencing it. */
+    static final short MAX_PRODUCER_EPOCH = Short.MAX_VALUE - 1;
 
     private static final short VALUE_VERSION = 1;
 
-    /** Where a transaction stands, with Kafka's numbers and names. */
+    /** The state of a transaction, with Kafka's ids and names. */
     public enum TransactionStatus {
         EMPTY(0, "Empty"),
         ONGOING(1, "Ongoing"),
@@ -52,19 +52,19 @@ public record TransactionMetadata(
         COMPLETE_ABORT(5, "CompleteAbort");
 
         private final byte id;
-        private final String word;
+        private final String displayName;
 
-        TransactionStatus(int id, String word) {
+        TransactionStatus(int id, String displayName) {
             this.id = (byte) id;
-            this.word = word;
+            this.displayName = displayName;
         }
 
-        /** Its name in the protocol. */
-        public String word() {
-            return word;
+        /** Returns the name used in the protocol. */
+        public String displayName() {
+            return displayName;
         }
 
-        /** Decided, and its markers are being written. */
+        /** Returns whether the transaction is decided and its markers are being written. */
         boolean prepared() {
             return this == PREPARE_COMMIT || this == PREPARE_ABORT;
         }
@@ -97,7 +97,7 @@ public record TransactionMetadata(
         return new ProducerIdAndEpoch(producer.producerId, (short) (producer.epoch + 1));
     }
 
-    /** Who may write once the transaction has ended. */
+    /** Returns the producer id and epoch for the next transaction. */
     ProducerIdAndEpoch successor() {
         return nextProducerId < 0 ? producer : new ProducerIdAndEpoch(nextProducerId, (short) 0);
     }
@@ -117,10 +117,11 @@ public record TransactionMetadata(
                 false);
     }
 
-    TransactionMetadata prepare(boolean commit, boolean bump, ProducerIdAndEpoch mayAskAgain, long nextId, long nowMs) {
+    TransactionMetadata prepare(
+            boolean commit, boolean bump, ProducerIdAndEpoch previousProducer, long nextId, long nowMs) {
         return new TransactionMetadata(
                 bump ? nextEpoch() : producer,
-                bump ? mayAskAgain : previous,
+                bump ? previousProducer : previous,
                 nextId,
                 timeoutMs,
                 commit ? TransactionStatus.PREPARE_COMMIT : TransactionStatus.PREPARE_ABORT,
@@ -143,7 +144,7 @@ public record TransactionMetadata(
                 bumped);
     }
 
-    /** The numbers of its partitions by topic. */
+    /** Returns the partition numbers by topic. */
     public Map<String, List<Integer>> byTopic() {
         return partitions.stream()
                 .collect(Collectors.groupingBy(
@@ -157,7 +158,7 @@ public record TransactionMetadata(
     }
 
     static String readKey(ByteBuffer key) {
-        key.getShort(); // the kind of record; there is one
+        key.getShort(); // skip the record type; there is only one
         return new TransactionLogKey(new ByteBufferAccessor(key), (short) 0).transactionalId();
     }
 
@@ -187,7 +188,8 @@ public record TransactionMetadata(
             topic.partitionIds().forEach(number -> partitions.add(new TopicPartition(topic.topic(), number)));
         }
         long previousId = value.previousProducerId();
-        short previousEpoch = previousId == value.producerId() ? (short) (value.producerEpoch() - 1) : LAST_EPOCH;
+        short previousEpoch =
+                previousId == value.producerId() ? (short) (value.producerEpoch() - 1) : MAX_PRODUCER_EPOCH;
         return new TransactionMetadata(
                 new ProducerIdAndEpoch(value.producerId(), value.producerEpoch()),
                 previousId < 0 ? ProducerIdAndEpoch.NONE : new ProducerIdAndEpoch(previousId, previousEpoch),

@@ -1,6 +1,7 @@
 /**
- * The transaction coordinator as a state machine without I/O: producers' epochs, and the two phases of a commit (KIP-98, KIP-360,
- * KIP-890). Time, the log and the way to other brokers are handed in. Its records are Kafka's, of {@code __transaction_state}.
+ * The transaction coordinator as a state machine without I/O: producer epochs and two-phase commit (KIP-98, KIP-360,
+ * KIP-890). The clock, the log and the access to other brokers are passed in. Records use Kafka's
+ * {@code __transaction_state} format.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.broker.transaction;

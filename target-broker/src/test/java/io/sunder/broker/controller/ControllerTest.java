@@ -29,7 +29,7 @@ class ControllerTest {
 
     private <T> T keep(Decision<T> decision) {
         log.addAll(decision.records());
-        return decision.answer();
+        return decision.response();
     }
 
     private long join(int id, String incarnation, long previousEpoch, long nowMs) {
@@ -65,7 +65,7 @@ class ControllerTest {
     }
 
     @Test
-    void aSilentBrokerIsFencedAndAnotherInTheIsrLeads() {
+    void anExpiredSessionFencesTheBrokerAndElectsAnotherIsrMember() {
         for (int id = 2; id <= 3; id++) {
             long epoch = controller.image().broker(id).orElseThrow().epoch();
             keep(controller.heartbeat(new Heartbeat(id, epoch, log.size(), false), 900));
@@ -74,11 +74,14 @@ class ControllerTest {
         assertEquals(2, state().leader());
         assertEquals(1, state().leaderEpoch());
         assertEquals(List.of(2, 3), state().isr());
-        assertEquals(List.of(), state().eligible(), "two suffice: data go on being committed without 1");
+        assertEquals(
+                List.of(),
+                state().eligible(),
+                "two replicas meet the minimum, so records are still committed without broker 1");
     }
 
     @Test
-    void whoLeavesAnIsrBelowTheMinimumStaysEligible() {
+    void aReplicaThatLeavesAnIsrBelowTheMinimumStaysEligible() {
         keep(controller.fence(3));
         keep(controller.fence(2));
         assertEquals(List.of(1), state().isr());
@@ -94,7 +97,7 @@ class ControllerTest {
         keep(controller.fence(2));
         keep(controller.fence(1));
         join(1, "second-1", -1, 10);
-        assertEquals(PartitionRegistration.NO_LEADER, state().leader(), "1 may have lost what it had not flushed");
+        assertEquals(PartitionRegistration.NO_LEADER, state().leader(), "broker 1 may have lost unflushed data");
         long epochOf2 = controller.image().broker(2).orElseThrow().epoch();
         keep(controller.heartbeat(new Heartbeat(2, epochOf2, log.size(), false), 10));
         assertEquals(2, state().leader());
@@ -112,7 +115,7 @@ class ControllerTest {
     }
 
     @Test
-    void theLastLeaderMayLeadAgainWhenNobodyElseIsKnownToHaveEverything() {
+    void theLastLeaderIsReelectedWhenNoOtherReplicaIsEligible() {
         keep(controller.createTopic("alone", Uuid.ZERO_UUID, List.of(List.of(3)), Map.of()));
         keep(controller.fence(3));
         join(3, "second-3", -1, 10);
@@ -138,7 +141,7 @@ class ControllerTest {
     }
 
     @Test
-    void aBrokerMayNotEnterTheIsrInAnotherLifeNorFenced() {
+    void aFencedBrokerOrStaleBrokerEpochCannotJoinTheIsr() {
         keep(controller.alterIsr(change(1, List.of(1, 2))));
         AlterIsr early = change(1, List.of(1, 2, 3));
         keep(controller.fence(3));
@@ -151,10 +154,10 @@ class ControllerTest {
     }
 
     @Test
-    void aBrokerThatAsksToStopGivesUpItsLeadership() {
+    void controlledShutdownMovesLeadership() {
         long epoch = controller.image().broker(1).orElseThrow().epoch();
         Heartbeat.Reply reply = keep(controller.heartbeat(new Heartbeat(1, epoch, log.size(), true), 5));
-        assertTrue(reply.mayStop());
+        assertTrue(reply.shouldShutDown());
         assertEquals(2, state().leader());
         assertEquals(List.of(2, 3), state().isr());
         assertEquals(
@@ -175,7 +178,7 @@ class ControllerTest {
     }
 
     @Test
-    void aReassignmentTakenBackLeavesTheBrokersFromBefore() {
+    void cancellingAReassignmentRestoresTheOriginalReplicas() {
         join(4, "first-4", -1, 0);
         assertEquals(Errors.NO_REASSIGNMENT_IN_PROGRESS, keep(controller.cancelReassignment(ORDERS)));
         keep(controller.reassign(ORDERS, List.of(4, 2)));
@@ -184,13 +187,13 @@ class ControllerTest {
         assertEquals(List.of(1, 2, 3), state().replicas());
         assertEquals(List.of(1, 2, 3), state().isr());
         assertEquals(1, state().leader());
-        assertEquals(0, state().leaderEpoch(), "its leader stays");
+        assertEquals(0, state().leaderEpoch(), "the leader is unchanged");
         assertTrue(state().target().isEmpty() && state().original().isEmpty(), state().toString());
         assertEquals(Errors.NO_REASSIGNMENT_IN_PROGRESS, keep(controller.cancelReassignment(ORDERS)));
     }
 
     @Test
-    void aNewBrokerThatLeadsGivesUpWhenTheReassignmentIsTakenBack() {
+    void cancellingAReassignmentMovesLeadershipOffTheAddedReplica() {
         join(4, "first-4", -1, 0);
         join(5, "first-5", -1, 0);
         keep(controller.reassign(ORDERS, List.of(4, 5)));
@@ -204,12 +207,12 @@ class ControllerTest {
     }
 
     @Test
-    void aReassignmentStaysWhenOnlyItsNewBrokersHaveWhatIsCommitted() {
+    void aReassignmentCannotBeCancelledWhenOnlyAddedReplicasAreInSync() {
         join(4, "first-4", -1, 0);
         keep(controller.reassign(ORDERS, List.of(4)));
         join(5, "first-5", -1, 0);
         keep(controller.reassign(ORDERS, List.of(4, 5)));
-        assertEquals(List.of(1, 2, 3), state().original(), "not the brokers of the first move");
+        assertEquals(List.of(1, 2, 3), state().original(), "not the target of the first reassignment");
         keep(controller.alterIsr(change(1, List.of(1, 4))));
         keep(controller.fence(1));
         assertEquals(Errors.INVALID_REPLICA_ASSIGNMENT, keep(controller.cancelReassignment(ORDERS)));
@@ -217,7 +220,7 @@ class ControllerTest {
     }
 
     @Test
-    void uncleanElectionOnlyWhereItIsAllowedOrAskedFor() {
+    void uncleanElectionHappensOnlyIfEnabledOrRequested() {
         keep(controller.fence(2));
         keep(controller.fence(3));
         keep(controller.alterIsr(change(1, List.of(1))));
@@ -230,8 +233,8 @@ class ControllerTest {
     }
 
     @Test
-    void theLogReplayedGivesTheSameState() {
-        whoLeavesAnIsrBelowTheMinimumStaysEligible();
+    void replayingTheLogRestoresTheState() {
+        aReplicaThatLeavesAnIsrBelowTheMinimumStaysEligible();
         Controller again = new Controller(SETTINGS, Behaviour.correct(), log, 50);
         assertEquals(controller.image().partitions(), again.image().partitions());
         assertEquals(controller.image().brokers(), again.image().brokers());
@@ -242,7 +245,7 @@ class ControllerTest {
     void aRepeatedRegistrationChangesNothing() {
         long epoch = controller.image().broker(1).orElseThrow().epoch();
         Decision<Long> again = controller.register(new Registration(1, "first-1", -1, "", List.of()), 20);
-        assertEquals(epoch, again.answer());
+        assertEquals(epoch, again.response());
         assertTrue(again.records().isEmpty());
         assertFalse(controller.image().broker(1).orElseThrow().fenced());
     }

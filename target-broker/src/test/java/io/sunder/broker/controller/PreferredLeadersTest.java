@@ -34,7 +34,7 @@ class PreferredLeadersTest {
 
     private <T> T keep(Decision<T> decision) {
         log.addAll(decision.records());
-        return decision.answer();
+        return decision.response();
     }
 
     private void join(int id, String incarnation) {
@@ -42,7 +42,7 @@ class PreferredLeadersTest {
         keep(controller.heartbeat(new Heartbeat(id, epoch, log.size(), false), 0));
     }
 
-    /** Partitions that 1 should lead, of which 2 leads some since 1 was away; 1 is in the ISR of all again. */
+    /** Creates partitions that prefer broker 1. Broker 2 leads some of them, and broker 1 is back in every ISR. */
     private void ledElsewhere(int partitions, int elsewhere) {
         join(1, "first");
         join(2, "first");
@@ -86,7 +86,7 @@ class PreferredLeadersTest {
     }
 
     @Test
-    void getBackWhatOthersLeadOnceALookIsDue() {
+    void areElectedAtTheNextCheck() {
         ledElsewhere(4, 2);
         assertEquals(2, ledBy(2));
         assertTrue(tick(INTERVAL_MS - 1).isEmpty());
@@ -94,15 +94,15 @@ class PreferredLeadersTest {
         assertEquals(4, ledBy(1));
         PartitionRegistration state =
                 controller.image().partition(new TopicPartition("elsewhere", 0)).orElseThrow();
-        assertEquals(2, state.leaderEpoch(), "one election when 1 left, one now");
+        assertEquals(2, state.leaderEpoch(), "one election when broker 1 left, and one now");
         assertEquals(List.of(2, 1), state.isr());
         assertTrue(tick(2 * INTERVAL_MS).isEmpty());
     }
 
     @Test
-    void areLeftAloneWhileTheImbalanceIsTolerated() {
+    void areNotElectedWhileTheImbalanceIsTolerated() {
         ledElsewhere(4, 1);
-        assertTrue(tick(INTERVAL_MS).isEmpty(), "one in four is 25%, which is not more than 25%");
+        assertTrue(tick(INTERVAL_MS).isEmpty(), "one in four is 25%, which does not exceed the tolerance");
         assertEquals(1, ledBy(2));
     }
 
@@ -121,7 +121,7 @@ class PreferredLeadersTest {
     }
 
     @Test
-    void areNotElectedUnaskedWhenThatIsSwitchedOff() {
+    void areNotElectedWhenAutoRebalanceIsDisabled() {
         ledElsewhere(2, 2);
         controller = controller(false);
         assertTrue(tick(10 * INTERVAL_MS).isEmpty());

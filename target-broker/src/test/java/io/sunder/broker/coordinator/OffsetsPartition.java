@@ -29,8 +29,8 @@ import org.apache.kafka.common.internals.Topic;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * A partition of {@code __consumer_offsets} on broker 1 of three, which leads it at first, with a log on disk; a test tells
- * what the controller decides and what the followers fetch.
+ * A {@code __consumer_offsets} partition with an on-disk log on broker 1 of three, which is the initial leader. The
+ * test plays the controller and the followers.
  */
 final class OffsetsPartition implements Peers, AutoCloseable {
     static final TopicPartition ID = new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, 0);
@@ -62,7 +62,7 @@ final class OffsetsPartition implements Peers, AutoCloseable {
         create();
     }
 
-    /** The topic comes into being, or once more after {@link #delete}. */
+    /** Creates the topic, or recreates it after {@link #delete}. */
     void create() {
         image.apply(new MetadataRecord.Topic(ID.topic(), Uuid.randomUuid()));
         set(PartitionRegistration.created(ID, ALL, ALL, 1));
@@ -70,40 +70,40 @@ final class OffsetsPartition implements Peers, AutoCloseable {
 
     void delete() {
         image.apply(new MetadataRecord.TopicRemoved(ID.topic()));
-        replicas.metadataChanged(image.takeChanged());
+        replicas.metadataChanged(image.drainChanged());
     }
 
-    /** The controller elects a leader: the next epoch begins. */
+    /** Elects a leader in the next epoch. */
     void elect(int leader) {
         set(image.partition(ID).orElseThrow().withLeader(leader, ALL, List.of()));
     }
 
-    /** The controller takes all but the leader out of the ISR. */
+    /** Shrinks the ISR to the leader. */
     void shrinkToOne() {
         set(image.partition(ID).orElseThrow().withIsr(List.of(1), List.of(2, 3)));
     }
 
     private void set(PartitionRegistration state) {
         image.apply(new MetadataRecord.Partition(state));
-        replicas.metadataChanged(image.takeChanged());
+        replicas.metadataChanged(image.drainChanged());
     }
 
     Partition partition() {
         return replicas.partition(ID).orElseThrow();
     }
 
-    /** The log as it is seen in the epoch of this moment. */
+    /** Returns the coordinator log for the current leader epoch. */
     ReplicatedLog log(int timeoutMs) {
         return new ReplicatedLog(replicas, partition(), timeoutMs);
     }
 
-    /** A follower has everything before the offset. */
+    /** Simulates a follower's fetch from the offset. */
     void fetched(int follower, long offset) {
         FetchCall.Part part = new FetchCall.Part(ID, partition().state().leaderEpoch(), offset, -1, 0, 1000);
         replicas.fetch(new FetchCall(follower, 10 + follower, 0, 1, 1000, List.of(part)), reply -> {});
     }
 
-    /** All followers have everything. */
+    /** Simulates all followers catching up. */
     void replicated() {
         fetched(2, partition().log().endOffset());
         fetched(3, partition().log().endOffset());
@@ -120,17 +120,17 @@ final class OffsetsPartition implements Peers, AutoCloseable {
 
     @Override
     public void fetch(int leader, FetchCall call, Outcome<FetchReply> outcome) {
-        // the other leader is never heard of
+        // the other leader never responds
     }
 
     @Override
-    public void epochEnds(int leader, EpochCall call, Outcome<EpochReply> outcome) {
+    public void fetchEpochEndOffsets(int leader, EpochCall call, Outcome<EpochReply> outcome) {
         throw new AssertionError("not in this era");
     }
 
     @Override
     public void alterIsr(AlterIsr change, Outcome<AlterIsrReply> outcome) {
-        throw new AssertionError("nobody lags so long: " + Map.of(change.partition(), change.isr()));
+        throw new AssertionError("unexpected ISR change: " + Map.of(change.partition(), change.isr()));
     }
 
     @Override

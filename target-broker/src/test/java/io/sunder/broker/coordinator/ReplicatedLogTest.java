@@ -42,7 +42,7 @@ class ReplicatedLogTest {
     }
 
     @AfterEach
-    void letGo() {
+    void closePartition() {
         offsets.close();
     }
 
@@ -51,7 +51,7 @@ class ReplicatedLogTest {
                 .toCompletableFuture();
     }
 
-    /** A batch for each value, which all replicas have. */
+    /** Appends one batch per value and replicates them. */
     private void committed(String... values) {
         for (String value : values) {
             CompletableFuture<Void> append = append(log, value);
@@ -74,7 +74,7 @@ class ReplicatedLogTest {
     }
 
     private static Errors failure(CompletableFuture<Void> append) {
-        assertTrue(append.isDone(), "it is not answered");
+        assertTrue(append.isDone(), "the append has not completed");
         return Errors.forException(
                 assertThrows(CompletionException.class, append::join).getCause());
     }
@@ -84,7 +84,7 @@ class ReplicatedLogTest {
     }
 
     @Test
-    void answersAnAppendOnceAllOfTheIsrHaveIt() {
+    void completesAnAppendOnceTheIsrHasIt() {
         CompletableFuture<Void> append = append(log, "a", "b");
         offsets.fetched(2, 2);
         offsets.fetched(3, 1);
@@ -95,7 +95,7 @@ class ReplicatedLogTest {
     }
 
     @Test
-    void failsWhatIsNotReplicatedInTime() {
+    void failsAnAppendThatIsNotReplicatedInTime() {
         CompletableFuture<Void> append = append(log, "a");
         offsets.fetched(2, 1);
         offsets.pass(TIMEOUT_MS - 1);
@@ -112,13 +112,13 @@ class ReplicatedLogTest {
     }
 
     @Test
-    void tellsThatRecordsAreTooLarge() {
+    void rejectsRecordsThatAreTooLarge() {
         assertEquals(Errors.MESSAGE_TOO_LARGE, failure(append(log, "x".repeat(2 << 20))));
         assertEquals(0, end());
     }
 
     @Test
-    void failsWhatStillWaitsWhenAnotherBrokerIsElected() {
+    void failsPendingAppendsWhenAnotherBrokerIsElected() {
         CompletableFuture<Void> append = append(log, "a");
         offsets.fetched(2, 1);
         offsets.elect(2);
@@ -145,11 +145,12 @@ class ReplicatedLogTest {
     }
 
     @Test
-    void appendsNothingToTheSamePartitionOfATopicMadeAnew() {
+    void appendsNothingToARecreatedTopic() {
         offsets.delete();
         assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, failure(append(log, "a")));
         offsets.create();
-        assertEquals(0, offsets.partition().state().leaderEpoch(), "by the epoch nobody could tell");
+        assertEquals(
+                0, offsets.partition().state().leaderEpoch(), "the leader epoch does not distinguish the two topics");
         assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, failure(append(log, "a")));
         assertEquals(0, end());
     }
@@ -161,7 +162,7 @@ class ReplicatedLogTest {
     }
 
     @Test
-    void loadsWhatIsCommittedAndIsWholeOnceAllFromBeforeTheElectionIs() {
+    void loadingCompletesOnceAllEarlierRecordsAreCommitted() {
         CompletableFuture<Void> before = append(log, "a", "b");
         offsets.replicated();
         before.join();
@@ -171,15 +172,15 @@ class ReplicatedLogTest {
         ReplicatedLog next = offsets.log(TIMEOUT_MS);
         Chunk first = next.read(0);
         assertEquals(List.of("a", "b"), values(first));
-        assertFalse(first.whole(), "c may be lost still");
+        assertFalse(first.complete(), "c is not committed yet");
         assertEquals(2, first.nextOffset());
         assertEquals(new Chunk(List.of(), 2, false), next.read(first.nextOffset()));
         offsets.replicated();
         Chunk second = next.read(first.nextOffset());
         assertEquals(List.of("c"), values(second));
         assertEquals(3, second.nextOffset());
-        assertTrue(second.whole());
-        assertTrue(next.read(3).whole());
+        assertTrue(second.complete());
+        assertTrue(next.read(3).complete());
     }
 
     @Test
@@ -189,29 +190,29 @@ class ReplicatedLogTest {
         Chunk first = next.read(0);
         assertEquals(List.of("a".repeat(700_000)), values(first));
         assertEquals(1, first.nextOffset());
-        assertFalse(first.whole());
+        assertFalse(first.complete());
         Chunk second = next.read(1);
         assertEquals(List.of("b".repeat(700_000)), values(second));
-        assertTrue(second.whole());
+        assertTrue(second.complete());
     }
 
     @Test
-    void readsABatchWholeThatIsLarger() {
+    void readsAnOversizedBatchCompletely() {
         String large = "a".repeat(1_048_510);
         committed(large);
         assertTrue(offsets.directory.log(OffsetsPartition.ID).orElseThrow().sizeInBytes() > 1 << 20);
         Chunk all = offsets.log(TIMEOUT_MS).read(0);
         assertEquals(List.of(large), values(all));
-        assertTrue(all.whole());
+        assertTrue(all.complete());
     }
 
     @Test
-    void beginsWhereTheLogDoes() {
+    void startsAtTheLogStartOffset() {
         committed("a", "b");
         offsets.partition().log().advanceStartOffset(1, 2);
         Chunk all = offsets.log(TIMEOUT_MS).read(0);
         assertEquals(List.of("b"), values(all));
-        assertTrue(all.whole());
+        assertTrue(all.complete());
     }
 
     @Test
@@ -230,11 +231,11 @@ class ReplicatedLogTest {
         Chunk all = offsets.log(TIMEOUT_MS).read(0);
         assertEquals(List.of("a"), values(all));
         assertEquals(2, all.nextOffset());
-        assertTrue(all.whole());
+        assertTrue(all.complete());
     }
 
     @Test
-    void isNeverWholeIfTheLogIsBroken() throws Exception {
+    void loadingNeverCompletesIfTheLogIsCorrupt() throws Exception {
         committed("a", "b");
         try (FileChannel file = FileChannel.open(offsets.segment(), StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.wrap(new byte[] {1, 2, 3}), 50);

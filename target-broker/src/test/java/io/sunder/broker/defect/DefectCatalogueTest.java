@@ -18,17 +18,17 @@ import org.junit.jupiter.api.Test;
 
 class DefectCatalogueTest {
     @Test
-    void theResourceTellsWhatTheBrokerHas() throws IOException {
+    void theResourceMatchesTheEnum() throws IOException {
         try (InputStream in = Defect.class.getResourceAsStream("defects.tsv")) {
             assertEquals(
                     Defect.catalogue(),
                     new String(in.readAllBytes(), StandardCharsets.UTF_8),
-                    "copy what was expected to src/main/resources/io/sunder/broker/defect/defects.tsv");
+                    "copy the expected text to src/main/resources/io/sunder/broker/defect/defects.tsv");
         }
     }
 
     @Test
-    void idsDifferWhateverTheirCase() {
+    void idsAreUniqueIgnoringCase() {
         assertEquals(
                 Defect.values().length,
                 Arrays.stream(Defect.values())
@@ -39,26 +39,26 @@ class DefectCatalogueTest {
     }
 
     @Test
-    void everyDefectIsReadWhereTheBugOnceWas() {
+    void everyDefectIsCheckedByProductionCode() {
         Set<String> read = usedBy(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS);
         for (Defect defect : Defect.values()) {
-            assertTrue(read.contains(defect.name()), defect + " plants nothing: nobody reads it");
+            assertTrue(read.contains(defect.name()), defect + " has no effect: no code checks it");
         }
     }
 
     @Test
-    void everyDefectIsShownOnARunningClusterOrByATest() {
+    void everyDefectHasAScenarioOrATest() {
         Set<String> tested = usedBy(ImportOption.Predefined.ONLY_INCLUDE_TESTS);
         for (Defect defect : Defect.values()) {
             String scenario = "defect-" + defect.id().toLowerCase(Locale.ROOT) + ".yaml";
             assertTrue(
                     Files.exists(Path.of("../workloads/src/main/resources/scenarios", scenario))
                             || tested.contains(defect.name()),
-                    "there is neither a scenario " + scenario + " nor a test that switches it on");
+                    "there is neither a scenario " + scenario + " nor a test that enables it");
         }
     }
 
-    /** The names of the defects that some classes use. */
+    /** Returns the names of the defects that the selected classes refer to. */
     private static Set<String> usedBy(ImportOption which) {
         return new ClassFileImporter()
                 .withImportOption(which).importPackages("io.sunder.broker").stream()

@@ -22,7 +22,7 @@ import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssi
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** A coordinator with a clock that the test moves, and members in few words. */
+/** A test fixture: a coordinator with a manual clock, and shortcuts for member requests. */
 final class Bench implements GroupClock {
     static final String GROUP = "readers";
     static final int SESSION_MS = 10_000;
@@ -41,7 +41,7 @@ final class Bench implements GroupClock {
     Bench(MemoryCoordinatorLog log, GroupSettings settings) {
         this.log = log;
         this.coordinator = new GroupCoordinator(settings, this, () -> "id" + ++drawn);
-        coordinator.lead(0, 1, log);
+        coordinator.onElection(0, 1, log);
         for (int i = 0; i <= log.all().size(); i++) {
             coordinator.tick();
         }
@@ -65,19 +65,29 @@ final class Bench implements GroupClock {
     }
 
     static JoinCall call(String memberId, Optional<String> instance, String... protocols) {
-        List<Protocol> told = new ArrayList<>();
+        List<Protocol> offered = new ArrayList<>();
         for (String name : protocols) {
-            told.add(new Protocol(name, ByteBuffer.wrap(bytes("topics of " + name))));
+            offered.add(new Protocol(name, ByteBuffer.wrap(bytes("topics of " + name))));
         }
         return new JoinCall(
-                GROUP, memberId, instance, true, true, "app", "/10.0.0.1", REBALANCE_MS, SESSION_MS, "consumer", told);
+                GROUP,
+                memberId,
+                instance,
+                true,
+                true,
+                "app",
+                "/10.0.0.1",
+                REBALANCE_MS,
+                SESSION_MS,
+                "consumer",
+                offered);
     }
 
     CompletableFuture<JoinGroupResponseData> join(JoinCall call) {
         return coordinator.join(call, 1);
     }
 
-    /** Gets an id and joins with it. */
+    /** Obtains a member id and joins with it. */
     CompletableFuture<JoinGroupResponseData> newcomer() {
         String id = now(join(call("", Optional.empty(), "range"))).memberId();
         return join(call(id, Optional.empty(), "range"));
@@ -87,7 +97,7 @@ final class Bench implements GroupClock {
         return join(call(id, Optional.empty(), "range"));
     }
 
-    /** One member, alone and stable in generation 1. */
+    /** Creates a stable group with one member in generation 1. */
     JoinGroupResponseData loner() {
         CompletableFuture<JoinGroupResponseData> joining = newcomer();
         pass(7000);
@@ -142,10 +152,10 @@ final class Bench implements GroupClock {
         return new TopicPartition("orders", 0);
     }
 
-    /** The answer, which must be there. */
+    /** Returns the response, which must be complete. */
     static <T> T now(CompletableFuture<T> answer) {
         if (!answer.isDone()) {
-            throw new AssertionError("no answer yet");
+            throw new AssertionError("no response yet");
         }
         return answer.join();
     }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Members of the consumer protocol, and offsets in transactions. */
+/** Tests the consumer group protocol and transactional offsets. */
 class ConsumerGroupTest {
     private static final Uuid TOPIC = new Uuid(1, 2);
     private static final int PARTITIONS = 6;
@@ -95,7 +95,7 @@ class ConsumerGroupTest {
 
     @ParameterizedTest
     @CsvSource({"uniform, 1", "uniform, 2", "range, 3", "range, 4"})
-    void noPartitionEverHasTwoReadersAndInTheEndAllHaveTheirShare(String assignor, long seed) {
+    void noPartitionHasTwoOwnersAndTheAssignmentConverges(String assignor, long seed) {
         Random random = new Random(seed);
         List<Reader> readers = List.of(new Reader("a"), new Reader("b"), new Reader("c"));
         for (int step = 0; step < 300; step++) {
@@ -105,7 +105,7 @@ class ConsumerGroupTest {
                 switch (random.nextInt(10)) {
                     case 0 -> failOver();
                     case 1 -> reader.leave(-1);
-                    case 2, 3 -> reader.ask(); // the answer is lost
+                    case 2, 3 -> reader.ask(); // the response is lost
                     default -> reader.beat();
                 }
             } catch (FencedMemberEpochException | UnknownMemberIdException e) {
@@ -123,7 +123,7 @@ class ConsumerGroupTest {
     }
 
     @Test
-    void whoKeepsWhatItIsToGiveUpIsTakenOutAndCommitsNoMore() {
+    void aMemberThatDoesNotRevokeIsRemovedAndCannotCommit() {
         Reader slow = new Reader("slow");
         Reader next = new Reader("next");
         assertEquals(PARTITIONS, slow.beat());
@@ -150,7 +150,7 @@ class ConsumerGroupTest {
         second.call.setInstanceId("one");
         first.beat();
         assertThrows(UnreleasedInstanceIdException.class, second::beat);
-        first.leave(ConsumerMember.AWAY);
+        first.leave(ConsumerMember.STATIC_LEAVE_EPOCH);
         failOver();
         assertEquals(PARTITIONS, second.beat());
         assertEquals(1, second.call.memberEpoch(), "no rebalance");
@@ -178,7 +178,7 @@ class ConsumerGroupTest {
 
     @ParameterizedTest
     @CsvSource({"COMMIT, false, 20", "ABORT, false, 10", "COMMIT, true, 30"})
-    void offsetsOfATransactionCountByItsMarkerUnlessLaterOnesDo(
+    void aMarkerCommitsTransactionalOffsetsUnlessTheyAreSuperseded(
             ControlRecordType end, boolean overtaken, long expected) {
         Bench.now(bench.commit("", -1, 10));
         Bench.now(bench.coordinator.commit(
@@ -192,7 +192,7 @@ class ConsumerGroupTest {
                 1));
         for (Bench each : List.of(bench, new Bench(bench.log, Bench.SETTINGS))) {
             assertEquals(Optional.of(10L), each.committed());
-            assertEquals(Set.of(Bench.partition()), each.coordinator.undecided(Bench.GROUP, 1));
+            assertEquals(Set.of(Bench.partition()), each.coordinator.pendingTransactionalPartitions(Bench.GROUP, 1));
         }
         if (overtaken) {
             Bench.now(bench.commit("", -1, 30));
@@ -201,7 +201,7 @@ class ConsumerGroupTest {
                 0, MemoryRecords.withEndTransactionMarker(7, (short) 1, new EndTransactionMarker(end, 0)));
         for (Bench each : List.of(bench, new Bench(bench.log, Bench.SETTINGS))) {
             assertEquals(Optional.of(expected), each.committed());
-            assertEquals(Set.of(), each.coordinator.undecided(Bench.GROUP, 1));
+            assertEquals(Set.of(), each.coordinator.pendingTransactionalPartitions(Bench.GROUP, 1));
         }
     }
 

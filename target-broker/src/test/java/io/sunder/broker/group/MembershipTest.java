@@ -22,7 +22,7 @@ class MembershipTest {
     private final Bench bench = new Bench();
 
     @Test
-    void asksANewDynamicMemberToComeBackWithItsId() {
+    void requiresANewDynamicMemberToRejoinWithItsId() {
         JoinGroupResponseData first = now(bench.join(call("", Optional.empty(), "range")));
         assertEquals(Errors.MEMBER_ID_REQUIRED.code(), first.errorCode());
         assertEquals("app-id1", first.memberId());
@@ -38,17 +38,17 @@ class MembershipTest {
         bench.pass(2500);
         CompletableFuture<JoinGroupResponseData> two = bench.newcomer();
         bench.pass(1000);
-        assertFalse(one.isDone(), "a member came during the delay: another one follows");
+        assertFalse(one.isDone(), "a member joined during the delay, so it is extended");
         bench.pass(3000);
         assertEquals(1, now(one).generationId());
         assertEquals(1, now(two).generationId());
         assertEquals(now(one).memberId(), now(two).leader());
         assertEquals(2, now(one).members().size());
-        assertTrue(now(two).members().isEmpty(), "only the leader hears of the others");
+        assertTrue(now(two).members().isEmpty(), "only the leader receives the member list");
     }
 
     @Test
-    void handsOutTheLeadersAssignmentOnceItIsCommitted() {
+    void propagatesTheAssignmentOnceItIsCommitted() {
         CompletableFuture<JoinGroupResponseData> one = bench.newcomer();
         CompletableFuture<JoinGroupResponseData> two = bench.newcomer();
         bench.pass(7000);
@@ -78,7 +78,7 @@ class MembershipTest {
     }
 
     @Test
-    void beginsANewGenerationWhenAMemberComesAndWhenItLeaves() {
+    void startsANewGenerationWhenAMemberJoinsOrLeaves() {
         JoinGroupResponseData first = bench.loner();
         CompletableFuture<JoinGroupResponseData> two = bench.newcomer();
         assertEquals(Errors.REBALANCE_IN_PROGRESS, bench.heartbeat(first));
@@ -94,7 +94,7 @@ class MembershipTest {
     }
 
     @Test
-    void throwsOutASilentMemberAfterItsSessionAndNotBefore() {
+    void removesAMemberOnlyWhenItsSessionExpires() {
         JoinGroupResponseData alone = bench.loner();
         bench.pass(Bench.SESSION_MS - 500);
         assertEquals(Errors.NONE, bench.heartbeat(alone));
@@ -106,7 +106,7 @@ class MembershipTest {
     }
 
     @Test
-    void goesOnWithoutTheOneThatDoesNotJoinAgain() {
+    void removesAMemberThatDoesNotRejoin() {
         JoinGroupResponseData silent = bench.loner();
         CompletableFuture<JoinGroupResponseData> two = bench.newcomer();
         for (int i = 0; i < 6; i++) {
@@ -120,7 +120,7 @@ class MembershipTest {
     }
 
     @Test
-    void throwsOutMembersThatNeverAskForTheirAssignment() {
+    void removesMembersThatNeverSync() {
         CompletableFuture<JoinGroupResponseData> one = bench.newcomer();
         CompletableFuture<JoinGroupResponseData> two = bench.newcomer();
         bench.pass(7000);
@@ -137,7 +137,7 @@ class MembershipTest {
     }
 
     @Test
-    void keepsAStaticMembersPlaceWhenItComesBack() {
+    void keepsTheAssignmentOfARejoiningStaticMember() {
         Optional<String> instance = Optional.of("desk-1");
         CompletableFuture<JoinGroupResponseData> joining = bench.join(call("", instance, "range"));
         bench.pass(7000);
@@ -167,7 +167,7 @@ class MembershipTest {
     }
 
     @Test
-    void takesTheProtocolThatAllHaveAndMostLike() {
+    void selectsTheSharedProtocolThatMostMembersPrefer() {
         Bench four = new Bench(
                 new MemoryCoordinatorLog(), new GroupSettings(6000, 60_000, 0, 9, 10, 100_000, 5000, 45_000, 5000));
         for (String[] liked : new String[][] {{"a", "b"}, {"b", "a"}, {"c", "b", "a"}}) {

@@ -28,7 +28,7 @@ class OffsetsTest {
     private final Bench bench = new Bench();
 
     @Test
-    void showsACommitOnlyOnceItIsCommittedInTheLog() {
+    void exposesAnOffsetOnlyOnceItIsCommittedInTheLog() {
         bench.log.hold();
         CompletableFuture<Map<TopicPartition, Errors>> answer = bench.commit("", -1, 42);
         assertFalse(answer.isDone());
@@ -40,7 +40,7 @@ class OffsetsTest {
     }
 
     @Test
-    void tellsThatACommitFailedAndShowsTheOneBefore() {
+    void reportsAFailedCommitAndKeepsThePreviousOffset() {
         now(bench.commit("", -1, 41));
         bench.log.hold();
         CompletableFuture<Map<TopicPartition, Errors>> answer = bench.commit("", -1, 42);
@@ -50,7 +50,7 @@ class OffsetsTest {
     }
 
     @Test
-    void takesCommitsOfThisGenerationsMembersAlone() {
+    void acceptsCommitsOnlyFromTheCurrentGeneration() {
         JoinGroupResponseData alone = bench.loner();
         assertEquals(Errors.NONE, only(bench.commit(alone.memberId(), 1, 5)));
         assertEquals(Errors.ILLEGAL_GENERATION, only(bench.commit(alone.memberId(), 0, 6)));
@@ -72,7 +72,7 @@ class OffsetsTest {
     }
 
     @Test
-    void theNextCoordinatorKnowsMembersAssignmentsAndOffsets() {
+    void theNextCoordinatorLoadsMembersAssignmentsAndOffsets() {
         JoinGroupResponseData alone = bench.loner();
         now(bench.commit(alone.memberId(), 1, 5));
         now(bench.commit(alone.memberId(), 1, 6));
@@ -87,31 +87,31 @@ class OffsetsTest {
     }
 
     @Test
-    void answersNothingBeforeAllIsLoadedNorAfterTheLeadershipIsLost() {
+    void rejectsRequestsWhileLoadingAndAfterResigning() {
         now(bench.commit("", -1, 1));
         now(bench.commit("", -1, 2));
         GroupCoordinator next = new GroupCoordinator(Bench.SETTINGS, bench, () -> "x");
         assertEquals(Errors.NOT_COORDINATOR, next.availability(Bench.GROUP, 1));
-        next.lead(0, 2, bench.log);
+        next.onElection(0, 2, bench.log);
         next.tick();
         assertEquals(Errors.COORDINATOR_LOAD_IN_PROGRESS, next.availability(Bench.GROUP, 1));
         next.tick();
         assertEquals(Errors.NONE, next.availability(Bench.GROUP, 1));
-        next.resign(0);
+        next.onResignation(0);
         assertEquals(Errors.NOT_COORDINATOR, next.availability(Bench.GROUP, 1));
     }
 
     @Test
-    void sendsWaitingMembersAwayWhenTheLeadershipIsLost() {
+    void failsPendingRequestsWhenLeadershipIsLost() {
         CompletableFuture<JoinGroupResponseData> waiting = bench.newcomer();
-        bench.coordinator.resign(0);
+        bench.coordinator.onResignation(0);
         assertEquals(Errors.NOT_COORDINATOR.code(), now(waiting).errorCode());
     }
 
     @Test
-    void forgetsDeletedGroupsAndDeletedTopicsForGood() {
+    void durablyRemovesDeletedGroupsAndTopics() {
         now(bench.commit("", -1, 1));
-        bench.coordinator.forget(Set.of("orders"));
+        bench.coordinator.onTopicsDeleted(Set.of("orders"));
         assertEquals(Optional.empty(), bench.committed());
         assertEquals(Optional.empty(), new Bench(bench.log, Bench.SETTINGS).committed());
         now(bench.commit("", -1, 2));
@@ -123,7 +123,7 @@ class OffsetsTest {
     }
 
     @Test
-    void aDeletedGroupTakesTheCommitsThatAreOnTheirWayWithIt() {
+    void deletingAGroupAlsoDeletesItsPendingCommits() {
         bench.log.hold();
         CompletableFuture<Map<TopicPartition, Errors>> commit = bench.commit("", -1, 1);
         CompletableFuture<Errors> deleted = bench.coordinator.delete(Bench.GROUP, 1);

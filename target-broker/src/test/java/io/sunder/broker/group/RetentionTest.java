@@ -39,7 +39,7 @@ class RetentionTest {
         return bench.coordinator.commit(new CommitCall(Bench.GROUP, member, Optional.empty(), generation, offset), 1);
     }
 
-    /** By a consumer that assigns itself. */
+    /** Commits as a manually assigned consumer. */
     private void commitAlone(TopicPartition id) {
         assertEquals(Errors.NONE, now(commit("", -1, id)).get(id));
     }
@@ -50,9 +50,9 @@ class RetentionTest {
                 now(commit(member.memberId(), member.generationId(), id)).get(id));
     }
 
-    /** The only member of a stable group, with what it tells of its subscription. */
-    private JoinGroupResponseData stable(String type, byte[] told) {
-        List<Protocol> protocols = List.of(new Protocol("range", ByteBuffer.wrap(told)));
+    /** Joins as the only member of a stable group, with the given subscription metadata. */
+    private JoinGroupResponseData stable(String type, byte[] metadataBytes) {
+        List<Protocol> protocols = List.of(new Protocol("range", ByteBuffer.wrap(metadataBytes)));
         String id = now(bench.join(call(type, "", protocols))).memberId();
         CompletableFuture<JoinGroupResponseData> joining = bench.join(call(type, id, protocols));
         bench.pass(7000);
@@ -70,7 +70,7 @@ class RetentionTest {
                 .array();
     }
 
-    /** Lets time pass in which the member stays. */
+    /** Advances the clock while the member keeps its session alive. */
     private void passWith(JoinGroupResponseData member, long ms) {
         for (long passed = 0; passed < ms; passed += 5000) {
             bench.pass(Math.min(5000, ms - passed));
@@ -82,7 +82,7 @@ class RetentionTest {
         return bench.coordinator.offsets(Bench.GROUP, 1).keySet();
     }
 
-    /** What a coordinator that loads the log finds. */
+    /** Returns the state that a new coordinator loads from the log. */
     private Set<TopicPartition> keptInTheLog() {
         return new Bench(bench.log, Bench.SETTINGS)
                 .coordinator
@@ -90,7 +90,7 @@ class RetentionTest {
                 .keySet();
     }
 
-    /** The tombstones in the log, in order: a partition, or the group's name. */
+    /** Returns the tombstones in the log, in order, each as a partition or the group id. */
     private List<String> tombstones() {
         List<String> found = new ArrayList<>();
         bench.log.all().stream().filter(record -> !record.hasValue()).forEach(record -> {
@@ -105,13 +105,13 @@ class RetentionTest {
     }
 
     @Test
-    void forgetsAGroupTheRetentionTimeAfterItsLastMemberLeft() {
+    void expiresAGroupTheRetentionTimeAfterItsLastMemberLeft() {
         JoinGroupResponseData alone = stable("consumer", subscription("orders"));
         commit(alone, ORDERS);
         passWith(alone, KEPT_MS / 2);
         assertEquals(Errors.NONE, bench.leave(alone.memberId()));
         bench.pass(KEPT_MS - 1);
-        assertEquals(Set.of(ORDERS), kept(), "it has been empty for less than that");
+        assertEquals(Set.of(ORDERS), kept(), "the group has been empty for less than the retention time");
         assertEquals("Empty", bench.state());
         bench.pass(1 + CHECK_MS);
         assertEquals(Set.of(), kept());
@@ -134,7 +134,7 @@ class RetentionTest {
     }
 
     @Test
-    void forgetsAnEmptyGroupWithoutOffsetsAtTheNextCheck() {
+    void expiresAnEmptyGroupWithoutOffsetsAtTheNextCheck() {
         JoinGroupResponseData alone = bench.loner();
         bench.leave(alone.memberId());
         Bench next = new Bench(bench.log, Bench.SETTINGS);
@@ -159,17 +159,17 @@ class RetentionTest {
     }
 
     @Test
-    void doesNotForgetAGroupThatSomebodyIsJoining() {
+    void keepsAGroupWithAPendingMember() {
         JoinGroupResponseData alone = bench.loner();
         bench.leave(alone.memberId());
         String promised =
                 now(bench.join(Bench.call("", Optional.empty(), "range"))).memberId();
         bench.pass(CHECK_MS);
-        assertFalse(bench.rejoin(promised).isDone(), "the id that it was given is known still");
+        assertFalse(bench.rejoin(promised).isDone(), "the pending member id is still valid");
     }
 
     @Test
-    void forgetsWhatAConsumerWithoutAGroupHasNotCommittedAgain() {
+    void expiresTheOldOffsetsOfAManuallyAssignedConsumer() {
         commitAlone(ORDERS);
         commitAlone(RETURNS);
         bench.pass(KEPT_MS - 1);
@@ -185,7 +185,7 @@ class RetentionTest {
     }
 
     @Test
-    void forgetsInAStableGroupWhatNobodySubscribesTo() {
+    void expiresUnsubscribedTopicsInAStableGroup() {
         JoinGroupResponseData alone = stable("consumer", subscription("orders", "bills"));
         commit(alone, ORDERS);
         commit(alone, RETURNS);
@@ -206,7 +206,7 @@ class RetentionTest {
     }
 
     @Test
-    void keepsEverythingOfAStableGroupThatIsNoConsumers() {
+    void keepsTheOffsetsOfAStableGroupWithAnotherProtocolType() {
         JoinGroupResponseData alone = stable("connect", subscription("orders"));
         commit(alone, RETURNS);
         passWith(alone, KEPT_MS + CHECK_MS);
@@ -250,12 +250,12 @@ class RetentionTest {
     }
 
     @Test
-    void showsWhatExpiredInAStableGroupIfTheTombstoneCannotBeWritten() {
+    void keepsAnExpiredOffsetIfItsTombstoneCannotBeWritten() {
         JoinGroupResponseData alone = stable("consumer", subscription("orders"));
         commit(alone, RETURNS);
         bench.log.hold();
         passWith(alone, KEPT_MS + 3 * CHECK_MS);
-        assertEquals(List.of("returns-0"), tombstones(), "not again while the first one is on its way");
+        assertEquals(List.of("returns-0"), tombstones(), "no second tombstone while the first is pending");
         bench.log.fail(Errors.NOT_ENOUGH_REPLICAS);
         assertEquals(Set.of(RETURNS), kept());
         passWith(alone, CHECK_MS);
@@ -263,7 +263,7 @@ class RetentionTest {
     }
 
     @Test
-    void takesNoCommitAwayThatIsOnItsWay() {
+    void doesNotExpireAPendingCommit() {
         commitAlone(ORDERS);
         bench.pass(KEPT_MS - 1);
         bench.log.hold();

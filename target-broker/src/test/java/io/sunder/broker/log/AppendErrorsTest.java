@@ -106,7 +106,7 @@ class AppendErrorsTest {
     }
 
     @Test
-    void followerRefusesOffsetsAndEpochsThatGoBack() throws Exception {
+    void followerRefusesDecreasingOffsetsAndEpochs() throws Exception {
         try (Broker broker = new Broker(path, Map.of())) {
             broker.follow(Batches.fetched(0, 3, "a", "b"));
             assertThrows(OutOfOrderAppendException.class, () -> broker.follow(Batches.fetched(1, 3, "c")));
@@ -121,7 +121,7 @@ class AppendErrorsTest {
     }
 
     @Test
-    void followerLeavesOutABatchThatIsCutOff() throws Exception {
+    void followerIgnoresAPartialBatch() throws Exception {
         try (Broker broker = new Broker(path, Map.of())) {
             MemoryRecords two = Batches.joined(Batches.fetched(0, 0, "a"), Batches.fetched(1, 0, "b"));
             MemoryRecords cut = MemoryRecords.readableRecords(
@@ -135,7 +135,7 @@ class AppendErrorsTest {
     }
 
     @Test
-    void olderEpochsAreTakenOnlyWithADefectThatShowsNothingElse() {
+    void olderEpochsAreAcceptedOnlyWithADefectThatNeedsThem() {
         try (Broker broker = new Broker(path, Map.of(), Defect.KIP_279)) {
             broker.follow(Batches.fetched(0, 3, "a", "b"));
             broker.follow(Batches.fetched(2, 2, "c"));
@@ -178,7 +178,7 @@ class AppendErrorsTest {
     }
 
     @Test
-    void takesRecordsFromTheMiddleOfABuffer() throws Exception {
+    void acceptsRecordsFromTheMiddleOfABuffer() throws Exception {
         try (Broker broker = new Broker(path, Map.of())) {
             MemoryRecords records = Batches.plain(1, "a");
             ByteBuffer bytes = ByteBuffer.allocate(1000).position(100).put(records.buffer());

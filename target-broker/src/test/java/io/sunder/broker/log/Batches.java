@@ -10,7 +10,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
-/** Batches for tests, with values as text. */
+/** Builds test batches with string values. */
 final class Batches {
 
     private Batches() {}
@@ -50,7 +50,7 @@ final class Batches {
         return records;
     }
 
-    /** All that a reader sees below a bound, as {@code offset=value}. */
+    /** Returns all records below a bound, as {@code offset=value}. */
     static List<String> contents(PartitionLog log, long bound) throws Exception {
         List<String> seen = new ArrayList<>();
         long next = log.startOffset();

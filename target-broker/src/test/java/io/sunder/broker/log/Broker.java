@@ -13,7 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/** A log directory with one log that is opened, crashed and shut down by tests. */
+/** A test fixture: a log directory with one log that tests can open, crash and shut down. */
 final class Broker implements AutoCloseable {
 
     static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -40,7 +40,7 @@ final class Broker implements AutoCloseable {
         log = directory.getOrCreate(ORDERS, TOPIC_ID, config);
     }
 
-    /** The process dies; all that was written is in the page cache still. */
+    /** Simulates a process crash. All written data survives in the page cache. */
     void crash() {
         directory.abandon();
     }
@@ -67,14 +67,14 @@ final class Broker implements AutoCloseable {
         log.appendAsFollower(new KafkaBatches(fetched));
     }
 
-    /** As if so much time had passed. */
+    /** Runs the operation as if the given time had elapsed. */
     void housekeepIn(long ms) {
         nowMs += ms;
         directory.housekeep();
         nowMs -= ms;
     }
 
-    /** As if so much time had passed. */
+    /** Runs the operation as if the given time had elapsed. */
     int retain(long highWatermark, long ms) {
         nowMs += ms;
         int deleted = log.enforceRetention(highWatermark);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One thread appends, truncates and deletes while others read, flush and keep house. */
+/** One thread appends, truncates and deletes while others read, flush and run maintenance. */
 class ConcurrentUseTest {
 
     @TempDir(factory = MemoryBacked.class)
@@ -77,7 +77,7 @@ class ConcurrentUseTest {
 
     private void read(Broker broker) {
         long next = 0;
-        while (!done.get()) {
+        while (!done.get() || recordsRead.get() == 0) {
             try {
                 for (Record record : broker.log
                         .read(next, 500, committed.get(), true)

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a crash leaves: files cut or damaged behind the recovery point, indexes and epochs that don't fit them. */
+/**
+ * Tests recovery from files that are truncated or corrupt above the recovery point, and from stale indexes and epochs.
+ */
 class CrashRecoveryTest {
 
     private static final Map<String, String> SMALL = Map.of("segment.bytes", "2000", "index.interval.bytes", "200");
@@ -29,7 +31,7 @@ class CrashRecoveryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void keepsAPrefixThatHoldsAllThatWasFlushed(long seed) throws Exception {
+    void recoversAPrefixThatContainsAllFlushedRecords(long seed) throws Exception {
         SplittableRandom random = new SplittableRandom(seed);
         try (Broker broker = new Broker(path, SMALL)) {
             for (int round = 0; round < 5; round++) {
@@ -102,7 +104,7 @@ class CrashRecoveryTest {
         return bytes;
     }
 
-    /** No checksum covers a batch's base offset (first 8 bytes) and leader epoch (bytes 12 to 15). */
+    /** The checksum does not cover a batch's base offset (bytes 0 to 7) or leader epoch (bytes 12 to 15). */
     private static long checkedByteNear(Path log, long at) throws Exception {
         try (FileRecords records = FileRecords.open(log.toFile(), false)) {
             for (var batch : records.batches()) {
@@ -232,7 +234,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void indexesThatLostTheirSegmentAreNotUsedByALaterOne() throws Exception {
+    void orphanedIndexesAreNotUsedByALaterSegment() throws Exception {
         try (Broker broker = new Broker(path, Map.of("segment.bytes", "100"))) {
             broker.lead("value 0");
             broker.lead("value 1");

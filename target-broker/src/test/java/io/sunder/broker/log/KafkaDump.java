@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.kafka.tools.DumpLogSegments;
 
-/** Kafka's own dump tool, in this process. Tests that use it must not run beside others that print. */
+/** Runs Kafka's dump tool in this process. Tests that use it must not run concurrently with tests that print. */
 final class KafkaDump {
 
     private KafkaDump() {}

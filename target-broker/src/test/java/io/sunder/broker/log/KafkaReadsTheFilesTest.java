@@ -13,12 +13,10 @@ import org.apache.kafka.storage.internals.checkpoint.PartitionMetadataFile;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.internals.log.ProducerStateEntry;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka's own code judges what the log wrote. */
-@Tag("kafka-tools")
+/** Verifies the log's files with Kafka's own code. */
 class KafkaReadsTheFilesTest {
 
     private static final Map<String, String> SMALL = Map.of("segment.bytes", "10000", "index.interval.bytes", "500");
@@ -33,7 +31,8 @@ class KafkaReadsTheFilesTest {
             "rror",
             "xception");
 
-    // The tool says so of the first record of every segment but the one at offset 0, of Kafka's own files, too.
+    // The tool reports this for the first record of every segment with a non-zero base offset, even in Kafka's own
+    // files.
     private static final String FIRST_RECORD = "-1 is followed by ";
 
     @TempDir(factory = MemoryBacked.class)
@@ -108,7 +107,7 @@ class KafkaReadsTheFilesTest {
             assertEquals(2 * 25, entries.size(), "each producer's last batches");
             ProducerStateEntry entry = entries.stream()
                     .filter(e -> e.producerId() == 8)
-                    .reduce((earlier, later) -> later) // as Kafka's loader, which keeps a producer's last entry
+                    .reduce((earlier, later) -> later) // like Kafka's loader, keep each producer's last entry
                     .orElseThrow();
             assertEquals(1599, entry.lastDataOffset());
             String dump = KafkaDump.of(List.of(last));

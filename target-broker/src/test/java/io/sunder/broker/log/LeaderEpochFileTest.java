@@ -25,7 +25,7 @@ class LeaderEpochFileTest {
     }
 
     @Test
-    void isKafkasAndHoldsEveryChange() throws IOException {
+    void usesKafkasFormatAndRecordsEveryChange() throws IOException {
         LeaderEpochs epochs = file.read();
         epochs.assign(2, 10);
         epochs.assign(4, 20);

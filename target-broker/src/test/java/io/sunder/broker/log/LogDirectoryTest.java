@@ -28,7 +28,7 @@ class LogDirectoryTest {
     Path path;
 
     @Test
-    void remembersACleanShutdownOnce() {
+    void theCleanShutdownMarkerIsConsumedAtStartup() {
         try (Broker broker = new Broker(path, Map.of())) {
             broker.lead("a");
             broker.directory.checkpointHighWatermarks(Map.of(Broker.ORDERS, 1L));
@@ -114,13 +114,13 @@ class LogDirectoryTest {
             assertEquals(10, broker.log.startOffset());
             assertEquals(10, broker.log.endOffset());
             broker.restartAfterCrash();
-            assertEquals(10, broker.log.startOffset(), "the start never goes back");
+            assertEquals(10, broker.log.startOffset(), "the log start offset never decreases");
             assertEquals(10, broker.lead("next").baseOffset());
         }
     }
 
     @Test
-    void retentionKeepsAboutSoManyBytes() {
+    void retentionKeepsAboutRetentionBytes() {
         try (Broker broker = new Broker(path, Map.of("segment.bytes", "150", "retention.bytes", "300"))) {
             for (int i = 0; i < 10; i++) {
                 broker.lead("value " + i);
@@ -158,7 +158,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void epochsWithoutRecordsGoAtTruncation() {
+    void truncationRemovesEmptyEpochs() {
         try (Broker broker = new Broker(path, Map.of())) {
             broker.lead("a");
             broker.log.assignEpoch(4, 1);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Random operations on a log and on a sorted map of batches must lead to the same contents. */
+/** Applies random operations to a log and to a sorted map of batches, and compares their contents. */
 class LogModelTest {
 
     private record Batch(List<String> values, int epoch, long firstTimestampMs) {}
@@ -132,7 +132,7 @@ class LogModelTest {
         }
         long cut = newEnd;
         if (cut < start || model.entrySet().stream().noneMatch(batch -> endOf(batch) == cut)) {
-            // Before a gap it depends on the segments where the log ends.
+            // If a gap precedes the offset, the new log end depends on the segment boundaries.
             return;
         }
         broker.log.truncateTo(offset);
@@ -199,15 +199,15 @@ class LogModelTest {
     }
 
     private void checkLookups(PartitionLog log) throws Exception {
-        // A bound inside a batch hides the whole batch: compare at batch ends.
+        // A bound inside a batch hides the entire batch, so compare at batch boundaries.
         for (Map.Entry<Long, Batch> batch : model.entrySet()) {
             long bound = endOf(batch);
             if (random.nextInt(4) == 0 && bound > start) {
                 assertEquals(expected(bound), Batches.contents(log, bound));
             }
         }
-        for (int asked = 0; asked <= epoch + 1; asked++) {
-            assertEquals(endOf(asked), log.endOfEpoch(asked), "epoch " + asked);
+        for (int requested = 0; requested <= epoch + 1; requested++) {
+            assertEquals(endOf(requested), log.endOfEpoch(requested), "epoch " + requested);
         }
         long timestampMs = 1_000_000 + random.nextLong(3_000);
         assertEquals(
@@ -215,13 +215,13 @@ class LogModelTest {
                 log.offsetForTimestamp(timestampMs).map(found -> found.offset).orElse(-1L));
     }
 
-    private EpochEnd endOf(int asked) {
-        if (epochs.isEmpty() || asked > epochs.get(epochs.size() - 1).epoch()) {
+    private EpochEnd endOf(int requested) {
+        if (epochs.isEmpty() || requested > epochs.get(epochs.size() - 1).epoch()) {
             return EpochEnd.UNDEFINED;
         }
-        int found = asked;
+        int found = requested;
         for (EpochEntry entry : epochs) {
-            if (entry.epoch() > asked) {
+            if (entry.epoch() > requested) {
                 return new EpochEnd(found, entry.startOffset());
             }
             found = entry.epoch();

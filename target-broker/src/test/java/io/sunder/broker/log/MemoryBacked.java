@@ -6,7 +6,9 @@ import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
 
-/** Temporary directories in memory where the system has such a place: these tests sync thousands of times. */
+/**
+ * Creates temporary directories on a memory file system if there is one, because these tests fsync thousands of times.
+ */
 final class MemoryBacked implements TempDirFactory {
 
     @Override

@@ -47,7 +47,7 @@ class ProducerStateTest {
             assertThrows(
                     OutOfOrderSequenceException.class,
                     () -> send(broker, 1, 40, "a"),
-                    "its first batch is still to come");
+                    "the first batch has not arrived yet");
             assertEquals(0, send(broker, 1, 0, "a").baseOffset());
             assertThrows(OutOfOrderSequenceException.class, () -> send(broker, 2, 41, "b"));
             assertEquals(1, send(broker, 2, 0, "b").baseOffset());
@@ -58,7 +58,7 @@ class ProducerStateTest {
     @Test
     void sequencesWrapAround() {
         try (Broker broker = new Broker(path, Map.of())) {
-            broker.log.truncateFullyAndStartAt(5); // so that a producer may begin anywhere
+            broker.log.truncateFullyAndStartAt(5); // so that any first sequence is accepted
 
             send(broker, 0, Integer.MAX_VALUE - 1, "a", "b", "c");
             assertFalse(send(broker, 0, 1, "d").duplicate());
@@ -89,7 +89,7 @@ class ProducerStateTest {
     }
 
     @Test
-    void truncationTakesBackSequences() {
+    void truncationRollsBackSequences() {
         try (Broker broker = new Broker(path, Map.of("segment.bytes", "400"))) {
             for (int i = 0; i < 20; i++) {
                 send(broker, 0, i, "value " + i);
@@ -102,7 +102,7 @@ class ProducerStateTest {
     }
 
     @Test
-    void silentProducersAreForgotten() {
+    void inactiveProducersExpire() {
         try (Broker broker = new Broker(path, Map.of("producer.id.expiration.ms", "1000"))) {
             send(broker, 0, 0, "a");
             broker.nowMs = 1_999;
@@ -111,12 +111,12 @@ class ProducerStateTest {
             broker.nowMs = 2_000;
             broker.directory.housekeep();
             assertEquals(0, broker.log.producers().size());
-            assertEquals(1, send(broker, 0, 1, "b").baseOffset(), "it goes on where it was");
+            assertEquals(1, send(broker, 0, 1, "b").baseOffset(), "the producer continues its sequence");
         }
     }
 
     @Test
-    void deletedRecordsLeaveTheirProducerKnownExceptWithTheDefect() {
+    void deletingRecordsKeepsProducerStateExceptWithTheDefect() {
         for (Defect[] defects : new Defect[][] {{}, {Defect.KAFKA_7190}}) {
             try (Broker broker = new Broker(path.resolve("d" + defects.length), Map.of(), defects)) {
                 send(broker, 0, 0, "a");
@@ -147,7 +147,7 @@ class ProducerStateTest {
     }
 
     @Test
-    void aFollowerKnowsTheProducersOfWhatItFetched() throws Exception {
+    void aFollowerBuildsProducerStateFromFetchedBatches() throws Exception {
         try (Broker leader = new Broker(path.resolve("leader"), Map.of());
                 Broker follower = new Broker(path.resolve("follower"), Map.of())) {
             send(leader, 0, 0, "a");

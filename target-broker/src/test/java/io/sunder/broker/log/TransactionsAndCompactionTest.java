@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every batch has a segment of its own. */
+/** Tests transactions and compaction on a log with one batch per segment. */
 class TransactionsAndCompactionTest {
     private static final Map<String, String> SMALL = Map.of("segment.bytes", "130");
     private static final Map<String, String> COMPACTED = Map.of(
@@ -41,7 +41,7 @@ class TransactionsAndCompactionTest {
     @TempDir
     Path path;
 
-    /** {@code a=1}, or {@code a} for a tombstone. */
+    /** Appends records given as {@code a=1}, or {@code a} for a tombstone. */
     private static SimpleRecord record(String text) {
         String[] pair = text.split("=", 2);
         return new SimpleRecord(1_000_000, Utils.utf8(pair[0]), pair.length == 1 ? null : Utils.utf8(pair[1]));
@@ -88,7 +88,7 @@ class TransactionsAndCompactionTest {
     }
 
     @Test
-    void aTransactionHoldsReadersBackUntilItsMarkerIsCommitted() {
+    void aTransactionHoldsTheLastStableOffsetUntilItsMarkerIsCommitted() {
         try (Broker broker = new Broker(path, SMALL)) {
             put(broker, "a=1");
             write(broker, 7, 0, "b=1");
@@ -102,7 +102,7 @@ class TransactionsAndCompactionTest {
 
     @ParameterizedTest
     @CsvSource({"130, true", "130, false", "100000, true", "100000, false"})
-    void openAndAbortedTransactionsOutliveTheBroker(String segmentBytes, boolean crash) throws Exception {
+    void openAndAbortedTransactionsSurviveARestart(String segmentBytes, boolean crash) throws Exception {
         try (Broker broker = new Broker(path, Map.of("segment.bytes", segmentBytes))) {
             write(broker, 7, 0, "a=1");
             write(broker, 8, 0, "b=1");
@@ -140,7 +140,7 @@ class TransactionsAndCompactionTest {
     }
 
     @Test
-    void anEarlierCoordinatorAndAWriteBesideTheTransactionAreRefused() {
+    void aStaleCoordinatorAndANonTransactionalWriteAreRejected() {
         try (Broker broker = new Broker(path, SMALL)) {
             end(broker, 7, ControlRecordType.ABORT, 5);
             write(broker, 7, 0, "a=1");
@@ -150,7 +150,7 @@ class TransactionsAndCompactionTest {
     }
 
     @Test
-    void theLastRecordOfEachKeyStaysAndATombstoneForItsTime() {
+    void compactionKeepsTheLastRecordPerKeyAndUnexpiredTombstones() {
         try (Broker broker = new Broker(path, COMPACTED)) {
             put(broker, "a=1", "b=1", "a=2", "b", "c=1", "c=2");
             assertEquals("2:a=2 3:b 4:c=1 5:c=2", compacted(broker));
@@ -165,7 +165,7 @@ class TransactionsAndCompactionTest {
     }
 
     @Test
-    void neitherAnAbortedNorAnOpenTransactionTakesAKeysValueAway() {
+    void abortedAndOpenTransactionsDoNotSupersedeAValue() {
         try (Broker broker = new Broker(path, COMPACTED)) {
             put(broker, "a=1");
             write(broker, 7, 0, "a=2");

@@ -28,7 +28,7 @@ class FrameDecoderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 7, 1000})
-    void findsTheSameFramesHoweverTheStreamIsCut(int cut) {
+    void decodesTheSameFramesHoweverTheStreamIsSplit(int cut) {
         EmbeddedChannel channel = new EmbeddedChannel(new FrameDecoder(1000));
         ByteBuf all = frames(3, 0, 17, 1);
         while (all.isReadable()) {
@@ -53,7 +53,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void takesAFrameOfTheLargestSize() {
+    void acceptsAFrameOfTheMaximumSize() {
         EmbeddedChannel channel = new EmbeddedChannel(new FrameDecoder(100));
         channel.writeInbound(frames(100));
         ByteBuffer frame = channel.readInbound();

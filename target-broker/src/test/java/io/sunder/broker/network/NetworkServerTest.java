@@ -1,10 +1,9 @@
 package io.sunder.broker.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -46,22 +45,22 @@ import org.junit.jupiter.api.Timeout;
 class NetworkServerTest {
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
     private final NetworkServer server = new NetworkServer(loops, 1000, 60_000);
-    private final Later later = new Later();
+    private final DeferredHandler handler = new DeferredHandler();
     private int port;
 
-    /** Answers when the test says so. */
-    private static final class Later implements RequestHandler {
-        final LinkedBlockingQueue<CompletableFuture<Optional<AbstractResponse>>> asked = new LinkedBlockingQueue<>();
+    /** A handler that responds only when the test triggers it. */
+    private static final class DeferredHandler implements RequestHandler {
+        final LinkedBlockingQueue<CompletableFuture<Optional<AbstractResponse>>> pending = new LinkedBlockingQueue<>();
 
         @Override
-        public CompletionStage<Optional<AbstractResponse>> answer(Call call) {
-            CompletableFuture<Optional<AbstractResponse>> answer = new CompletableFuture<>();
-            asked.add(answer);
-            return answer;
+        public CompletionStage<Optional<AbstractResponse>> handle(Call call) {
+            CompletableFuture<Optional<AbstractResponse>> future = new CompletableFuture<>();
+            pending.add(future);
+            return future;
         }
 
-        void answerNext(int throttleMs) throws InterruptedException {
-            asked.take()
+        void respondToNext(int throttleMs) throws InterruptedException {
+            pending.take()
                     .complete(Optional.of(
                             new ListGroupsResponse(new ListGroupsResponseData().setThrottleTimeMs(throttleMs))));
         }
@@ -70,7 +69,7 @@ class NetworkServerTest {
     @BeforeEach
     void listen() {
         port = server.bind(new Endpoint("X", "127.0.0.1", 0));
-        server.accept(new ApiTable(Map.of(ApiKeys.LIST_GROUPS, later)));
+        server.accept(new ApiTable(Map.of(ApiKeys.LIST_GROUPS, handler)));
     }
 
     @AfterEach
@@ -79,7 +78,7 @@ class NetworkServerTest {
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
-    private static AbstractRequest question() {
+    private static AbstractRequest listGroupsRequest() {
         return new ListGroupsRequest.Builder(new ListGroupsRequestData()).build((short) 3);
     }
 
@@ -87,37 +86,37 @@ class NetworkServerTest {
         return new NodeConnection(loops, "127.0.0.1", port, "test");
     }
 
-    private static int throttleOf(CompletionStage<AbstractResponse> answer) throws Exception {
-        return answer.toCompletableFuture().get(10, TimeUnit.SECONDS).throttleTimeMs();
+    private static int throttleOf(CompletionStage<AbstractResponse> future) throws Exception {
+        return future.toCompletableFuture().get(10, TimeUnit.SECONDS).throttleTimeMs();
     }
 
     @Test
-    void beginsARequestOnlyWhenTheOneBeforeIsAnswered() throws Exception {
+    void startsARequestOnlyAfterThePreviousResponse() throws Exception {
         try (NodeConnection connection = connection()) {
-            var first = connection.send(question(), 10_000);
-            var second = connection.send(question(), 10_000);
-            CompletableFuture<Optional<AbstractResponse>> begun = later.asked.take();
-            assertTrue(later.asked.isEmpty());
+            var first = connection.send(listGroupsRequest(), 10_000);
+            var second = connection.send(listGroupsRequest(), 10_000);
+            CompletableFuture<Optional<AbstractResponse>> begun = handler.pending.take();
+            assertNull(handler.pending.poll(300, TimeUnit.MILLISECONDS), "the second request must wait for the first");
             begun.complete(Optional.of(new ListGroupsResponse(new ListGroupsResponseData().setThrottleTimeMs(1))));
             assertEquals(1, throttleOf(first));
-            later.answerNext(2);
+            handler.respondToNext(2);
             assertEquals(2, throttleOf(second));
         }
     }
 
     @Test
-    void answersAFailureWithTheRequestsOwnError() throws Exception {
+    void returnsTheRequestsErrorResponseOnFailure() throws Exception {
         try (NodeConnection connection = connection()) {
-            var answer = connection.send(question(), 10_000);
-            later.asked.take().completeExceptionally(new UnknownTopicOrPartitionException("none"));
-            var response = (ListGroupsResponse) answer.toCompletableFuture().get(10, TimeUnit.SECONDS);
+            var future = connection.send(listGroupsRequest(), 10_000);
+            handler.pending.take().completeExceptionally(new UnknownTopicOrPartitionException("none"));
+            var response = (ListGroupsResponse) future.toCompletableFuture().get(10, TimeUnit.SECONDS);
             assertEquals(
                     Errors.UNKNOWN_TOPIC_OR_PARTITION.code(), response.data().errorCode());
         }
     }
 
     @Test
-    void advertisesWhatItAnswersAndNothingElse() throws Exception {
+    void advertisesOnlySupportedApis() throws Exception {
         try (NodeConnection connection = connection()) {
             var request = new ApiVersionsRequest.Builder().build(ApiKeys.API_VERSIONS.latestVersion());
             var response = (ApiVersionsResponse)
@@ -131,7 +130,7 @@ class NetworkServerTest {
     }
 
     @Test
-    void answersAnUnknownVersionOfApiVersionsInVersionZero() throws Exception {
+    void respondsToAnUnknownApiVersionsVersionInVersionZero() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             RequestHeader header = new RequestHeader(ApiKeys.API_VERSIONS, (short) 3, "test", 7);
             ByteBuffer bytes = new ApiVersionsRequest.Builder().build((short) 3).serializeWithHeader(header);
@@ -140,16 +139,16 @@ class NetworkServerTest {
             out.writeInt(bytes.remaining());
             out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
             DataInputStream in = new DataInputStream(socket.getInputStream());
-            ByteBuffer answer = ByteBuffer.wrap(in.readNBytes(in.readInt()));
-            assertEquals(7, answer.getInt());
-            assertEquals(Errors.UNSUPPORTED_VERSION.code(), answer.getShort());
-            assertEquals(1, answer.getInt());
-            assertEquals(ApiKeys.API_VERSIONS.id, answer.getShort());
+            ByteBuffer future = ByteBuffer.wrap(in.readNBytes(in.readInt()));
+            assertEquals(7, future.getInt());
+            assertEquals(Errors.UNSUPPORTED_VERSION.code(), future.getShort());
+            assertEquals(1, future.getInt());
+            assertEquals(ApiKeys.API_VERSIONS.id, future.getShort());
         }
     }
 
     @Test
-    void closesAConnectionThatAsksForWhatIsNotOffered() throws Exception {
+    void closesTheConnectionOnAnUnsupportedApi() throws Exception {
         for (short api : new short[] {ApiKeys.HEARTBEAT.id, 9999}) {
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 DataOutputStream out = new DataOutputStream(socket.getOutputStream());
@@ -165,19 +164,19 @@ class NetworkServerTest {
     }
 
     @Test
-    void losesEverythingUnderWayWhenOneAnswerIsLateAndConnectsAnew() throws Exception {
+    void aTimeoutFailsAllInFlightRequestsAndReconnects() throws Exception {
         try (NodeConnection connection = connection()) {
-            var late = connection.send(question(), 200);
-            var behind = connection.send(question(), 10_000);
+            var inFlight = connection.send(listGroupsRequest(), 60_000);
+            handler.pending.take(); // the server has the first request and never responds to it
+            var late = connection.send(listGroupsRequest(), 50);
             ExecutionException first = assertThrows(
                     ExecutionException.class, () -> late.toCompletableFuture().get(10, TimeUnit.SECONDS));
             assertInstanceOf(TimeoutException.class, first.getCause());
             assertThrows(
-                    ExecutionException.class, () -> behind.toCompletableFuture().get(10, TimeUnit.SECONDS));
-            assertFalse(later.asked.isEmpty());
-            later.answerNext(1);
-            var next = connection.send(question(), 10_000);
-            later.answerNext(2);
+                    ExecutionException.class,
+                    () -> inFlight.toCompletableFuture().get(10, TimeUnit.SECONDS));
+            var next = connection.send(listGroupsRequest(), 10_000);
+            handler.respondToNext(2);
             assertEquals(2, throttleOf(next));
         }
     }

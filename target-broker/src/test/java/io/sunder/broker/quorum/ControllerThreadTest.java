@@ -39,7 +39,7 @@ class ControllerThreadTest {
     }
 
     private static CompletionStage<Long> ids(ControllerThread controller) {
-        return controller.ask(turn -> turn.take(turn.controller().producerIds(10)));
+        return controller.submit(turn -> turn.stage(turn.controller().allocateProducerIds(10)));
     }
 
     private static <T> T get(CompletionStage<T> stage) throws Exception {
@@ -47,14 +47,14 @@ class ControllerThreadTest {
     }
 
     @Test
-    void whatWasAnsweredIsKnownAfterACrash() throws Exception {
+    void acknowledgedChangesSurviveACrash() throws Exception {
         ControllerThread first = open();
-        List<CompletionStage<Long>> asked = new ArrayList<>();
+        List<CompletionStage<Long>> requests = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            asked.add(ids(first));
+            requests.add(ids(first));
         }
         for (int i = 0; i < 20; i++) {
-            assertEquals(10L * i, get(asked.get(i)));
+            assertEquals(10L * i, get(requests.get(i)));
         }
         log.abandon();
         first.close();
@@ -69,7 +69,7 @@ class ControllerThreadTest {
         ControllerThread controller = open();
         CompletableFuture<KafkaBatches> waiting =
                 controller.read(0, 1000, 60_000).toCompletableFuture();
-        get(controller.ask(turn -> turn.image().endOffset()));
+        get(controller.submit(turn -> turn.image().endOffset()));
         assertFalse(waiting.isDone());
         get(ids(controller));
         assertEquals(1, get(waiting).records().batches().iterator().next().nextOffset());

@@ -56,14 +56,14 @@ class MetadataLogTest {
     }
 
     @Test
-    void everyRecordComesBackAsItWas() {
+    void everyRecordRoundTrips() {
         for (MetadataRecord record : ONE_OF_EACH) {
             assertEquals(record, MetadataFormat.decode(ByteBuffer.wrap(MetadataFormat.encode(record))));
         }
     }
 
     @Test
-    void aReassignmentOfTheFirstFormatKeepsAllItsBrokersWhenItIsTakenBack() {
+    void cancellingAVersion1ReassignmentKeepsAllReplicas() {
         PartitionRegistration now = new PartitionRegistration(
                 new TopicPartition("t", 5), 1, 2, 9, List.of(3, 1, 2), List.of(1), List.of(), List.of(3), List.of(), 1);
         byte[] bytes = MetadataFormat.encode(new MetadataRecord.Partition(now));
@@ -87,7 +87,7 @@ class MetadataLogTest {
     }
 
     @Test
-    void everyCutOffRecordIsRefused() {
+    void everyTruncatedRecordIsRejected() {
         for (MetadataRecord record : ONE_OF_EACH) {
             byte[] whole = MetadataFormat.encode(record);
             for (int size = 0; size < whole.length; size++) {
@@ -99,7 +99,7 @@ class MetadataLogTest {
     }
 
     @Test
-    void whatWasAppendedSurvivesACrashInOrder() {
+    void appendedRecordsSurviveACrashInOrder() {
         MetadataLog log = open();
         log.append(ONE_OF_EACH.subList(0, 4));
         log.append(ONE_OF_EACH.subList(4, 6));
@@ -113,7 +113,7 @@ class MetadataLogTest {
     }
 
     @Test
-    void aTornTailGoesAndTheRestStays() throws Exception {
+    void onlyATornWriteIsTruncated() throws Exception {
         MetadataLog log = open();
         log.append(ONE_OF_EACH.subList(0, 3));
         log.append(ONE_OF_EACH.subList(3, 6));
@@ -121,7 +121,7 @@ class MetadataLogTest {
         Path file = directory.resolve("__cluster_metadata-0/00000000000000000000.log");
         byte[] bytes = Files.readAllBytes(file);
         Files.write(file, java.util.Arrays.copyOf(bytes, bytes.length - 5), StandardOpenOption.TRUNCATE_EXISTING);
-        // A torn batch was never flushed, so the checkpoint does not cover it.
+        // A torn batch was never flushed, so it is above the recovery point.
         Files.deleteIfExists(directory.resolve("recovery-point-offset-checkpoint"));
         MetadataLog again = open();
         List<MetadataRecord> expected = new ArrayList<>(ONE_OF_EACH.subList(0, 3));
@@ -133,7 +133,7 @@ class MetadataLogTest {
     }
 
     @Test
-    void aPartitionsStateTravelsAsATaggedField() {
+    void partitionStateRoundTripsAsATaggedField() {
         PartitionRegistration state =
                 PartitionRegistration.created(new TopicPartition("t", 0), List.of(1, 2), List.of(1, 2), 1);
         assertEquals(state, PartitionTag.read(List.of(PartitionTag.of(state))));

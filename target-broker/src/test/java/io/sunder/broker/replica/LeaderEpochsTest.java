@@ -21,18 +21,19 @@ class LeaderEpochsTest {
     @Test
     void anEpochEndsWhereTheNextOneBegins() {
         LeaderEpochs epochs = epochs(2, 10, 4, 20, 5, 30);
-        assertEquals(new EpochEnd(1, 10), epochs.endOf(1, 40));
-        assertEquals(new EpochEnd(2, 20), epochs.endOf(2, 40));
-        assertEquals(new EpochEnd(2, 20), epochs.endOf(3, 40), "KIP-279: the largest epoch not above the one asked");
-        assertEquals(new EpochEnd(4, 30), epochs.endOf(4, 40));
-        assertEquals(new EpochEnd(5, 40), epochs.endOf(5, 40));
-        assertEquals(EpochEnd.UNDEFINED, epochs.endOf(6, 40));
-        assertEquals(EpochEnd.UNDEFINED, epochs.endOf(-1, 40));
-        assertEquals(EpochEnd.UNDEFINED, epochs().endOf(0, 40));
+        assertEquals(new EpochEnd(1, 10), epochs.endOffsetFor(1, 40));
+        assertEquals(new EpochEnd(2, 20), epochs.endOffsetFor(2, 40));
+        assertEquals(
+                new EpochEnd(2, 20), epochs.endOffsetFor(3, 40), "KIP-279: the largest epoch up to the requested one");
+        assertEquals(new EpochEnd(4, 30), epochs.endOffsetFor(4, 40));
+        assertEquals(new EpochEnd(5, 40), epochs.endOffsetFor(5, 40));
+        assertEquals(EpochEnd.UNDEFINED, epochs.endOffsetFor(6, 40));
+        assertEquals(EpochEnd.UNDEFINED, epochs.endOffsetFor(-1, 40));
+        assertEquals(EpochEnd.UNDEFINED, epochs().endOffsetFor(0, 40));
     }
 
     @Test
-    void contradictingEntriesGo() {
+    void conflictingEntriesAreRemoved() {
         LeaderEpochs epochs = epochs(2, 10, 4, 20, 5, 30);
         epochs.assign(5, 35);
         assertEquals(3, epochs.entries().size(), "an epoch does not begin twice");
@@ -48,14 +49,14 @@ class LeaderEpochsTest {
         epochs.truncateFromEnd(30);
         epochs.truncateFromStart(15);
         assertEquals(List.of(new EpochEntry(2, 15), new EpochEntry(4, 20)), epochs.entries());
-        assertEquals(OptionalInt.of(2), epochs.epochAt(19));
-        assertEquals(OptionalInt.empty(), epochs.epochAt(14));
+        assertEquals(OptionalInt.of(2), epochs.epochForOffset(19));
+        assertEquals(OptionalInt.empty(), epochs.epochForOffset(14));
         epochs.truncateFromStart(20);
         assertEquals(List.of(new EpochEntry(4, 20)), epochs.entries());
     }
 
     @Test
-    void whoeverKeepsThemHearsOfEveryChangeAndOfNothingElse() {
+    void theCheckpointIsWrittenOnlyOnChanges() {
         List<List<EpochEntry>> kept = new ArrayList<>();
         LeaderEpochs epochs = new LeaderEpochs(List.of(new EpochEntry(1, 5)), kept::add);
         epochs.assign(1, 7);

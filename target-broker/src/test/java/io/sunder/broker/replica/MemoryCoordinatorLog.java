@@ -12,7 +12,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/** A log in memory that commits at once, or when it is told to. */
+/** An in-memory log that commits immediately or on demand. */
 public final class MemoryCoordinatorLog implements CoordinatorLog {
     private final List<RecordBatch> batches = new ArrayList<>();
     private final Deque<CompletableFuture<Void>> waiting = new ArrayDeque<>();
@@ -34,7 +34,7 @@ public final class MemoryCoordinatorLog implements CoordinatorLog {
         holding = true;
     }
 
-    /** Everything appended so far is committed. */
+    /** Commits all batches appended so far. */
     public void release() {
         holding = false;
         while (!waiting.isEmpty()) {
@@ -55,7 +55,7 @@ public final class MemoryCoordinatorLog implements CoordinatorLog {
         return all;
     }
 
-    /** One batch at a time, so that loading takes several steps. */
+    /** Returns one batch per call, so that loading takes several steps. */
     @Override
     public Chunk read(long fromOffset) {
         if (fromOffset >= batches.size()) {

@@ -5,7 +5,7 @@ import io.sunder.broker.replica.ReplicaLog.LogSlice;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A log of single-record batches without content, for tests of one class. */
+/** A log of single-record batches without content, for unit tests. */
 final class MemoryLog implements ReplicaLog {
     record Spans(List<LogSlice.Span> spans) implements LogSlice {
         @Override

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
 
-/** Broker 1 of three, spoken to by hand: partition 0 is led by it, partition 1 by broker 2. */
+/** Drives broker 1 of three directly. It leads partition 0 and follows broker 2 for partition 1. */
 class ReplicasTest {
     private static final TopicPartition LED = new TopicPartition("orders", 0);
     private static final TopicPartition FOLLOWED = new TopicPartition("orders", 1);
@@ -73,7 +73,7 @@ class ReplicasTest {
                     }
 
                     @Override
-                    public void epochEnds(int leader, EpochCall call, Outcome<EpochReply> outcome) {
+                    public void fetchEpochEndOffsets(int leader, EpochCall call, Outcome<EpochReply> outcome) {
                         throw new AssertionError("not in this era");
                     }
 
@@ -100,7 +100,7 @@ class ReplicasTest {
 
     private void set(PartitionRegistration state) {
         image.apply(new MetadataRecord.Partition(state));
-        replicas.metadataChanged(image.takeChanged());
+        replicas.metadataChanged(image.drainChanged());
     }
 
     private void write(int count) {
@@ -117,7 +117,7 @@ class ReplicasTest {
     }
 
     @Test
-    void aWriteIsAcknowledgedOnceAllOfTheIsrFetchedBehindIt() {
+    void aWriteIsAcknowledgedOnceTheIsrHasFetchedPastIt() {
         write(3);
         fetchOf(2, 3, 0);
         assertEquals(List.of(), acks);
@@ -134,7 +134,7 @@ class ReplicasTest {
     }
 
     @Test
-    void aLongPollEndsWithARecordOrItsTime() {
+    void aLongPollCompletesOnARecordOrOnTimeout() {
         fetchOf(2, 0, 0);
         replies.clear();
         fetchOf(2, 0, 100);
@@ -152,18 +152,18 @@ class ReplicasTest {
         for (int i = 1; i <= 10; i++) {
             write(1);
             nowMs += 100;
-            fetchOf(2, i - 1, 0); // never at the end of the moment, always at that of its last fetch
+            fetchOf(2, i - 1, 0); // never at the current log end, but always at the one of its previous fetch
             replicas.tick();
         }
         assertEquals(1, changes.size());
         assertEquals(
                 List.of(1, 2),
                 changes.get(0).isr().stream().map(AlterIsr.Member::brokerId).toList());
-        assertEquals(List.of(1, 2, 3), led().maximalIsr(), "until the controller has said so");
+        assertEquals(List.of(1, 2, 3), led().maximalIsr(), "until the controller commits the change");
     }
 
     @Test
-    void askersFromAnotherEpochAreRefused() {
+    void requestsFromAnotherLeaderEpochAreRejected() {
         FetchCall.Part late = new FetchCall.Part(LED, 5, 0, -1, 0, 1000);
         replicas.fetch(new FetchCall(2, 12, 0, 1, 1000, List.of(late)), replies::add);
         set(led().state().withLeader(1, List.of(1, 2, 3), List.of()));
@@ -174,13 +174,13 @@ class ReplicasTest {
     }
 
     @Test
-    void aFollowerFetchesFromItsEndTakesRecordsAndTheHighWatermark() {
+    void aFollowerAppendsFetchedRecordsAndUpdatesItsHighWatermark() {
         assertEquals(0, fetches.get(0).partitions().get(0).offset());
         assertEquals(200, fetches.get(0).maxWaitMs());
         answer(0, 5, 9);
         assertEquals(5, replicas.partition(FOLLOWED).orElseThrow().highWatermark(), "not beyond its own end");
         assertEquals(5, fetches.get(1).partitions().get(0).offset());
-        assertEquals(0, fetches.get(1).maxWaitMs(), "behind: it must not wait");
+        assertEquals(0, fetches.get(1).maxWaitMs(), "a follower that is behind must not wait");
         assertEquals(4, replicas.partition(FOLLOWED).orElseThrow().lags().get(0).records());
     }
 
@@ -190,7 +190,7 @@ class ReplicasTest {
                 FOLLOWED, Errors.NONE, 0, 0, java.util.Optional.empty(), MemoryLog.records(3, 5, 0));
         outcomes.get(0).reply(new FetchReply(List.of(gap)));
         assertEquals(0, logs.get(FOLLOWED).endOffset());
-        assertEquals(1, fetches.size(), "it pauses first");
+        assertEquals(1, fetches.size(), "the follower backs off first");
         nowMs += 50;
         replicas.tick();
         assertEquals(2, fetches.size());
@@ -203,7 +203,7 @@ class ReplicasTest {
     }
 
     @Test
-    void consumersReadAFollowerUpToItsHighWatermarkAndAreNotSentAway() {
+    void aFollowerServesConsumersUpToItsHighWatermark() {
         answer(0, 5, 3);
         assertEquals(300, consume(0).records().sizeInBytes());
         assertEquals(Errors.NONE, consume(4).error());
@@ -224,7 +224,7 @@ class ReplicasTest {
                 new MetadataRecord.Settings("topic:orders", Map.of("follower.replication.throttled.replicas", "1:1")));
         set(replicas.partition(FOLLOWED).orElseThrow().state().withIsr(List.of(2, 3), List.of()));
         answer(0, 20, 20);
-        assertEquals(1, fetches.size(), "2000 bytes came where 1000 a second may");
+        assertEquals(1, fetches.size(), "2000 bytes were fetched at a limit of 1000 per second");
         nowMs += 900;
         replicas.tick();
         assertEquals(1, fetches.size());
@@ -235,7 +235,7 @@ class ReplicasTest {
     }
 
     @Test
-    void aReadBehindTheHighWatermarkIsOutOfRangeOnlyWithTheDefect() {
+    void aFetchAboveTheHighWatermarkIsOutOfRangeOnlyWithTheDefect() {
         write(3);
         fetchOf(-1, 2, 0);
         replicas = replicas(Behaviour.of(Defect.RP_16146));
@@ -248,7 +248,7 @@ class ReplicasTest {
     }
 
     @Test
-    void aThrottledLeaderSendsNothingToWhoIsNotInTheIsr() {
+    void aThrottledLeaderSendsNothingToReplicasOutsideTheIsr() {
         image.apply(new MetadataRecord.Settings("broker:", Map.of("leader.replication.throttled.rate", "100")));
         image.apply(new MetadataRecord.Settings("topic:orders", Map.of("leader.replication.throttled.replicas", "*")));
         set(led().state().withIsr(List.of(1, 2), List.of()));
@@ -266,14 +266,15 @@ class ReplicasTest {
     void aConsumerIsSentToAReplicaOfItsRack() {
         fetchOf(3, 0, 0);
         assertEquals(OptionalInt.of(3), led().preferredReplica("rack-3", 0));
-        assertEquals(OptionalInt.empty(), led().preferredReplica("rack-3", 1), "it is not there yet");
+        assertEquals(
+                OptionalInt.empty(), led().preferredReplica("rack-3", 1), "the follower has not reached the offset");
         assertEquals(OptionalInt.empty(), led().preferredReplica("rack-1", 0));
         assertFalse(led().lags().isEmpty());
-        assertTrue(led().leads());
+        assertTrue(led().isLeader());
     }
 
     @Test
-    void aHighWatermarkThatHasMovedEndsNoFetchBeforeItsBytesOrItsTime() {
+    void aHighWatermarkChangeAloneDoesNotCompleteAFetch() {
         write(1);
         fetchOf(3, 1, 0);
         replies.clear();
@@ -288,7 +289,7 @@ class ReplicasTest {
     }
 
     @Test
-    void aFollowerThatDivergesBeforeItsLeadersLogStartBeginsAnewThere() {
+    void aFollowerThatDivergesBelowTheLeadersLogStartTruncatesFully() {
         answer(0, 20, 5);
         outcomes.get(1)
                 .reply(new FetchReply(List.of(new FetchReply.Part(

@@ -19,7 +19,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ConditionFactory;
 
-/** Kafka's clients with text for keys and values. */
+/** Creates Kafka clients with string keys and values. */
 record Clients(String bootstrap) {
     Admin admin() {
         return Admin.create(Map.of("bootstrap.servers", bootstrap));
@@ -49,7 +49,7 @@ record Clients(String bootstrap) {
         return new KafkaConsumer<>(with(more), new StringDeserializer(), new StringDeserializer());
     }
 
-    /** Writes {@code key=value}s to partition 0, and waits for all. */
+    /** Sends {@code key=value} records to partition 0 and waits for all acknowledgements. */
     static void send(KafkaProducer<String, String> producer, String topic, String... records) throws Exception {
         List<Future<RecordMetadata>> sent = Arrays.stream(records)
                 .map(text -> text.split("=", 2))
@@ -60,7 +60,7 @@ record Clients(String bootstrap) {
         }
     }
 
-    /** All that is committed in partition 0, likewise. */
+    /** Reads all committed records of partition 0 as {@code key=value}. */
     List<String> read(String topic) {
         TopicPartition partition = new TopicPartition(topic, 0);
         List<String> found = new ArrayList<>();

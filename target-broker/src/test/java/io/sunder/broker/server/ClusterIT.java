@@ -35,14 +35,16 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Kafka's own clients against a controller and three brokers. */
+/** Runs Kafka's clients against a controller and three brokers. */
 @Timeout(120)
+@Tag("ci")
 class ClusterIT {
     private static final TopicPartition T0 = new TopicPartition("t", 0);
 
@@ -149,7 +151,7 @@ class ClusterIT {
     }
 
     @Test
-    void losesAndRepeatsNothingWhenTheLeaderIsKilledAndComesBack() throws Exception {
+    void noRecordIsLostOrDuplicatedWhenTheLeaderIsKilledAndRestarted() throws Exception {
         List<String> values = new ArrayList<>();
         try (KafkaProducer<String, String> producer = producer("all", true)) {
             values.addAll(write(producer, 0, 200));
@@ -166,7 +168,7 @@ class ClusterIT {
     }
 
     @Test
-    void goesOnWithoutTheControllerAndKnowsEverythingWhenItIsBack() throws Exception {
+    void servesWithoutTheControllerAndKeepsMetadataAcrossItsRestart() throws Exception {
         List<String> values = new ArrayList<>();
         try (KafkaProducer<String, String> producer = producer("all", true)) {
             values.addAll(write(producer, 0, 100));
@@ -199,7 +201,7 @@ class ClusterIT {
         assertEquals(40, read(40).size());
     }
 
-    /** Had it not, nobody would take its place before its session has run out. */
+    /** Without the handover, no new leader would be elected until the session expires. */
     @Test
     void aStoppedLeaderHandsOverFirst() throws Exception {
         end();
@@ -217,7 +219,7 @@ class ClusterIT {
     }
 
     @Test
-    void topicsComeGrowAndGo() throws Exception {
+    void topicsAreCreatedExpandedAndDeleted() throws Exception {
         ExecutionException twice = assertThrows(
                 ExecutionException.class,
                 () -> admin.createTopics(List.of(new NewTopic("t", 1, (short) 1)))
@@ -244,7 +246,7 @@ class ClusterIT {
     }
 
     @Test
-    void everyBrokerTellsWhoTheControllerIsAndHowATopicIsSet() throws Exception {
+    void everyBrokerDescribesTheQuorumAndTopicConfigs() throws Exception {
         assertEquals(
                 TestCluster.CONTROLLER,
                 admin.describeMetadataQuorum()
@@ -268,7 +270,7 @@ class ClusterIT {
     }
 
     @Test
-    void findsOffsetsByPlaceAndTime() throws Exception {
+    void listsOffsetsByPositionAndTimestamp() throws Exception {
         try (KafkaProducer<String, String> producer = producer("all", true)) {
             for (int i = 0; i < 10; i++) {
                 producer.send(new ProducerRecord<>("t", 0, 1000L + i, null, "v" + i))
@@ -276,7 +278,7 @@ class ClusterIT {
             }
         }
         Map<String, Long> found = new HashMap<>();
-        for (Map.Entry<String, OffsetSpec> asked : Map.of(
+        for (Map.Entry<String, OffsetSpec> requested : Map.of(
                         "first", OffsetSpec.earliest(),
                         "next", OffsetSpec.latest(),
                         "at 1004", OffsetSpec.forTimestamp(1004),
@@ -284,8 +286,8 @@ class ClusterIT {
                         "largest", OffsetSpec.maxTimestamp())
                 .entrySet()) {
             found.put(
-                    asked.getKey(),
-                    admin.listOffsets(Map.of(T0, asked.getValue()))
+                    requested.getKey(),
+                    admin.listOffsets(Map.of(T0, requested.getValue()))
                             .partitionResult(T0)
                             .get(20, TimeUnit.SECONDS)
                             .offset());

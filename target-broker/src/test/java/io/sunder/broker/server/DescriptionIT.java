@@ -29,12 +29,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a cluster tells of itself: to Kafka's Admin, and to Prometheus. */
+/** Tests the cluster state reported to Kafka's Admin client and to Prometheus. */
 @Timeout(120)
+@Tag("ci")
 class DescriptionIT {
     private static final int RECORDS = 300;
 
@@ -101,7 +103,7 @@ class DescriptionIT {
     }
 
     @Test
-    void metricsTellOffsetsLagsAndTheIsr() throws Exception {
+    void metricsReportOffsetsLagsAndTheIsr() throws Exception {
         int leader = admin.describeTopics(List.of("t"))
                 .allTopicNames()
                 .get(20, TimeUnit.SECONDS)

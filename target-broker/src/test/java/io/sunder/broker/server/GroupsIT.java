@@ -38,12 +38,14 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka's own consumers in groups, on a controller and three brokers. */
+/** Runs Kafka's consumers in groups against a controller and three brokers. */
 @Timeout(120)
+@Tag("ci")
 class GroupsIT {
     private static final String OFFSETS = "__consumer_offsets";
     private static final int PARTITIONS = 4;
@@ -130,7 +132,7 @@ class GroupsIT {
         return values;
     }
 
-    /** Polls all in turn until they have as many partitions as asked for, and gives the records that came. */
+    /** Polls the consumers until they have the expected numbers of partitions, and returns the records received. */
     private static List<String> pollUntil(Map<KafkaConsumer<String, String>, Integer> wanted, int records) {
         List<String> found = new ArrayList<>();
         await().atMost(Duration.ofSeconds(30)).until(() -> {
@@ -164,7 +166,7 @@ class GroupsIT {
     }
 
     @Test
-    void twoShareAndTheOneThatStaysGetsAllWhenTheOtherCloses() throws Exception {
+    void theRemainingConsumerGetsAllPartitionsWhenTheOtherCloses() throws Exception {
         KafkaConsumer<String, String> leaver = consumer("g");
         try (KafkaConsumer<String, String> stayer = consumer("g")) {
             stayer.subscribe(Set.of("t"));
@@ -177,7 +179,7 @@ class GroupsIT {
             assertEquals(GroupState.STABLE, group.groupState());
             assertEquals(2, group.members().size());
             leaver.close();
-            // What it read before the rebalance it would rightly get again, since nothing is committed here.
+            // Nothing is committed here, so records read before the rebalance would correctly be delivered again.
             pollUntil(Map.of(stayer, PARTITIONS), 0);
             List<String> values = write(0, 100);
             List<String> read = pollUntil(Map.of(stayer, PARTITIONS), 100);
@@ -189,7 +191,7 @@ class GroupsIT {
     }
 
     @Test
-    void committedOffsetsAndTheGroupOutliveTheirCoordinator() throws Exception {
+    void offsetsAndMembershipSurviveACoordinatorFailover() throws Exception {
         write(0, 100);
         try (KafkaConsumer<String, String> consumer = consumer("g")) {
             consumer.subscribe(Set.of("t"));
@@ -206,7 +208,7 @@ class GroupsIT {
             assertEquals(before, committed("g"));
             write(100, 140);
             pollUntil(Map.of(consumer, PARTITIONS), 40);
-            assertEquals(generation, consumer.groupMetadata().generationId(), "the group had to form anew");
+            assertEquals(generation, consumer.groupMetadata().generationId(), "the group rebalanced");
             consumer.commitSync(Duration.ofSeconds(20));
             assertEquals(140, sum(committed("g")));
             cluster.start(coordinator);
@@ -251,20 +253,20 @@ class GroupsIT {
                 assertThrows(ExecutionException.class, () -> described("g"))
                         .getCause()
                         .getClass());
-        deletedTopicsTakeTheirOffsetsAlong();
+        deletingATopicDeletesItsOffsets();
     }
 
     private void delete() throws Exception {
         admin.deleteConsumerGroups(List.of("g")).all().get(20, TimeUnit.SECONDS);
     }
 
-    private void deletedTopicsTakeTheirOffsetsAlong() throws Exception {
+    private void deletingATopicDeletesItsOffsets() throws Exception {
         admin.deleteTopics(List.of("t")).all().get(20, TimeUnit.SECONDS);
         await().atMost(Duration.ofSeconds(20)).until(() -> committed("other").isEmpty());
     }
 
     @Test
-    void theTopicOfOffsetsIsInternalAndAsTheSettingsSay() throws Exception {
+    void theOffsetsTopicIsInternalAndUsesItsSettings() throws Exception {
         assertEquals(Set.of("t"), admin.listTopics().names().get(20, TimeUnit.SECONDS));
         committed("g");
         TestCluster.awaitTopics(admin, Set.of(1, 2, 3), Set.of(OFFSETS));

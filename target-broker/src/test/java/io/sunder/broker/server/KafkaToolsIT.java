@@ -22,12 +22,14 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache Kafka's command line tools, each as a process of its own, against three brokers. */
+/** Runs Apache Kafka's command line tools as separate processes against three brokers. */
 @Timeout(300)
+@Tag("clients")
 class KafkaToolsIT {
     private static final Pattern PLACE =
             Pattern.compile("Partition: (\\d+)\\s+Leader: (\\d+)\\s+Replicas: ([\\d,]+)\\s+Isr: ([\\d,]+)");
@@ -59,7 +61,7 @@ class KafkaToolsIT {
                 .succeeded();
     }
 
-    /** Not by the tool, which has a test of its own: each of its starts costs a second. */
+    /** Creates a topic without the tool, which has its own test and takes a second to start. */
     private static void create(String topic, int partitions) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
             admin.createTopics(List.of(
@@ -75,14 +77,14 @@ class KafkaToolsIT {
     }
 
     private static Matcher place(String topic) throws Exception {
-        String said = describe(topic);
-        Matcher found = PLACE.matcher(said);
-        assertTrue(found.find(), said);
+        String printed = describe(topic);
+        Matcher found = PLACE.matcher(printed);
+        assertTrue(found.find(), printed);
         return found;
     }
 
-    private static List<String> lines(String said, String beginning) {
-        return said.lines().filter(line -> line.startsWith(beginning)).toList();
+    private static List<String> lines(String printed, String beginning) {
+        return printed.lines().filter(line -> line.startsWith(beginning)).toList();
     }
 
     private static String numbered(int count) {
@@ -91,11 +93,11 @@ class KafkaToolsIT {
 
     @Test
     void topicsAreCreatedListedDescribedGrownAndDeleted() throws Exception {
-        String said = tool(
+        String printed = tool(
                 "TopicCommand",
                 "--create --topic topics --partitions 2 --replication-factor 3 --config min.insync.replicas=2"
                         .split(" ", -1));
-        assertTrue(said.contains("Created topic topics"), said);
+        assertTrue(printed.contains("Created topic topics"), printed);
         assertTrue(tool("TopicCommand", "--list").lines().anyMatch("topics"::equals));
         String described = describe("topics");
         assertTrue(described.contains("PartitionCount: 2"), described);
@@ -125,7 +127,7 @@ class KafkaToolsIT {
     }
 
     @Test
-    void theConsoleProducerWritesWhatOffsetsAndTheLogSay() throws Exception {
+    void consoleProducerRecordsAppearInOffsetsAndTheLog() throws Exception {
         create("console", 1);
         toolWithInput(numbered(20), "ConsoleProducer", "--topic", "console");
         assertEquals(
@@ -148,16 +150,16 @@ class KafkaToolsIT {
                     .forEach(files::add);
         }
         String names = files.stream().map(Path::toString).collect(Collectors.joining(","));
-        String said = OwnProcess.kafkaTool(
+        String printed = OwnProcess.kafkaTool(
                         "", "DumpLogSegments", "--print-data-log", "--deep-iteration", "--files", names)
                 .succeeded();
         for (int i = 0; i < count; i++) {
-            assertTrue(said.contains("payload: line-" + i + "\n"), said);
+            assertTrue(printed.contains("payload: line-" + i + "\n"), printed);
         }
-        assertTrue(said.contains("baseOffset: 0 "), said);
-        assertFalse(said.contains("isvalid: false"), said);
+        assertTrue(printed.contains("baseOffset: 0 "), printed);
+        assertFalse(printed.contains("isvalid: false"), printed);
         for (String complaint : List.of("Mismatches", "Found", "invalid", "exception", "Exception", "Could not")) {
-            assertFalse(said.contains(complaint), said);
+            assertFalse(printed.contains(complaint), printed);
         }
     }
 
@@ -165,7 +167,7 @@ class KafkaToolsIT {
     void theConsoleConsumerReadsAPartitionInOrder() throws Exception {
         create("assigned", 1);
         toolWithInput(numbered(50), "ConsoleProducer", "--topic", "assigned");
-        String said = tool(
+        String printed = tool(
                 "consumer.ConsoleConsumer",
                 "--topic",
                 "assigned",
@@ -177,7 +179,7 @@ class KafkaToolsIT {
                 "50",
                 "--timeout-ms",
                 "30000");
-        assertEquals(numbered(50).lines().toList(), lines(said, "line-"));
+        assertEquals(numbered(50).lines().toList(), lines(printed, "line-"));
     }
 
     @Test
@@ -186,7 +188,7 @@ class KafkaToolsIT {
         String sent = tool("VerifiableProducer", "--topic", "both", "--max-messages", "200", "--acks", "-1");
         assertTrue(sent.contains("\"sent\":200") && sent.contains("\"acked\":200"), sent);
         assertFalse(sent.contains("producer_send_error"), sent);
-        String said = tool(
+        String printed = tool(
                 "VerifiableConsumer",
                 "--topic",
                 "both",
@@ -196,21 +198,21 @@ class KafkaToolsIT {
                 "200",
                 "--reset-policy",
                 "earliest");
-        assertTrue(said.contains("\"name\":\"partitions_assigned\""), said);
-        assertTrue(said.contains("\"name\":\"shutdown_complete\""), said);
-        assertFalse(said.contains("\"success\":false"), said);
+        assertTrue(printed.contains("\"name\":\"partitions_assigned\""), printed);
+        assertTrue(printed.contains("\"name\":\"shutdown_complete\""), printed);
+        assertFalse(printed.contains("\"success\":false"), printed);
         long read = 0;
         Matcher counts = Pattern.compile(
                         "\"name\":\"records_consumed\",\"count\":(\\d+)|\"count\":(\\d+),[^}]*\"name\":\"records_consumed\"")
-                .matcher(said);
+                .matcher(printed);
         while (counts.find()) {
             read += Long.parseLong(counts.group(1) == null ? counts.group(2) : counts.group(1));
         }
-        assertEquals(200, read, said);
+        assertEquals(200, read, printed);
     }
 
     @Test
-    void aGroupOfTheConsoleConsumerGoesOnWhereItEnded() throws Exception {
+    void aConsoleConsumerGroupResumesFromItsOffsets() throws Exception {
         create("groups", 1);
         toolWithInput(numbered(30), "ConsoleProducer", "--topic", "groups");
         assertEquals(numbered(30).lines().toList(), lines(readAsGroup(30), "line-"));
@@ -235,7 +237,7 @@ class KafkaToolsIT {
     @Test
     void thePerformanceToolsSendAndReadAllRecords() throws Exception {
         create("perf", 3);
-        String said = tool(
+        String printed = tool(
                 "ProducerPerformance",
                 "--topic",
                 "perf",
@@ -247,7 +249,7 @@ class KafkaToolsIT {
                 "-1",
                 "--command-property",
                 "acks=all");
-        assertTrue(said.contains("20000 records sent"), said);
+        assertTrue(printed.contains("20000 records sent"), printed);
         long end = 0;
         for (String line : lines(tool("GetOffsetShell", "--topic", "perf"), "perf:")) {
             end += Long.parseLong(line.substring(line.lastIndexOf(':') + 1));
@@ -269,9 +271,9 @@ class KafkaToolsIT {
         cluster.start(preferred);
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> place("elected").group(4).split(",", -1).length == 3);
-        String said =
+        String printed =
                 tool("LeaderElectionCommand", "--election-type", "preferred", "--topic", "elected", "--partition", "0");
-        assertTrue(said.contains("elected-0"), said);
+        assertTrue(printed.contains("elected-0"), printed);
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> place("elected").group(2).equals(before.group(2)));
     }
@@ -283,9 +285,9 @@ class KafkaToolsIT {
         Path plan = directory.resolve("plan.json");
         Files.writeString(
                 plan, "{\"version\":1,\"partitions\":[{\"topic\":\"moved\",\"partition\":0,\"replicas\":[3,1]}]}");
-        String said =
+        String printed =
                 tool("reassign.ReassignPartitionsCommand", "--reassignment-json-file", plan.toString(), "--execute");
-        assertTrue(said.contains("Successfully started partition reassignment for moved-0"), said);
+        assertTrue(printed.contains("Successfully started partition reassignment for moved-0"), printed);
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> tool(
                                 "reassign.ReassignPartitionsCommand",
@@ -303,9 +305,11 @@ class KafkaToolsIT {
         assertFalse(dirs.contains("\"size\":0,"), dirs);
     }
 
-    /** More than one fetch's worth of records, of which a throttle of a byte a second lets the first pass only. */
+    /**
+     * Uses more records than fit in one fetch, because a throttle of one byte per second lets the first fetch through.
+     */
     @Test
-    void aReassignmentHeldUpByAThrottleIsTakenBack() throws Exception {
+    void aThrottledReassignmentCanBeCancelled() throws Exception {
         tool("TopicCommand", "--create", "--topic", "taken-back", "--replica-assignment", "1:2");
         tool(
                 "ProducerPerformance",
@@ -324,8 +328,8 @@ class KafkaToolsIT {
         assertEquals("3,1,2", place("taken-back").group(3));
         String running = tool("reassign.ReassignPartitionsCommand", "--list");
         assertTrue(running.contains("taken-back-0: replicas: 3,1,2. adding: 3. removing: 2."), running);
-        String said = reassign(plan, "--cancel");
-        assertTrue(said.contains("Successfully cancelled partition reassignment for: taken-back-0"), said);
+        String printed = reassign(plan, "--cancel");
+        assertTrue(printed.contains("Successfully cancelled partition reassignment for: taken-back-0"), printed);
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> place("taken-back").group(3).equals("1,2"));
         assertFalse(tool("reassign.ReassignPartitionsCommand", "--list").contains("taken-back"));

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * kcat, and so librdkafka, against three brokers. Where there is no kcat on the path these are skipped, and say so;
- * {@code .ci/run} takes that for a failure unless it was allowed.
+ * Runs kcat, and therefore librdkafka, against three brokers. The tests are skipped if kcat is not on the path;
+ * {@code .ci/run} treats that as a failure unless skipping was allowed.
  */
-@Tag("kcat")
 @Timeout(120)
+@Tag("clients")
 class KcatIT {
     @TempDir
     static Path directory;
@@ -82,8 +82,8 @@ class KcatIT {
         return values(count).stream().map(value -> value + "\n").collect(Collectors.joining());
     }
 
-    private static List<String> lines(String said) {
-        return said.lines().filter(line -> line.startsWith("v")).toList();
+    private static List<String> lines(String printed) {
+        return printed.lines().filter(line -> line.startsWith("v")).toList();
     }
 
     @Test
@@ -106,18 +106,18 @@ class KcatIT {
 
     @Test
     void listsBrokersTopicsAndPartitions() throws Exception {
-        String said = kcat("", "-L");
-        assertTrue(said.contains(" 3 brokers:"), said);
-        assertTrue(said.contains("topic \"listed\" with 3 partitions:"), said);
-        List<String> partitions = said.lines()
+        String printed = kcat("", "-L");
+        assertTrue(printed.contains(" 3 brokers:"), printed);
+        assertTrue(printed.contains("topic \"listed\" with 3 partitions:"), printed);
+        List<String> partitions = printed.lines()
                 .dropWhile(line -> !line.contains("topic \"listed\""))
                 .skip(1)
                 .limit(3)
                 .toList();
         for (int i = 0; i < 3; i++) {
             String line = partitions.get(i);
-            assertTrue(line.contains("partition " + i + ", leader "), said);
-            assertTrue(line.matches(".*replicas: \\d,\\d,\\d, isrs: \\d,\\d,\\d"), said);
+            assertTrue(line.contains("partition " + i + ", leader "), printed);
+            assertTrue(line.matches(".*replicas: \\d,\\d,\\d, isrs: \\d,\\d,\\d"), printed);
         }
     }
 
@@ -137,14 +137,14 @@ class KcatIT {
     @Test
     void findsOffsetsByTime() throws Exception {
         kcat("v0\n", "-P", "-t", "listed", "-p", "0", "-X", "acks=all");
-        String said = kcat("", "-Q", "-t", "listed:0:1");
-        assertTrue(said.contains("listed [0] offset 0"), said);
+        String printed = kcat("", "-Q", "-t", "listed:0:1");
+        assertTrue(printed.contains("listed [0] offset 0"), printed);
     }
 
     @Test
     void writesInATransaction() throws Exception {
-        String said = kcat(piped(20), "-P", "-t", "piped", "-p", "0", "-X", "transactional.id=kcat", "-m", "30");
-        assertTrue(said.contains("Transaction successfully committed"), said);
+        String printed = kcat(piped(20), "-P", "-t", "piped", "-p", "0", "-X", "transactional.id=kcat", "-m", "30");
+        assertTrue(printed.contains("Transaction successfully committed"), printed);
         Clients.soon()
                 .untilAsserted(() -> assertEquals(
                         values(20),

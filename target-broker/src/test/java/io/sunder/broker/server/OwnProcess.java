@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
-/** A program that nobody here wrote, run to its end: what it said, and whether it was content. */
+/** Runs an external program to completion and captures its output and exit code. */
 final class OwnProcess {
     private static final int LIMIT_SECONDS = 90;
     private static final AtomicBoolean ARCHIVED = new AtomicBoolean();
@@ -21,20 +21,19 @@ final class OwnProcess {
     private OwnProcess() {}
 
     /**
-     * What came out.
+     * The result of a run.
      *
-     * @param code the exit code
-     * @param text standard output, then standard error
+     * @param text standard output, followed by standard error
      */
     record Output(int code, String text) {
-        /** Its text, once it has ended well. */
+        /** Asserts that the program succeeded, and returns its output. */
         String succeeded() {
             assertEquals(0, code, text);
             return text;
         }
     }
 
-    /** One of Kafka's tools, by its main class, in a JVM with this test's class path. */
+    /** Runs a Kafka tool by its main class, in a JVM with this test's class path. */
     static Output kafkaTool(String input, String mainClass, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -42,7 +41,7 @@ final class OwnProcess {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-                // The first one leaves its classes for the others, which halves their start.
+                // The first JVM writes a class data archive, which halves the startup time of the others.
                 (ARCHIVED.getAndSet(true) ? "-XX:SharedArchiveFile" : "-XX:ArchiveClassesAtExit") + "=target/tools.jsa",
                 "-Xlog:disable",
                 "-cp",
@@ -54,7 +53,7 @@ final class OwnProcess {
         return run(input, command);
     }
 
-    /** Any program; it is killed, and the test fails, if it takes longer than a minute and a half. */
+    /** Runs a program. Kills it and fails the test if it takes longer than 90 seconds. */
     static Output run(String input, List<String> command) throws Exception {
         Path in = file(input);
         Path out = file("");
@@ -68,7 +67,7 @@ final class OwnProcess {
             boolean ended = process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS);
             String text = Files.readString(out) + Files.readString(err);
             if (!ended) {
-                throw new AssertionError(command.get(command.size() - 1) + " ... doesn't end; it said:\n" + text);
+                throw new AssertionError(command.get(command.size() - 1) + " ... did not exit; output:\n" + text);
             }
             return new Output(process.exitValue(), text);
         } finally {

@@ -36,7 +36,7 @@ class ServerSettingsTest {
     }
 
     @Test
-    void warnsOfSettingsThatNobodyReads() {
+    void warnsAboutUnusedSettings() {
         ServerSettings settings =
                 broker("replica.lag.time.max.mss", "5", "log.cleaner.threads", "2", "log.segment.bytes", "1048576");
         assertEquals(
@@ -48,10 +48,10 @@ class ServerSettingsTest {
     }
 
     @Test
-    void tellsWhatItBindsWhereItIsNotToldWhatToAdvertise() {
+    void advertisesTheBoundListenerByDefault() {
         assertEquals(
                 List.of(new Endpoint("INTERNAL", "broker-2", 9092), new Endpoint("CLIENT", "127.0.0.1", 0)),
-                broker().check().advertisedListeners());
+                broker().check().listeners().advertised());
     }
 
     @Test
@@ -69,7 +69,7 @@ class ServerSettingsTest {
     }
 
     @Test
-    void takesTheEraOfADefect() {
+    void usesTheEraOfADefect() {
         ServerSettings settings = broker("sunder.defect", "kip-101, KAFKA-7190");
         assertEquals(
                 Set.of(Defect.KIP_101, Defect.KAFKA_7190), settings.behaviour().defects());
@@ -79,7 +79,7 @@ class ServerSettingsTest {
     }
 
     @Test
-    void electsPreferredLeadersUnaskedUnlessToldNotTo() {
+    void enablesAutoLeaderRebalanceByDefault() {
         assertEquals(
                 new LeaderRebalance(true, 300_000, 10),
                 broker().controllerSettings().rebalance());
@@ -94,20 +94,21 @@ class ServerSettingsTest {
     }
 
     @Test
-    void keepsOffsetsForAWeekUnlessToldOtherwise() {
+    void retainsOffsetsForAWeekByDefault() {
         assertEquals(GroupSettings.defaults(), broker().groups());
-        GroupSettings told = broker("offsets.retention.minutes", "3", "offsets.retention.check.interval.ms", "1500")
+        GroupSettings configured = broker(
+                        "offsets.retention.minutes", "3", "offsets.retention.check.interval.ms", "1500")
                 .groups();
-        assertEquals(180_000, told.retentionMs());
-        assertEquals(1500, told.retentionCheckIntervalMs());
+        assertEquals(180_000, configured.retentionMs());
+        assertEquals(1500, configured.retentionCheckIntervalMs());
     }
 
     @Test
-    void waitsEightSecondsForTheControllerUnlessToldOtherwise() {
+    void waitsEightSecondsForControlledShutdownByDefault() {
         assertEquals(8000, broker().shutdownTimeoutMs());
-        ServerSettings told = broker("sunder.shutdown.timeout.ms", "250").check();
-        assertEquals(250, told.shutdownTimeoutMs());
-        assertEquals(List.of(), told.warnings());
+        ServerSettings configured = broker("sunder.shutdown.timeout.ms", "250").check();
+        assertEquals(250, configured.shutdownTimeoutMs());
+        assertEquals(List.of(), configured.warnings());
     }
 
     @ParameterizedTest
@@ -138,7 +139,7 @@ class ServerSettingsTest {
         "sunder.protocol.era, OLD",
         "log.segment.bytes, 1"
     })
-    void refusesWhatCantBeUsed(String key, String value) {
+    void rejectsInvalidValues(String key, String value) {
         ConfigException refused =
                 assertThrows(ConfigException.class, () -> broker(key, value).check());
         assertTrue(refused.getMessage().contains(key.equals("log.segment.bytes") ? "segment.bytes" : key));

@@ -29,20 +29,24 @@ import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.state.Stores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The broker by itself, as somebody's unit tests have it. */
+/** Tests a single-node broker, as used in other projects' unit tests. */
 @Timeout(120)
 @WithBroker("num.partitions=2")
+@Tag("ci")
 class StandaloneIT {
     @TempDir
     Path directory;
 
-    /** A thread dies with a transaction open that has results; its successor restores the counts from their changelog. */
+    /**
+     * A stream thread dies with results in an open transaction. Its successor restores the counts from the changelog.
+     */
     @Test
     void kafkaStreamsCountsExactlyOnce(EmbeddedBroker broker) throws Exception {
         Clients clients = new Clients(broker.bootstrapServers());
@@ -137,9 +141,9 @@ class StandaloneIT {
         }
     }
 
-    /** The file has the listeners of the one that Kafka ships. */
+    /** The file has the same listeners as Kafka's default configuration. */
     @Test
-    void theCommandServesOnFreePortsKeepsItsDataAndTimesEveryLine() throws Exception {
+    void theCommandUsesFreePortsKeepsItsDataAndTimestampsEveryLine() throws Exception {
         Path file = Files.writeString(directory.resolve("server.properties"), """
                 process.roles=broker,controller
                 node.id=1
@@ -149,19 +153,19 @@ class StandaloneIT {
                 listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL
                 """);
         Path log = directory.resolve("log");
-        for (int life = 1; life <= 2; life++) {
+        for (int incarnation = 1; incarnation <= 2; incarnation++) {
             Process process = new ProcessBuilder(command(
                             "--port", "0", file.toString(), "--override", "log.dirs=" + directory.resolve("data")))
                     .redirectError(log.toFile())
                     .start();
             try {
-                String told = String.valueOf(process.inputReader().readLine());
-                assertTrue(told.matches("bootstrap.servers=localhost:\\d{5}"), told + Files.readString(log));
-                Clients clients = new Clients(told.split("=", 2)[1]);
+                String reported = String.valueOf(process.inputReader().readLine());
+                assertTrue(reported.matches("bootstrap.servers=localhost:\\d{5}"), reported + Files.readString(log));
+                Clients clients = new Clients(reported.split("=", 2)[1]);
                 try (var producer = clients.producer(Map.of())) {
                     send(producer, "kept", "a=1");
                 }
-                assertEquals(life, clients.read("kept").size());
+                assertEquals(incarnation, clients.read("kept").size());
                 process.destroy();
                 process.waitFor();
             } finally {

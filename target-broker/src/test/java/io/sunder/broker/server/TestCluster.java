@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
-/** A controller and brokers in this JVM, with short times; nodes can be killed and started again on their data. */
+/** A controller and brokers in this JVM, with short timeouts. Nodes can be killed and restarted with their data. */
 final class TestCluster implements AutoCloseable {
     static final int CONTROLLER = 101;
     private static final AtomicInteger NEXT_PORT =
@@ -42,11 +42,11 @@ final class TestCluster implements AutoCloseable {
         awaitReady();
     }
 
-    static void failed(Throwable why) {
-        throw new AssertionError("a node failed", why);
+    static void failed(Throwable cause) {
+        throw new AssertionError("a node failed", cause);
     }
 
-    /** Below the ports that the system gives away: a dead node's must be free when it comes back, whatever runs beside it. */
+    /** Uses ports below the ephemeral range, so that a killed node's port is still free when it restarts. */
     private static int freePort() throws IOException {
         for (int tries = 1; ; tries++) {
             try (ServerSocket socket =
@@ -89,8 +89,8 @@ final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until each broker has its replicas of these topics. The answer to whoever creates a topic comes from the
-     * controller, and a broker that is asked about it at once may not have heard of it.
+     * Waits until each broker has its replicas of these topics. The controller responds to CreateTopics before the
+     * brokers have necessarily applied the metadata.
      */
     static void awaitTopics(Admin admin, Set<Integer> brokers, Set<String> topics) {
         await().atMost(Duration.ofSeconds(20)).until(() -> {

@@ -27,14 +27,19 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Transactions, groups of the consumer protocol, and logs that lose records on purpose, on three brokers of which one dies. */
+/**
+ * Tests transactions, the consumer group protocol, record deletion and compaction on three brokers, one of which is
+ * killed.
+ */
 @Timeout(120)
+@Tag("ci")
 class TransactionsIT {
     private static final TopicPartition OUT = new TopicPartition("out", 0);
 
@@ -75,11 +80,11 @@ class TransactionsIT {
         cluster.close();
     }
 
-    /** With the defect, clients speak transaction version 1, as all older ones do. */
+    /** With the defect, clients use transaction version 1, as all older clients do. */
     @ParameterizedTest
     @ValueSource(strings = {"", "KAFKA-17754"})
-    @SuppressWarnings("removal") // a group's metadata without a consumer
-    void anOpenTransactionOutlivesItsCoordinatorAndCountsWhole(String defect) throws Exception {
+    @SuppressWarnings("removal") // creates group metadata without a consumer
+    void anOpenTransactionSurvivesACoordinatorFailoverAndCommitsAtomically(String defect) throws Exception {
         start(defect, Map.of());
         try (var producer = clients.producer(Map.of("transactional.id", "pay"))) {
             producer.initTransactions();
@@ -120,7 +125,7 @@ class TransactionsIT {
     }
 
     @Test
-    void membersOfTheConsumerProtocolShareAndOutliveTheirCoordinator() throws Exception {
+    void consumerProtocolMembersSharePartitionsAcrossACoordinatorFailover() throws Exception {
         start("", Map.of());
         Map<String, Object> member = Map.of("group.id", "g", "group.protocol", "consumer", "enable.auto.commit", false);
         try (var stayer = clients.consumer(member)) {

@@ -6,9 +6,11 @@ import io.sunder.broker.sim.SimNetwork.Kind;
 import io.sunder.broker.sim.SimNetwork.Rule;
 import java.util.List;
 
-/** Schedules that exposed historical bugs, told step by step. Broker 1 leads epoch 0, and all three are in the ISR. */
+/**
+ * Step-by-step schedules that exposed historical bugs. Initially broker 1 leads epoch 0 and all three are in the ISR.
+ */
 enum KnownSchedule {
-    /** KIP-101: the answer with the new high watermark is lost, the follower becomes follower again. */
+    /** KIP-101: the response with the new high watermark is lost, and the follower becomes a follower again. */
     S1(1) {
         @Override
         void play(World w) {
@@ -19,7 +21,7 @@ enum KnownSchedule {
             w.run(200);
         }
     },
-    /** KAFKA-6361: two elections follow on one another before a follower hears of the first. */
+    /** KAFKA-6361: a second election happens before a follower has learned of the first. */
     S2(1) {
         @Override
         void play(World w) {
@@ -41,7 +43,9 @@ enum KnownSchedule {
             write(w, 1);
         }
     },
-    /** KAFKA-6880: a follower misses two elections; the end of its log is right, its middle is not. */
+    /**
+     * KAFKA-6880: a follower misses two elections. The end of its log matches the leader's, but the middle does not.
+     */
     S3(1) {
         @Override
         void play(World w) {
@@ -60,7 +64,7 @@ enum KnownSchedule {
             w.run(600);
         }
     },
-    /** KAFKA-7164: a follower sees the same leader again, two epochs later. */
+    /** KAFKA-7164: a follower sees the same leader again two epochs later. */
     S4(1) {
         @Override
         void play(World w) {
@@ -79,7 +83,9 @@ enum KnownSchedule {
             write(w, 1);
         }
     },
-    /** KAFKA-7128: the new leader's high watermark lags, and a follower that is only there wants to enter the ISR. */
+    /**
+     * KAFKA-7128: the new leader's high watermark lags, and a follower that has only reached it tries to join the ISR.
+     */
     S5(1) {
         @Override
         void play(World w) {
@@ -95,7 +101,7 @@ enum KnownSchedule {
             w.run(600);
         }
     },
-    /** KAFKA-13141: a demoted leader fetches behind the common part of the logs, and the answer is lost. */
+    /** KAFKA-13141: a deposed leader fetches beyond the common prefix of the logs, and the response is lost. */
     S6(1) {
         @Override
         void play(World w) {
@@ -110,7 +116,7 @@ enum KnownSchedule {
             w.run(600);
         }
     },
-    /** KAFKA-14704: a demoted leader is read while it finds out that its log differs. */
+    /** KAFKA-14704: a consumer reads from a deposed leader while that detects its divergence. */
     S7(1) {
         @Override
         void play(World w) {
@@ -144,7 +150,7 @@ enum KnownSchedule {
             write(w, 1);
         }
     },
-    /** KIP-320's first try: a follower of an old epoch counts, and then hears, late, of an epoch in between. */
+    /** KIP-320's rejected design: a follower in an old epoch is counted, and later learns of an intermediate epoch. */
     S9(1) {
         @Override
         void play(World w) {
@@ -170,7 +176,7 @@ enum KnownSchedule {
             w.run(600);
         }
     },
-    /** KAFKA-13207: the answer that tells a divergence arrives when the follower leads already. */
+    /** KAFKA-13207: a diverging response arrives after the follower has become the leader. */
     LATE_DIVERGENCE(1) {
         @Override
         void play(World w) {
@@ -193,7 +199,7 @@ enum KnownSchedule {
             w.run(600);
         }
     },
-    /** KIP-903: the request that brings a broker into the ISR is under way while the broker loses its disk. */
+    /** KIP-903: a broker loses its disk while the request that adds it to the ISR is in flight. */
     EMPTY_DISK(1) {
         @Override
         void play(World w) {
@@ -211,7 +217,7 @@ enum KnownSchedule {
             w.run(900);
         }
     },
-    /** KIP-966: the last member of the ISR loses what it did not flush; the others have it. */
+    /** KIP-966: the last ISR member loses unflushed records that the other replicas have. */
     LAST_REPLICA(2) {
         @Override
         void play(World w) {
@@ -232,7 +238,7 @@ enum KnownSchedule {
             w.run(2000);
         }
     },
-    /** RP-3003: writes wait for acknowledgement when their leader is deposed. */
+    /** RP-3003: the leader is deposed while writes are waiting for acknowledgement. */
     STEP_DOWN(2) {
         @Override
         void play(World w) {
@@ -245,7 +251,7 @@ enum KnownSchedule {
             write(w, 1);
         }
     },
-    /** KIP-207: a new leader is asked for the end before its high watermark is up to date. */
+    /** KIP-207: a client requests the end offset from a new leader whose high watermark is not yet up to date. */
     ASK_EARLY(1) {
         @Override
         void play(World w) {
@@ -259,7 +265,7 @@ enum KnownSchedule {
             w.list();
         }
     },
-    /** Reads while the followers lag. */
+    /** A consumer reads while the followers lag. */
     READ_UNREPLICATED(1) {
         @Override
         void play(World w) {
@@ -281,7 +287,7 @@ enum KnownSchedule {
             w.read(w.broker(1));
         }
     },
-    /** KAFKA-7415: a leader without a record of its epoch is asked for an epoch that it does not have. */
+    /** KAFKA-7415: a leader with no record in its own epoch receives a request for an epoch that it does not have. */
     EMPTY_EPOCHS(1) {
         @Override
         void play(World w) {
@@ -296,7 +302,7 @@ enum KnownSchedule {
             w.run(600);
         }
     },
-    /** KAFKA-10706: a leader gets no record before the next election, and follows. */
+    /** KAFKA-10706: a leader receives no record before the next election, then becomes a follower. */
     NO_RECORD_BETWEEN(1) {
         @Override
         void play(World w) {
@@ -310,7 +316,7 @@ enum KnownSchedule {
             w.oracle().finished(w.oracle().acknowledgedCount() > before);
         }
     },
-    /** KAFKA-13091: a follower is gone, and the ISR shrinks to one. */
+    /** KAFKA-13091: a follower fails, and the ISR shrinks to one member. */
     SHRINK_TO_ONE(1) {
         @Override
         void play(World w) {
@@ -322,7 +328,7 @@ enum KnownSchedule {
             w.run(300);
         }
     },
-    /** KIP-841: a broker that is fenced goes on fetching. */
+    /** KIP-841: a fenced broker continues to fetch. */
     FENCED_FETCHER(1) {
         @Override
         void play(World w) {
@@ -373,18 +379,18 @@ enum KnownSchedule {
         return m -> m.from() == broker && m.kind() == Kind.METADATA ? Fate.LOSE : Fate.PASS;
     }
 
-    /** Holds the fetch answers that tell a follower that its log differs. */
+    /** Delays the fetch responses that report a diverging epoch to a follower. */
     private static Rule holdsDivergence(int follower, boolean[] held) {
         return m -> {
-            boolean tells = m.from() == follower
+            boolean diverging = m.from() == follower
                     && m.body() instanceof FetchReply reply
                     && reply.partitions().get(0).diverging().isPresent();
-            held[0] |= tells;
-            return tells ? Fate.hold(350) : Fate.PASS;
+            held[0] |= diverging;
+            return diverging ? Fate.hold(350) : Fate.PASS;
         };
     }
 
-    /** Loses the fetch answers that would tell a follower a high watermark from some offset on. */
+    /** Drops the fetch responses to a follower whose high watermark is at or above an offset. */
     private static Rule hidesHighWatermark(int follower, long from) {
         return m -> m.from() == follower
                         && m.body() instanceof FetchReply reply

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The schedules that exposed historical bugs expose them here, and nothing where the bug is not. */
+/** Each known schedule exposes its historical bug when the defect is enabled, and no anomaly otherwise. */
 class KnownScheduleTest {
     private static World play(KnownSchedule schedule, Behaviour behaviour) {
         World world = new World(
@@ -34,7 +34,7 @@ class KnownScheduleTest {
 
     @ParameterizedTest
     @EnumSource
-    void theProtocolBeforeSurvives(KnownSchedule schedule) {
+    void thePreviousProtocolSurvives(KnownSchedule schedule) {
         assertEquals(
                 Optional.empty(),
                 play(schedule, new Behaviour(ProtocolEra.KIP_320, Set.of()))
@@ -71,7 +71,7 @@ class KnownScheduleTest {
         assertEquals(Optional.of(kind), anomaly.map(Anomaly::kind), anomaly.toString());
     }
 
-    @ParameterizedTest(name = "in era {0}, {1} shows what the era got wrong")
+    @ParameterizedTest(name = "in era {0}, {1} exposes the flaw of the era")
     @CsvSource({"HIGH_WATERMARK, S1, lost-write", "KIP_101, S2, lost-write", "KIP_279, S3, inconsistent-offsets"})
     void anEarlierProtocolFails(ProtocolEra era, KnownSchedule schedule, String kind) {
         assertEquals(

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Knows everything that was ever committed in one partition, and compares the replicas with it after every step. A record
- * is committed once a leader has raised its high watermark over it; from then on it stays, with its value, at its offset.
+ * Records everything that was ever committed in one partition, and compares the replicas with it after every step. A
+ * record is committed once a leader's high watermark has passed it. From then on it must keep its value and offset.
  */
 final class Oracle {
     private record Checked(SimLog log, int truncations, long upTo) {}
@@ -21,7 +21,7 @@ final class Oracle {
     private final List<Integer> committed = new ArrayList<>();
     private final Map<Integer, Checked> checked = new HashMap<>();
     private final Map<Integer, Long> highest = new HashMap<>();
-    private final Map<Integer, Integer> highestInLife = new HashMap<>();
+    private final Map<Integer, Integer> incarnationOfHighest = new HashMap<>();
     private final Map<Integer, Long> acknowledged = new TreeMap<>();
     private Optional<Anomaly> anomaly = Optional.empty();
     private long listedEnd;
@@ -49,7 +49,7 @@ final class Oracle {
         }
     }
 
-    /** After a step. */
+    /** Checks the invariants after a step. */
     void check() {
         for (SimBroker broker : world.brokers()) {
             broker.partition().ifPresent(partition -> checkReplica(broker, partition));
@@ -60,7 +60,7 @@ final class Oracle {
     private void checkReplica(SimBroker broker, Partition partition) {
         SimLog log = broker.log();
         long highWatermark = Math.min(partition.highWatermark(), log.endOffset());
-        if (partition.leads() && partition.state().leaderEpoch() == world.leaderEpoch()) {
+        if (partition.isLeader() && partition.state().leaderEpoch() == world.leaderEpoch()) {
             if (!holdsCommitted(broker)) {
                 found(
                         "lost-write",
@@ -70,7 +70,7 @@ final class Oracle {
             while (committed.size() < highWatermark) {
                 committed.add(log.value(committed.size()));
             }
-        } else if (partition.leads()) {
+        } else if (partition.isLeader()) {
             while (committed.size() < highWatermark) {
                 committed.add(log.value(committed.size()));
             }
@@ -81,8 +81,9 @@ final class Oracle {
                     broker + " shows below its high watermark " + highWatermark + ": "
                             + difference(log, highWatermark));
         }
-        boolean sameLife = Integer.valueOf(broker.life()).equals(highestInLife.put(broker.id(), broker.life()));
-        long before = sameLife ? highest.getOrDefault(broker.id(), 0L) : 0;
+        boolean sameIncarnation = Integer.valueOf(broker.incarnation())
+                .equals(incarnationOfHighest.put(broker.id(), broker.incarnation()));
+        long before = sameIncarnation ? highest.getOrDefault(broker.id(), 0L) : 0;
         if (partition.highWatermark() < before) {
             found("high-watermark-regression", broker + " went from " + before + " to " + partition.highWatermark());
         }
@@ -98,7 +99,7 @@ final class Oracle {
 
     private void checkFetchers(SimBroker broker, Partition partition) {
         int fetchers = broker.node().replicas().fetchersOf(partition.id());
-        int expected = partition.follows().isPresent() ? 1 : 0;
+        int expected = partition.followedLeaderId().isPresent() ? 1 : 0;
         if (fetchers != expected) {
             found("fetcher-state", broker + " has " + fetchers + " fetchers instead of " + expected);
         }
@@ -115,11 +116,11 @@ final class Oracle {
             }
             boolean entered = !lastIsr.contains(member);
             boolean usable =
-                    world.image().broker(member).filter(BrokerState::usable).isPresent();
+                    world.image().broker(member).filter(BrokerState::isActive).isPresent();
             if (entered && !usable) {
                 found(
                         "unavailable",
-                        broker + " entered the ISR although it is fenced or on its way out: "
+                        broker + " joined the ISR although it is fenced or shutting down: "
                                 + "acknowledgements wait for it");
             }
         }
@@ -130,7 +131,7 @@ final class Oracle {
         return matching(broker) >= committed.size();
     }
 
-    /** How many records of the log agree with what was committed. */
+    /** Returns the number of records in the log that match the committed records. */
     private long matching(SimBroker broker) {
         SimLog log = broker.log();
         Checked before = checked.get(broker.id());
@@ -158,12 +159,12 @@ final class Oracle {
         return "nothing";
     }
 
-    /** A write with acks=all was acknowledged. */
+    /** Records the acknowledgement of an acks=all write. */
     void acknowledged(int value, long offset) {
         acknowledged.put(value, offset);
     }
 
-    /** A consumer read a value. */
+    /** Checks a value that a consumer read. */
     void read(SimBroker from, long offset, int value) {
         if (offset >= committed.size()) {
             found(
@@ -178,15 +179,15 @@ final class Oracle {
         }
     }
 
-    /** A client was told where the partition ends. */
+    /** Checks an end offset that was returned to a client. */
     void listed(SimBroker from, long end) {
         if (end < listedEnd) {
-            found("end-offset-regression", from + " says the end is " + end + ", it was " + listedEnd + " before");
+            found("end-offset-regression", from + " reports end offset " + end + ", it was " + listedEnd + " before");
         }
         listedEnd = Math.max(listedEnd, end);
     }
 
-    /** At the end, after healing: whatever was acknowledged is committed where it was said to be. */
+    /** Checks, after healing, that every acknowledged value is committed at its acknowledged offset. */
     void finish() {
         acknowledged.forEach((value, offset) -> {
             boolean there = offset < committed.size()
@@ -197,12 +198,12 @@ final class Oracle {
         });
     }
 
-    /** At the end, after healing: all replicas are in the ISR, and a write with acks=all goes through again. */
+    /** Checks, after healing, that all replicas are in the ISR and an acks=all write succeeds. */
     void finished(boolean works) {
         if (!works) {
             found(
                     "unavailable",
-                    "some seconds after healing the ISR is not whole, or a write is not acknowledged: "
+                    "several seconds after healing, the ISR is incomplete or a write is not acknowledged: "
                             + world.state().orElseThrow());
         }
     }

@@ -7,18 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Runs a schedule in a fresh world, heals, and looks whether the cluster works again. */
+/** Runs a schedule in a new world, heals all faults, and checks that the cluster recovers. */
 final class Run {
     private static final int BROKERS = 3;
     private static final int ACTIONS = 220;
 
     /**
-     * What came of a schedule.
+     * The result of a schedule.
      *
-     * @param anomaly the first broken promise, if any
-     * @param steps how many events were run, each followed by all checks
-     * @param committed records committed
-     * @param acknowledged records acknowledged with acks=all
+     * @param acknowledged the number of records acknowledged with acks=all
      */
     record Result(Optional<Anomaly> anomaly, long steps, int committed, int acknowledged) {}
 
@@ -81,7 +78,7 @@ final class Run {
             case LIST -> world.list();
             case FLUSH -> broker.disk().flush();
             case ELECT -> world.elect(step.node());
-            case KILL, LOSE_POWER, WIPE, STOP, START -> life(step, broker);
+            case KILL, LOSE_POWER, WIPE, STOP, START -> applyLifecycleStep(step, broker);
             case CUT, LOSE_REQUESTS, LOSE_ANSWERS, HOLD_ANSWERS -> link(step);
             case LOSE_METADATA ->
                 rule(step, m -> m.from() == step.node() && m.kind() == Kind.METADATA ? Fate.LOSE : Fate.PASS);
@@ -98,7 +95,7 @@ final class Run {
         }
     }
 
-    private void life(Step step, SimBroker broker) {
+    private void applyLifecycleStep(Step step, SimBroker broker) {
         switch (step.verb()) {
             case START -> broker.start();
             case STOP -> {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Makes a failing schedule short: leaves out ever smaller pieces as long as the rest still fails. */
+/** Minimizes a failing schedule by removing ever smaller chunks while the rest still fails. */
 final class Shrinker {
     private Shrinker() {}
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.helpers.NOPLogger;
 
-/** A broker of the simulation: a disk that stays, and a node that comes and goes. */
+/** A simulated broker: a persistent disk, and a node that can be stopped and restarted. */
 final class SimBroker {
     private static final long TICK_MS = 20;
 
@@ -37,8 +37,8 @@ final class SimBroker {
         return id;
     }
 
-    int life() {
-        return world.network().life(id);
+    int incarnation() {
+        return world.network().incarnation(id);
     }
 
     boolean up() {
@@ -61,7 +61,7 @@ final class SimBroker {
         return disk;
     }
 
-    /** Whether it lost records and the controller can't know yet. */
+    /** Returns whether the broker lost records and the controller has not yet learned of it. */
     boolean tainted() {
         return tainted;
     }
@@ -74,9 +74,9 @@ final class SimBroker {
         if (up()) {
             return;
         }
-        world.network().newLife(id);
+        world.network().newIncarnation(id);
         Registration registration =
-                new Registration(id, id + "/" + life(), disk.takeCleanEpoch(), "rack-" + id, List.of());
+                new Registration(id, id + "/" + incarnation(), disk.takeCleanEpoch(), "rack-" + id, List.of());
         Links links = new Links();
         node = Optional.of(new BrokerNode(
                 registration,
@@ -88,43 +88,43 @@ final class SimBroker {
                 links,
                 links,
                 NOPLogger.NOP_LOGGER));
-        tick(life());
+        tick(incarnation());
     }
 
-    private void tick(int ofLife) {
-        if (node.isPresent() && life() == ofLife) {
+    private void tick(int expectedIncarnation) {
+        if (node.isPresent() && incarnation() == expectedIncarnation) {
             node.get().tick();
-            world.network().after(TICK_MS, () -> tick(ofLife));
+            world.network().after(TICK_MS, () -> tick(expectedIncarnation));
         }
     }
 
-    /** Lets the node do at once what is due. */
+    /** Runs the node's due work immediately. */
     void tickNow() {
         node.ifPresent(BrokerNode::tick);
     }
 
-    /** The process is gone; the disk keeps what the operating system had. */
+    /** Kills the process. Unflushed data survives in the page cache. */
     void kill() {
         partition().ifPresent(p -> disk.checkpoint(p.id(), p.highWatermark()));
         node = Optional.empty();
-        world.network().newLife(id);
+        world.network().newIncarnation(id);
     }
 
-    /** The machine is gone, and with it what was not flushed. */
+    /** Kills the machine. Unflushed data is lost. */
     void losePower() {
         kill();
         disk.loseUnflushed();
         tainted = true;
     }
 
-    /** The disk is gone. */
+    /** Kills the broker and erases its disk. */
     void wipe() {
         kill();
         disk.wipe();
         tainted = true;
     }
 
-    /** A clean shutdown. */
+    /** Shuts down cleanly. */
     void stop() {
         node.ifPresent(n -> {
             disk.flush();
@@ -138,7 +138,7 @@ final class SimBroker {
         return "broker " + id;
     }
 
-    /** The way from this life of the broker to other nodes. */
+    /** The connections from this broker incarnation to other nodes. */
     private final class Links implements Peers, ControllerLink {
         @Override
         public void fetch(int leader, FetchCall call, Outcome<FetchReply> outcome) {
@@ -155,7 +155,7 @@ final class SimBroker {
         }
 
         @Override
-        public void epochEnds(int leader, EpochCall call, Outcome<EpochReply> outcome) {
+        public void fetchEpochEndOffsets(int leader, EpochCall call, Outcome<EpochReply> outcome) {
             world.network()
                     .<EpochReply>call(
                             id,
@@ -164,7 +164,7 @@ final class SimBroker {
                             call,
                             answer -> world.broker(leader)
                                     .node
-                                    .ifPresent(n -> answer.accept(n.replicas().epochEnds(call))),
+                                    .ifPresent(n -> answer.accept(n.replicas().lastOffsetForLeaderEpoch(call))),
                             outcome);
         }
 

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** The controller of the simulation: a durable log, and a state machine that is built from it at each start. */
+/** The simulated controller: a durable log, and a state machine that is rebuilt from it at each start. */
 final class SimController {
     private final ControllerSettings settings;
     private final Behaviour behaviour;
@@ -42,7 +42,7 @@ final class SimController {
         up = false;
     }
 
-    /** Starts anew from the log. */
+    /** Starts the controller from its log. */
     void start() {
         if (!up) {
             machine = new Controller(settings, behaviour, log, clock.getAsLong());
@@ -52,18 +52,18 @@ final class SimController {
 
     <T> T keep(Decision<T> decision) {
         log.addAll(decision.records());
-        return decision.answer();
+        return decision.response();
     }
 
     Controller machine() {
         return machine;
     }
 
-    /** A record by an operator's hand. */
+    /** Writes a record directly, as an operator would. */
     void write(MetadataRecord record) {
         log.add(record);
         machine.image().apply(record);
-        machine.image().takeChanged();
+        machine.image().drainChanged();
     }
 
     void tick() {

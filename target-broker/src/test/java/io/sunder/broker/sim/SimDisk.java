@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
-/** What of a broker outlives it: logs and checkpointed high watermarks. */
+/** The state of a broker that survives a restart: logs and checkpointed high watermarks. */
 final class SimDisk implements ReplicaLogs {
     private final Map<TopicPartition, SimLog> logs = new HashMap<>();
     private final Map<TopicPartition, Long> highWatermarks = new HashMap<>();
@@ -49,7 +49,7 @@ final class SimDisk implements ReplicaLogs {
         highWatermarks.clear();
     }
 
-    /** The broker epoch noted at a clean shutdown, once; -1 after anything else. */
+    /** Returns and clears the broker epoch saved by a clean shutdown; -1 after any other stop. */
     long takeCleanEpoch() {
         long epoch = cleanEpoch;
         cleanEpoch = -1;

@@ -8,9 +8,9 @@ import io.sunder.broker.replica.ReplicaLog.LogSlice.Span;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A log of numbers in memory that outlives its broker, whole or up to what was flushed. */
+/** An in-memory log of integers that survives a restart, either completely or up to the last flush. */
 final class SimLog implements ReplicaLog {
-    /** Batches as they travel and lie in logs; a producer's batch has no offset and no epoch yet. */
+    /** A batch on the network or in a log. A producer's batch has no offset or epoch yet. */
     record Batch(long baseOffset, int epoch, List<Integer> values) {
         long nextOffset() {
             return baseOffset + values.size();
@@ -65,7 +65,7 @@ final class SimLog implements ReplicaLog {
         return Math.max(start, endOffset() - endOffset() % SEGMENT_RECORDS);
     }
 
-    /** The record at an offset, which must be there. */
+    /** Returns the record at an offset, which must exist. */
     int value(long offset) {
         return values.get((int) (offset - start));
     }
@@ -74,7 +74,7 @@ final class SimLog implements ReplicaLog {
         return recordEpochs.get((int) (offset - start));
     }
 
-    /** Grows whenever something was removed. */
+    /** Returns a counter that increases whenever records are removed. */
     int truncations() {
         return truncations;
     }
@@ -83,7 +83,7 @@ final class SimLog implements ReplicaLog {
         flushed = endOffset();
     }
 
-    /** The machine lost its power: what was not flushed is gone. */
+    /** Discards unflushed records, as a power loss does. */
     void loseUnflushed() {
         truncateTo(flushed);
     }

@@ -10,11 +10,11 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Virtual time and links with delay. A call is a request and an answer on one connection: what travels one way on a link
- * stays in order; links do not wait for one another. A call without an answer in time is lost for its caller.
+ * A network with virtual time and link delays. A call is a request and a response on one connection. Each direction of
+ * a link preserves order, and links are independent. A call fails if its response does not arrive in time.
  */
 final class SimNetwork {
-    /** What travels. */
+    /** The message type. */
     enum Kind {
         FETCH,
         EPOCHS,
@@ -25,16 +25,13 @@ final class SimNetwork {
     }
 
     /**
-     * One message, for rules to judge.
+     * A message, as seen by the rules.
      *
-     * @param from the node that opened the connection
-     * @param to the node at its other end
-     * @param answer false for requests, true for answers
-     * @param body the request or the answer
+     * @param body the request or the response
      */
     record Message(int from, int to, Kind kind, boolean answer, Object body) {}
 
-    /** What a rule does to a message: nothing, lose it, or hold it for some milliseconds. */
+    /** The effect of a rule on a message: pass, drop, or delay by some milliseconds. */
     record Fate(boolean lost, long extraMs) {
         static final Fate PASS = new Fate(false, 0);
         static final Fate LOSE = new Fate(true, 0);
@@ -44,7 +41,7 @@ final class SimNetwork {
         }
     }
 
-    /** Decides over messages; the first rule that does not let one pass is obeyed. */
+    /** Decides the fate of messages. The first rule that does not pass a message applies. */
     interface Rule {
         Fate judge(Message message);
     }
@@ -57,7 +54,7 @@ final class SimNetwork {
             (a, b) -> a.atMs != b.atMs ? Long.compare(a.atMs, b.atMs) : Long.compare(a.order, b.order));
     private final List<Rule> rules = new ArrayList<>();
     private final Map<String, Long> lastArrival = new HashMap<>();
-    private final Map<Integer, Integer> lives = new HashMap<>();
+    private final Map<Integer, Integer> incarnations = new HashMap<>();
     private final Random random;
     private final int maxDelayMs;
     private long nowMs;
@@ -88,7 +85,7 @@ final class SimNetwork {
         events.add(new Event(nowMs + ms, order++, action));
     }
 
-    /** Runs the next event, unless it lies behind a time. */
+    /** Runs the next event, unless it is scheduled after the given time. */
     boolean step(long untilMs) {
         if (events.isEmpty() || events.peek().atMs > untilMs) {
             nowMs = Math.max(nowMs, untilMs);
@@ -100,37 +97,37 @@ final class SimNetwork {
         return true;
     }
 
-    /** A node started anew or stopped: what was on its way to or from its old life is lost. */
-    void newLife(int node) {
-        lives.merge(node, 1, Integer::sum);
+    /** Starts a new incarnation of a node. Messages in flight to or from the previous one are lost. */
+    void newIncarnation(int node) {
+        incarnations.merge(node, 1, Integer::sum);
     }
 
-    int life(int node) {
-        return lives.getOrDefault(node, 0);
+    int incarnation(int node) {
+        return incarnations.getOrDefault(node, 0);
     }
 
     /**
      * Calls another node.
      *
-     * @param serve runs at the other node, and hands over its answer then or later
+     * @param serve runs at the other node and supplies the response, immediately or later
      */
     <T> void call(int from, int to, Kind kind, Object request, Consumer<Consumer<T>> serve, Outcome<T> outcome) {
-        int callersLife = life(from);
+        int callerIncarnation = incarnation(from);
         boolean[] over = {false};
         after(CALL_TIMEOUT_MS, () -> {
-            if (!over[0] && life(from) == callersLife) {
+            if (!over[0] && incarnation(from) == callerIncarnation) {
                 over[0] = true;
-                outcome.lost();
+                outcome.onFailure();
             }
         });
         travel(new Message(from, to, kind, false, request), () -> {
-            int serversLife = life(to);
+            int serverIncarnation = incarnation(to);
             serve.accept(answer -> {
-                if (life(to) != serversLife) {
+                if (incarnation(to) != serverIncarnation) {
                     return;
                 }
                 travel(new Message(from, to, kind, true, answer == null ? "" : answer), () -> {
-                    if (!over[0] && life(from) == callersLife) {
+                    if (!over[0] && incarnation(from) == callerIncarnation) {
                         over[0] = true;
                         outcome.reply(answer);
                     }

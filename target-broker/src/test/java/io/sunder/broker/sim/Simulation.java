@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Runs many schedules: {@code Simulation --seeds 1..2000 [--era KIP_320] [--defect KIP-101]...}. Exit code 0: no promise was
- * broken; 1: one was, and its shortest schedule is printed; 254: bad arguments.
+ * Runs many schedules: {@code Simulation --seeds 1..2000 [--era KIP_320] [--defect KIP-101]...}. Exit code 0 means no
+ * anomaly; 1 means an anomaly, whose minimized schedule is printed; 254 means invalid arguments.
  */
 public final class Simulation {
     private final PrintStream out;
@@ -23,12 +23,12 @@ public final class Simulation {
         this.behaviour = behaviour;
     }
 
-    /** See the class. */
+    /** Runs the simulation and exits with its exit code. */
     public static void main(String[] arguments) {
         System.exit(run(arguments, System.out));
     }
 
-    /** Runs with arguments, prints to {@code out}, returns the exit code. */
+    /** Runs the simulation, prints to {@code out} and returns the exit code. */
     public static int run(String[] arguments, PrintStream out) {
         Optional<ProtocolEra> era = Optional.empty();
         Set<Defect> defects = EnumSet.noneOf(Defect.class);

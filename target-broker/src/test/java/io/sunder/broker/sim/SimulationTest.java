@@ -29,13 +29,13 @@ class SimulationTest {
     }
 
     @Test
-    void aSeedAlwaysGivesTheSame() {
+    void aSeedAlwaysGivesTheSameResult() {
         assertEquals(run("--seeds 7..7"), run("--seeds 7..7"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"KIP-101", "RP-3003", "KAFKA-13091", "KAFKA-9835", "KAFKA-14704"})
-    void randomFaultsFindADefectAndTellItShortly(String defect) {
+    void randomFaultsFindADefectAndMinimizeTheSchedule(String defect) {
         Outcome outcome = run("--seeds 1..150 --defect " + defect);
         assertEquals(1, outcome.code(), outcome.text());
         long lines = outcome.text().lines().count();
@@ -43,14 +43,14 @@ class SimulationTest {
     }
 
     @Test
-    void wrongArgumentsAreToldApart() {
+    void invalidArgumentsHaveTheirOwnExitCode() {
         assertEquals(254, run("--defect KIP-1").code());
         assertTrue(run("--defect KIP-1").text().contains("KIP-101"));
         assertEquals(254, run("--era NEXT").code());
     }
 
     @Test
-    void shrinkingLeavesWhatIsNeeded() {
+    void shrinkingKeepsOnlyTheNecessarySteps() {
         List<Integer> all = List.of(1, 2, 3, 4, 5, 6, 7, 8, 9);
         assertEquals(List.of(3, 7), Shrinker.shrink(all, part -> part.containsAll(List.of(3, 7))));
     }

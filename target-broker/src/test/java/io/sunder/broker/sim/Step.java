@@ -6,16 +6,12 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * One step of a schedule: something is done to the cluster.
+ * One step of a schedule: an action on the cluster.
  *
- * @param atMs when, in virtual time
- * @param verb what
- * @param node to which broker
- * @param other the broker at the other end of a link, or how many records
- * @param forMs for how long, where that makes sense
+ * @param forMs the duration, for actions that have one
  */
 record Step(long atMs, Verb verb, int node, int other, int forMs) {
-    /** What can be done. */
+    /** The action of a step. */
     enum Verb {
         PRODUCE,
         PRODUCE_ACKS_1,
@@ -42,7 +38,7 @@ record Step(long atMs, Verb verb, int node, int other, int forMs) {
 
     private static final List<Verb> FAULTS = List.copyOf(EnumSet.range(Verb.ELECT, Verb.CONTROLLER_START));
 
-    /** Draws a schedule. */
+    /** Generates a random schedule. */
     static List<Step> draw(Random random, int count, int brokers) {
         List<Step> steps = new ArrayList<>();
         long at = 0;
@@ -73,7 +69,7 @@ record Step(long atMs, Verb verb, int node, int other, int forMs) {
             case PRODUCE_ACKS_1 -> "write " + (1 + other) + " records, acks=1, to the leader";
             case PRODUCE_TO -> "write " + (1 + other) + " records, acks=all, to broker " + node;
             case READ -> "read all from broker " + node;
-            case LIST -> "ask the leader for the end offset";
+            case LIST -> "request the end offset from the leader";
             case FLUSH -> "broker " + node + " flushes";
             case ELECT -> "elect broker " + node + ", if it is in the ISR";
             case KILL -> "kill broker " + node;
@@ -83,8 +79,8 @@ record Step(long atMs, Verb verb, int node, int other, int forMs) {
             case START -> "start broker " + node;
             case CUT -> "cut " + node + ">" + other + " for " + forMs + " ms";
             case LOSE_REQUESTS -> "lose requests on " + node + ">" + other + " for " + forMs + " ms";
-            case LOSE_ANSWERS -> "lose answers on " + node + ">" + other + " for " + forMs + " ms";
-            case HOLD_ANSWERS -> "hold answers on " + node + ">" + other + " for " + forMs + " ms";
+            case LOSE_ANSWERS -> "lose responses on " + node + ">" + other + " for " + forMs + " ms";
+            case HOLD_ANSWERS -> "hold responses on " + node + ">" + other + " for " + forMs + " ms";
             case LOSE_METADATA -> "broker " + node + " gets no metadata for " + forMs + " ms";
             case CUT_CONTROLLER -> "cut broker " + node + " from the controller for " + forMs + " ms";
             case HOLD_ALTER_ISR -> "hold ISR changes of broker " + node + " for " + forMs + " ms";

@@ -39,14 +39,9 @@ final class World {
     private long steps;
 
     /**
-     * How a world is.
+     * The parameters of a world.
      *
-     * @param brokers how many
-     * @param minInsync the topic's minimum ISR
-     * @param lagTimeMs {@code replica.lag.time.max.ms}
-     * @param sessionMs {@code broker.session.timeout.ms}
-     * @param maxDelayMs the largest delay of a message
-     * @param fetchBytes a partition's share of a fetch: small ones make catching up take several fetches
+     * @param fetchBytes the fetch limit per partition; small values make catching up take several fetches
      */
     record Options(int brokers, int minInsync, long lagTimeMs, long sessionMs, int maxDelayMs, int fetchBytes) {}
 
@@ -123,7 +118,7 @@ final class World {
         return controller.image();
     }
 
-    /** The partition as the controller sees it. */
+    /** Returns the controller's view of the partition. */
     Optional<PartitionRegistration> state() {
         return controller.image().partition(PARTITION);
     }
@@ -132,7 +127,7 @@ final class World {
         return state().orElseThrow().leaderEpoch();
     }
 
-    /** Runs for some virtual time, or until the oracle finds something. */
+    /** Runs for the given virtual time, or until the oracle finds an anomaly. */
     void run(long ms) {
         long until = nowMs() + ms;
         while (oracle.anomaly().isEmpty() && network.step(until)) {
@@ -141,20 +136,20 @@ final class World {
         }
     }
 
-    /** The replica that leads in the newest epoch among those that are up, as it believes itself. */
+    /** Returns the live replica that considers itself the leader in the newest epoch. */
     Optional<SimBroker> leader() {
         return brokers.values().stream()
-                .filter(b -> b.partition().filter(Partition::leads).isPresent())
+                .filter(b -> b.partition().filter(Partition::isLeader).isPresent())
                 .max(Comparator.comparingInt(
                         b -> b.partition().orElseThrow().state().leaderEpoch()));
     }
 
-    /** A client writes to the leader. */
+    /** Writes to the leader. */
     void produce(int count, boolean acksAll) {
         leader().ifPresent(to -> produceTo(to, count, acksAll));
     }
 
-    /** A client writes one batch to a broker that it takes for the leader. */
+    /** Writes one batch to a broker that the client assumes to be the leader. */
     void produceTo(SimBroker to, int count, boolean acksAll) {
         List<Integer> values = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -188,7 +183,7 @@ final class World {
         }
     }
 
-    /** A consumer reads everything that a broker gives out. */
+    /** Reads all records that a broker serves to consumers. */
     void read(SimBroker from) {
         if (!from.up() || from.partition().isEmpty()) {
             return;
@@ -206,45 +201,45 @@ final class World {
         });
     }
 
-    /** A client asks the newest leader where the partition ends. */
+    /** Requests the end offset from the newest leader. */
     void list() {
         leader().filter(b -> b.partition().orElseThrow().state().leaderEpoch() == leaderEpoch())
                 .ifPresent(b -> {
-                    Partition.ListedOffset end = b.partition().orElseThrow().latestVisible(-1);
+                    Partition.ListedOffset end = b.partition().orElseThrow().latestOffset(-1);
                     if (end.error() == Errors.NONE) {
                         oracle.listed(b, end.offset());
                     }
                 });
     }
 
-    /** A clean election of a chosen member of the ISR, in any case with a new leader epoch. */
+    /** Cleanly elects the given ISR member, always with a new leader epoch. */
     boolean elect(int broker) {
         PartitionRegistration state = state().orElseThrow();
         boolean may = state.isr().contains(broker)
-                && image().broker(broker).filter(b -> b.usable()).isPresent();
+                && image().broker(broker).filter(b -> b.isActive()).isPresent();
         if (may && controller.up()) {
             controller.write(new MetadataRecord.Partition(state.withLeader(broker, state.isr(), state.eligible())));
         }
         return may;
     }
 
-    /** Another leader and another ISR, in the next leader epoch: what an outage elsewhere would have brought about. */
+    /** Forces a leader and an ISR in the next leader epoch, as an outage elsewhere could. */
     void force(int leader, List<Integer> isr) {
         controller.write(new MetadataRecord.Partition(state().orElseThrow().withLeader(leader, isr, List.of())));
     }
 
-    /** The leader's wish to have this ISR is granted. */
+    /** Commits an ISR change as if the leader had requested it. */
     void shrink(List<Integer> isr) {
         PartitionRegistration state = state().orElseThrow();
         controller.write(new MetadataRecord.Partition(state.withIsr(isr, List.of())));
     }
 
-    /** The controller takes a broker for gone. */
+    /** Fences a broker at the controller. */
     void controllerFences(int broker) {
         controller.keep(controller.machine().fence(broker));
     }
 
-    /** Whether a broker may lose data without that being more than the protocol promises to survive. */
+    /** Returns whether a broker can lose data without exceeding the failures that the protocol tolerates. */
     boolean mayLoseData(int broker) {
         PartitionRegistration state = state().orElseThrow();
         return controller.up()
@@ -255,16 +250,18 @@ final class World {
                                         || state.eligible().contains(b.id())));
     }
 
-    /** Whether the controller knows this very life: an unclean start that it has not heard of will cost an ISR. */
+    /**
+     * Returns whether the controller has registered this incarnation. A pending unclean restart will shrink the ISR.
+     */
     private boolean known(SimBroker broker) {
         return broker.up()
                 && !broker.tainted()
                 && image().broker(broker.id())
-                        .filter(b -> b.usable() && b.epoch() == broker.node().brokerEpoch())
+                        .filter(b -> b.isActive() && b.epoch() == broker.node().brokerEpoch())
                         .isPresent();
     }
 
-    /** Whether a broker lost data and is not in the ISR again: until then no other one may go. */
+    /** Returns whether a broker lost data and has not rejoined the ISR. No other broker may fail until it has. */
     boolean recovering() {
         return brokers.values().stream().anyMatch(b -> b.tainted());
     }

@@ -66,7 +66,7 @@ class TransactionCoordinatorTest implements TransactionPeers {
     }
 
     private static <T> T now(CompletionStage<T> answer) {
-        assertTrue(answer.toCompletableFuture().isDone(), "no answer yet");
+        assertTrue(answer.toCompletableFuture().isDone(), "no response yet");
         return answer.toCompletableFuture().join();
     }
 
@@ -83,7 +83,7 @@ class TransactionCoordinatorTest implements TransactionPeers {
     }
 
     @Test
-    void noMarkerLeavesBeforeTheDecisionIsCommitted() {
+    void noMarkerIsSentBeforeTheDecisionIsCommitted() {
         ProducerIdAndEpoch producer = begun();
         log.hold();
         var ended = coordinator.end(ID, producer, true, true);
@@ -95,7 +95,7 @@ class TransactionCoordinatorTest implements TransactionPeers {
     }
 
     @Test
-    void theNextCoordinatorFinishesWhatWasDecidedAndKnowsTheRetry() {
+    void theNextCoordinatorCompletesADecidedTransactionAndAcceptsTheRetry() {
         ProducerIdAndEpoch producer = begun();
         leaderless.add(BOTH.get(1));
         ProducerIdAndEpoch next = now(coordinator.end(ID, producer, true, true));
@@ -110,7 +110,7 @@ class TransactionCoordinatorTest implements TransactionPeers {
     }
 
     @Test
-    void aLateEndLeavesTheNextTransactionAlone() {
+    void aDelayedEndTxnDoesNotAffectTheNextTransaction() {
         ProducerIdAndEpoch producer = begun();
         now(coordinator.add(ID, now(coordinator.end(ID, producer, true, true)), BOTH, false));
         refused(Errors.PRODUCER_FENCED, coordinator.end(ID, producer, true, true));
@@ -118,7 +118,7 @@ class TransactionCoordinatorTest implements TransactionPeers {
     }
 
     @Test
-    void aNewProducerAbortsWhatTheOldOneLeftAndFencesIt() {
+    void aNewProducerAbortsTheOpenTransactionAndFencesTheOldProducer() {
         ProducerIdAndEpoch old = begun();
         refused(Errors.CONCURRENT_TRANSACTIONS, init());
         refused(Errors.PRODUCER_FENCED, coordinator.end(ID, old, false, true));
@@ -129,7 +129,7 @@ class TransactionCoordinatorTest implements TransactionPeers {
     }
 
     @Test
-    void aTransactionIsAbortedAfterItsTimeAndItsIdForgottenLater() {
+    void aTransactionIsAbortedOnTimeoutAndItsIdExpiresLater() {
         ProducerIdAndEpoch producer = begun();
         pass(1000);
         assertEquals(List.of(), markers);
@@ -152,7 +152,7 @@ class TransactionCoordinatorTest implements TransactionPeers {
 
     @Test
     void aProducerWhoseEpochsAreUsedUpGetsAnotherId() {
-        ProducerIdAndEpoch last = new ProducerIdAndEpoch(3, TransactionMetadata.LAST_EPOCH);
+        ProducerIdAndEpoch last = new ProducerIdAndEpoch(3, TransactionMetadata.MAX_PRODUCER_EPOCH);
         log.append(List.of(new SimpleRecord(
                 nowMs,
                 TransactionMetadata.key(ID),

@@ -11,20 +11,20 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells in the server's log what the controller has made durable: who was fenced or elected, and how an ISR changed. In Kafka's words. */
-final class ChangeNarrator {
-    private static final Logger LOG = LoggerFactory.getLogger(ChangeNarrator.class);
+/** Logs durable metadata changes (fencing, elections, ISR changes) in Kafka's wording. */
+final class MetadataChangeLogger {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataChangeLogger.class);
 
     private final Map<TopicPartition, PartitionRegistration> partitions = new HashMap<>();
 
-    ChangeNarrator(MetadataImage atStart) {
-        atStart.partitions().forEach(state -> partitions.put(state.id(), state));
+    MetadataChangeLogger(MetadataImage initial) {
+        initial.partitions().forEach(state -> partitions.put(state.id(), state));
     }
 
-    void tell(MetadataRecord record) {
+    void log(MetadataRecord record) {
         if (record instanceof MetadataRecord.Partition changed) {
             Optional.ofNullable(partitions.put(changed.state().id(), changed.state()))
-                    .ifPresent(before -> tell(before, changed.state()));
+                    .ifPresent(before -> log(before, changed.state()));
         } else if (record instanceof MetadataRecord.Broker changed) {
             BrokerState broker = changed.state();
             LOG.info(
@@ -41,27 +41,27 @@ final class ChangeNarrator {
         }
     }
 
-    private static void tell(PartitionRegistration before, PartitionRegistration now) {
-        // The last replica of a reassignment may enter the ISR and be elected in one change.
-        boolean unclean = now.leader() != PartitionRegistration.NO_LEADER
-                && !before.isr().contains(now.leader())
-                && !before.eligible().contains(now.leader())
+    private static void log(PartitionRegistration before, PartitionRegistration after) {
+        // The last replica of a reassignment can join the ISR and be elected in a single change.
+        boolean unclean = after.leader() != PartitionRegistration.NO_LEADER
+                && !before.isr().contains(after.leader())
+                && !before.eligible().contains(after.leader())
                 && !(before.leader() != PartitionRegistration.NO_LEADER
-                        && before.target().contains(now.leader()));
+                        && before.target().contains(after.leader()));
         if (unclean) {
-            LOG.warn("Setting new leader for partition {} to {} using an unclean election", now.id(), now.leader());
+            LOG.warn("Setting new leader for partition {} to {} using an unclean election", after.id(), after.leader());
         }
         LOG.info(
                 "{}partition change for {}: isr: {} -> {}, elr: {} -> {}, leader: {} -> {}, leaderEpoch: {} -> {}",
                 unclean ? "UNCLEAN " : "",
-                now.id(),
+                after.id(),
                 before.isr(),
-                now.isr(),
+                after.isr(),
                 before.eligible(),
-                now.eligible(),
+                after.eligible(),
                 before.leader(),
-                now.leader(),
+                after.leader(),
                 before.leaderEpoch(),
-                now.leaderEpoch());
+                after.leaderEpoch());
     }
 }

@@ -48,17 +48,16 @@ import org.apache.kafka.common.requests.DescribeTopicPartitionsRequest;
 import org.apache.kafka.common.requests.DescribeTopicPartitionsResponse;
 
 /**
- * What administrators have a broker describe: the cluster, partitions, settings, and logs on disk. All of it is told from what
- * this broker knows.
+ * Handles DescribeCluster, DescribeTopicPartitions, DescribeConfigs and DescribeLogDirs from this broker's local state.
  *
  * @param file the broker's {@code server.properties}
- * @param defaults settings of logs whose topic has none
+ * @param defaults the default log settings
  */
-record Descriptions(
+record DescribeHandlers(
         BrokerCore core, LogDirectory directory, int brokerId, Map<String, String> file, LogConfig defaults) {
     private static final byte BROKERS = 1;
 
-    /** The handlers of the four APIs. */
+    /** Returns the handlers of the four APIs. */
     Map<ApiKeys, RequestHandler> handlers() {
         return Map.of(
                 ApiKeys.DESCRIBE_CLUSTER,
@@ -76,21 +75,24 @@ record Descriptions(
                         () -> new DescribeLogDirsResponse(logDirs(((DescribeLogDirsRequest) call.request()).data()))));
     }
 
-    /** Which brokers there are, and where; fenced ones only if asked for. This one stands in for the controller, which takes no clients. */
-    private DescribeClusterResponseData cluster(DescribeClusterRequestData asked, String listener) {
-        DescribeClusterResponseData told = new DescribeClusterResponseData()
+    /**
+     * Lists the brokers, including fenced ones on request. Reports this broker as the controller, which serves no
+     * clients.
+     */
+    private DescribeClusterResponseData cluster(DescribeClusterRequestData request, String listener) {
+        DescribeClusterResponseData response = new DescribeClusterResponseData()
                 .setClusterId(directory.meta().clusterId())
                 .setControllerId(brokerId)
-                .setEndpointType(asked.endpointType());
-        if (asked.endpointType() != BROKERS) {
-            return told.setErrorCode(Errors.MISMATCHED_ENDPOINT_TYPE.code())
-                    .setErrorMessage("this is an endpoint of a broker");
+                .setEndpointType(request.endpointType());
+        if (request.endpointType() != BROKERS) {
+            return response.setErrorCode(Errors.MISMATCHED_ENDPOINT_TYPE.code())
+                    .setErrorMessage("the request was sent to a broker endpoint");
         }
         MetadataView view = new MetadataView(core.image(), listener);
         for (BrokerState broker : core.image().brokers().values()) {
-            if (!broker.fenced() || asked.includeFencedBrokers()) {
+            if (!broker.fenced() || request.includeFencedBrokers()) {
                 view.endpoint(broker)
-                        .ifPresent(endpoint -> told.brokers()
+                        .ifPresent(endpoint -> response.brokers()
                                 .add(new DescribeClusterBroker()
                                         .setBrokerId(broker.id())
                                         .setHost(endpoint.host())
@@ -99,56 +101,56 @@ record Descriptions(
                                         .setIsFenced(broker.fenced())));
             }
         }
-        return told;
+        return response;
     }
 
-    /** The state of partitions page by page, topics in the order of their names, with the eligible leader replicas. */
-    private DescribeTopicPartitionsResponseData page(DescribeTopicPartitionsRequestData asked, String listener) {
+    /** Returns one page of partition states, including eligible leader replicas, ordered by topic name. */
+    private DescribeTopicPartitionsResponseData page(DescribeTopicPartitionsRequestData request, String listener) {
         TreeSet<String> names = new TreeSet<>();
-        asked.topics().stream().map(TopicRequest::name).forEach(names::add);
-        if (asked.topics().isEmpty()) {
+        request.topics().stream().map(TopicRequest::name).forEach(names::add);
+        if (request.topics().isEmpty()) {
             names.addAll(core.image().topics().keySet());
         }
-        String firstName = asked.cursor() == null ? "" : asked.cursor().topicName();
-        int firstPartition = asked.cursor() == null ? 0 : asked.cursor().partitionIndex();
-        DescribeTopicPartitionsResponseData told = new DescribeTopicPartitionsResponseData();
-        int left = Math.max(1, asked.responsePartitionLimit());
+        String firstName = request.cursor() == null ? "" : request.cursor().topicName();
+        int firstPartition = request.cursor() == null ? 0 : request.cursor().partitionIndex();
+        DescribeTopicPartitionsResponseData response = new DescribeTopicPartitionsResponseData();
+        int remaining = Math.max(1, request.responsePartitionLimit());
         for (String name : names.tailSet(firstName)) {
-            if (left == 0) {
-                return told.setNextCursor(new Cursor().setTopicName(name).setPartitionIndex(0));
+            if (remaining == 0) {
+                return response.setNextCursor(new Cursor().setTopicName(name).setPartitionIndex(0));
             }
             DescribeTopicPartitionsResponseTopic topic = topic(name);
-            told.topics().add(topic);
+            response.topics().add(topic);
             for (PartitionRegistration state : core.image().partitions(name)) {
                 int number = state.id().partition();
                 if (!name.equals(firstName) || number >= firstPartition) {
-                    if (left == 0) {
-                        return told.setNextCursor(
+                    if (remaining == 0) {
+                        return response.setNextCursor(
                                 new Cursor().setTopicName(name).setPartitionIndex(number));
                     }
                     topic.partitions().add(partition(state, listener));
-                    left--;
+                    remaining--;
                 }
             }
         }
-        return told;
+        return response;
     }
 
     private DescribeTopicPartitionsResponseTopic topic(String name) {
-        boolean known = core.image().topics().containsKey(name);
-        DescribeTopicPartitionsResponseTopic told = new DescribeTopicPartitionsResponseTopic()
+        boolean exists = core.image().topics().containsKey(name);
+        DescribeTopicPartitionsResponseTopic response = new DescribeTopicPartitionsResponseTopic()
                 .setName(name)
                 .setIsInternal(Topic.isInternal(name))
-                .setErrorCode((known ? Errors.NONE : Errors.UNKNOWN_TOPIC_OR_PARTITION).code());
-        return known ? told.setTopicId(core.image().topics().get(name)) : told;
+                .setErrorCode((exists ? Errors.NONE : Errors.UNKNOWN_TOPIC_OR_PARTITION).code());
+        return exists ? response.setTopicId(core.image().topics().get(name)) : response;
     }
 
     private DescribeTopicPartitionsResponsePartition partition(PartitionRegistration state, String listener) {
         MetadataView view = new MetadataView(core.image(), listener);
-        boolean led = state.leader() != PartitionRegistration.NO_LEADER;
+        boolean hasLeader = state.leader() != PartitionRegistration.NO_LEADER;
         return new DescribeTopicPartitionsResponsePartition()
                 .setPartitionIndex(state.id().partition())
-                .setErrorCode((led ? Errors.NONE : Errors.LEADER_NOT_AVAILABLE).code())
+                .setErrorCode((hasLeader ? Errors.NONE : Errors.LEADER_NOT_AVAILABLE).code())
                 .setLeaderId(state.leader())
                 .setLeaderEpoch(state.leaderEpoch())
                 .setReplicaNodes(state.replicas())
@@ -160,48 +162,48 @@ record Descriptions(
                         .toList());
     }
 
-    /** The settings in force: a topic's with where they come from, and a broker's as its file has them. */
-    private DescribeConfigsResult settings(DescribeConfigsResource asked) {
-        DescribeConfigsResult told = new DescribeConfigsResult()
-                .setResourceType(asked.resourceType())
-                .setResourceName(asked.resourceName());
-        return switch (ConfigResource.Type.forId(asked.resourceType())) {
+    /** Returns the effective settings of a topic or broker, with their sources. */
+    private DescribeConfigsResult settings(DescribeConfigsResource request) {
+        DescribeConfigsResult response = new DescribeConfigsResult()
+                .setResourceType(request.resourceType())
+                .setResourceName(request.resourceName());
+        return switch (ConfigResource.Type.forId(request.resourceType())) {
             case TOPIC -> {
-                boolean known = core.image().topics().containsKey(asked.resourceName());
-                yield known
-                        ? told.setConfigs(topicSettings(asked))
-                        : told.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+                boolean exists = core.image().topics().containsKey(request.resourceName());
+                yield exists
+                        ? response.setConfigs(topicSettings(request))
+                        : response.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
             }
-            case BROKER -> told.setConfigs(brokerSettings(asked));
+            case BROKER -> response.setConfigs(brokerSettings(request));
             default ->
-                told.setErrorCode(Errors.INVALID_REQUEST.code())
-                        .setErrorMessage("settings of this kind of resource are not kept");
+                response.setErrorCode(Errors.INVALID_REQUEST.code())
+                        .setErrorMessage("settings of this resource type are not supported");
         };
     }
 
-    private List<DescribeConfigsResourceResult> topicSettings(DescribeConfigsResource asked) {
-        Map<String, String> own = core.image().settings("topic:" + asked.resourceName());
+    private List<DescribeConfigsResourceResult> topicSettings(DescribeConfigsResource request) {
+        Map<String, String> own = core.image().settings("topic:" + request.resourceName());
         Map<String, String> values = new TreeMap<>(defaults.toMap());
         for (String key :
                 List.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG)) {
-            String otherwise = key.equals(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG) ? "1" : "false";
-            values.put(key, file.getOrDefault(key, otherwise));
+            String defaultValue = key.equals(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG) ? "1" : "false";
+            values.put(key, file.getOrDefault(key, defaultValue));
         }
         values.putAll(own);
         return values.entrySet().stream()
-                .filter(entry -> wanted(asked, entry.getKey()))
+                .filter(entry -> isRequested(request, entry.getKey()))
                 .map(entry -> setting(
                         entry,
                         own.containsKey(entry.getKey()) ? ConfigSource.TOPIC_CONFIG : ConfigSource.DEFAULT_CONFIG))
                 .toList();
     }
 
-    private List<DescribeConfigsResourceResult> brokerSettings(DescribeConfigsResource asked) {
-        Map<String, String> dynamic = core.image().settings("broker:" + asked.resourceName());
-        Map<String, String> values = new TreeMap<>(asked.resourceName().isEmpty() ? Map.of() : file);
+    private List<DescribeConfigsResourceResult> brokerSettings(DescribeConfigsResource request) {
+        Map<String, String> dynamic = core.image().settings("broker:" + request.resourceName());
+        Map<String, String> values = new TreeMap<>(request.resourceName().isEmpty() ? Map.of() : file);
         values.putAll(dynamic);
         return values.entrySet().stream()
-                .filter(entry -> wanted(asked, entry.getKey()))
+                .filter(entry -> isRequested(request, entry.getKey()))
                 .map(entry -> setting(
                         entry,
                         dynamic.containsKey(entry.getKey())
@@ -210,8 +212,9 @@ record Descriptions(
                 .toList();
     }
 
-    private static boolean wanted(DescribeConfigsResource asked, String key) {
-        return asked.configurationKeys() == null || asked.configurationKeys().contains(key);
+    private static boolean isRequested(DescribeConfigsResource request, String key) {
+        return request.configurationKeys() == null
+                || request.configurationKeys().contains(key);
     }
 
     private static DescribeConfigsResourceResult setting(Map.Entry<String, String> entry, ConfigSource source) {
@@ -221,39 +224,39 @@ record Descriptions(
                 .setConfigSource(source.id());
     }
 
-    /** How large the logs in the broker's one directory are. */
-    private DescribeLogDirsResponseData logDirs(DescribeLogDirsRequestData asked) {
+    /** Returns the sizes of the logs in the broker's single log directory. */
+    private DescribeLogDirsResponseData logDirs(DescribeLogDirsRequestData request) {
         LogDirectory.Disk disk = directory.disk();
-        DescribeLogDirsResult told = new DescribeLogDirsResult()
+        DescribeLogDirsResult response = new DescribeLogDirsResult()
                 .setLogDir(disk.path())
                 .setErrorCode((directory.failure().isPresent() ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE).code())
                 .setTotalBytes(disk.totalBytes())
                 .setUsableBytes(disk.usableBytes());
         for (PartitionLog log : directory.logs()) {
-            if (wanted(asked, log.topicPartition())) {
-                topic(told, log.topicPartition().topic()).partitions().add(partition(log));
+            if (isRequested(request, log.topicPartition())) {
+                topic(response, log.topicPartition().topic()).partitions().add(partition(log));
             }
         }
         DescribeLogDirsResponseData data = new DescribeLogDirsResponseData();
-        data.results().add(told);
+        data.results().add(response);
         return data;
     }
 
-    private static boolean wanted(DescribeLogDirsRequestData asked, TopicPartition id) {
-        return asked.topics() == null
-                || Optional.ofNullable(asked.topics().find(id.topic()))
+    private static boolean isRequested(DescribeLogDirsRequestData request, TopicPartition id) {
+        return request.topics() == null
+                || Optional.ofNullable(request.topics().find(id.topic()))
                         .filter(topic -> topic.partitions().contains(id.partition()))
                         .isPresent();
     }
 
-    private static DescribeLogDirsTopic topic(DescribeLogDirsResult told, String name) {
-        for (DescribeLogDirsTopic topic : told.topics()) {
+    private static DescribeLogDirsTopic topic(DescribeLogDirsResult response, String name) {
+        for (DescribeLogDirsTopic topic : response.topics()) {
             if (topic.name().equals(name)) {
                 return topic;
             }
         }
         DescribeLogDirsTopic added = new DescribeLogDirsTopic().setName(name);
-        told.topics().add(added);
+        response.topics().add(added);
         return added;
     }
 
