@@ -1,6 +1,6 @@
 /**
- * Histories of Kafka-like systems: the format in which a run is recorded, the contract by which it is judged, the
- * checkers, and the verdict. Nothing here knows a cluster or a client; a history may come from anywhere.
+ * Histories of Kafka-like systems: the recording format, the contract, the checkers and the verdict. This module does
+ * not depend on any cluster or client, so it can check histories from any source.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.histories;

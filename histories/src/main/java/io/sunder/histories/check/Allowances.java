@@ -21,233 +21,261 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the contract allows in a key: which anomaly, by which clause, and what must have been observed for that. A clause that
- * depends on an election applies only where the observer saw one at the right time: acks=1 loses records when the leader
- * changes after it acknowledged them, never else.
+ * Decides which anomalies the contract allows in a partition. Each method returns the clause that allows an anomaly, or
+ * empty for a violation. A clause that depends on an election applies only if the observer recorded one at the right
+ * time: for example, acks=1 can lose a record only if the leader changes after acknowledging it.
  */
 final class Allowances {
-    private static final String COMPACTION = "cleanup-policy=compact: older records of a record key may go";
+    private static final String COMPACTION = "cleanup-policy=compact: older records with the same key may be removed";
 
-    private final KeyCheck key;
+    private final PartitionCheck partition;
     private final Contract contract;
     private final ClusterContext cluster;
-    private @Nullable Map<Long, NavigableSet<Integer>> givenUp;
+    private @Nullable Map<Long, NavigableSet<Integer>> abandonedSends;
     private @Nullable RowsByOffset lost;
 
-    Allowances(KeyCheck key) {
-        this.key = key;
-        this.contract = key.contract();
-        this.cluster = key.cluster();
+    Allowances(PartitionCheck partition) {
+        this.partition = partition;
+        this.contract = partition.contract();
+        this.cluster = partition.cluster();
     }
 
-    /** What allows that an acknowledged record, which nobody read, is not there. */
-    Optional<String> loss(int row, long shown) {
-        Records records = key.records();
-        return loss(row, records.offset(row), records.completed(row), shown);
+    /** Returns the clause that allows the loss of an acknowledged record that was never read. */
+    Optional<String> loss(int row, long detectedEvent) {
+        Records records = partition.records();
+        return loss(row, records.offset(row), records.completed(row), detectedEvent);
     }
 
     /**
-     * The same of a record that may have been elsewhere, or acknowledged by something else. acks=1 promises a record as long as
-     * its leader leads and keeps its disk, and what was replicated besides (javadoc of acks in ProducerConfig); an
-     * acknowledgement of a transaction always waited for all in sync.
+     * Returns the clause that allows the loss of a record with an explicit offset and acknowledgement. acks=1
+     * guarantees a record only if it was replicated, or while its leader stays leader and keeps its disk (Javadoc of
+     * acks in ProducerConfig). A transaction's acknowledgement always waits for the full ISR.
      *
-     * @param offset where it was, or {@link Event#UNKNOWN_OFFSET}
-     * @param acked index of its acknowledgement
-     * @param shown index of the event that shows the loss
+     * @param offset the record's offset, or {@link Event#UNKNOWN_OFFSET}
+     * @param acked index of the acknowledgement
+     * @param detectedEvent index of the event that reveals the loss
      */
-    Optional<String> loss(int row, long offset, long acked, long shown) {
-        Acks acks = key.acks(row);
-        long invoked = key.records().invoked(row);
+    Optional<String> loss(int row, long offset, long acked, long detectedEvent) {
+        Acks acks = partition.acks(row);
+        long invoked = partition.records().invoked(row);
         if (acks == Acks.NONE) {
-            return Optional.of("acks=0: nothing is promised");
+            return Optional.of("acks=0: delivery is not guaranteed");
         }
         if (acks == Acks.LEADER) {
-            Optional<String> clause = cluster.succession(key.name(), invoked, shown)
+            Optional<String> clause = cluster.succession(partition.name(), invoked, detectedEvent)
                     .filter(found -> !committed(offset, invoked, found.change().time()))
-                    .filter(found -> !outlived(offset, invoked, found.change().time()))
-                    .map(found -> "acks=1: " + found.phrase() + relation(found, acked))
-                    .or(() -> cluster.leaderLostDisk(key.name(), acked, shown)
+                    .filter(found ->
+                            !laterRecordSurvived(offset, invoked, found.change().time()))
+                    .map(found -> "acks=1: " + found.describe() + describeTiming(found, acked))
+                    .or(() -> cluster.leaderLostDisk(partition.name(), acked, detectedEvent)
                             .filter(fault -> !committed(offset, invoked, fault.beginTime()))
-                            .filter(fault -> !outlived(offset, invoked, fault.beginTime()))
-                            .map(fault -> "acks=1: fault " + fault.words() + " took the leader's disk"));
+                            .filter(fault -> !laterRecordSurvived(offset, invoked, fault.beginTime()))
+                            .map(fault ->
+                                    "acks=1: fault " + fault.describe() + " destroyed data on the leader's disk"));
             if (clause.isPresent()) {
                 return clause;
             }
         }
-        return lossOfCommitted(offset, invoked, acked, shown);
+        return lossOfCommitted(offset, invoked, acked, detectedEvent);
     }
 
-    private String relation(Succession succession, long acked) {
-        if (!succession.unaware().isEmpty()) {
+    private String describeTiming(Succession succession, long acked) {
+        if (!succession.staleLeaderReason().isEmpty()) {
             return "";
         }
         return succession.change().index() > acked
-                ? ", after the ack at " + cluster.when(acked)
-                : ", while the send was under way";
+                ? ", after the ack at " + cluster.formatTime(acked)
+                : ", while the send was in flight";
     }
 
-    /** Whether something showed before a time that a record which was sent at an event was replicated to all in sync. */
+    /** Returns whether the record sent at event {@code sent} was observed on the full ISR before the given time. */
     private boolean committed(long offset, long sent, long time) {
-        long shown = offset == Event.UNKNOWN_OFFSET ? Long.MAX_VALUE : key.log().replicatedAt(offset);
-        return shown > sent && cluster.wellBefore(shown, time);
+        long detectedEvent = offset == Event.UNKNOWN_OFFSET
+                ? Long.MAX_VALUE
+                : partition.log().replicatedAt(offset);
+        return detectedEvent > sent && cluster.wellBefore(detectedEvent, time);
     }
 
     /**
-     * Whether a later record, which was there before a time, is still there. Elections, truncation and lost disks take
-     * the end of a log and never its middle, for followers copy and truncate in order (KIP-101, KIP-279).
-     * One that was there before this record was sent proves nothing: it is of another leader's log, and that leader may be elected again.
+     * Returns whether a later record that existed before the given time is still in the log. Elections, truncations and
+     * disk losses remove only a suffix of a log, because followers replicate and truncate in order (KIP-101, KIP-279).
+     * A record that existed before this one was sent proves nothing: it belongs to another leader's log, and that
+     * leader may be re-elected.
      */
-    private boolean outlived(long offset, long sent, long time) {
-        long since = offset == Event.UNKNOWN_OFFSET ? Long.MAX_VALUE : key.log().outlivedSince(offset);
+    private boolean laterRecordSurvived(long offset, long sent, long time) {
+        long since = offset == Event.UNKNOWN_OFFSET
+                ? Long.MAX_VALUE
+                : partition.log().laterRecordSurvivedSince(offset);
         return since > sent && cluster.wellBefore(since, time);
     }
 
     /**
-     * What allows that the log went back behind what had been read, that is, replicated to the ISR: an offset is used
-     * again, a marker is gone. Deletion is not among it: see {@link #deletion}.
+     * Returns the clause that allows the truncation of committed data, which shows as a reused offset or a missing
+     * marker. For retention and compaction, see {@link #deletion}.
      */
-    Optional<String> lossOfCommitted(long from, long shown) {
-        return lossOfCommitted(Event.UNKNOWN_OFFSET, from, from, shown);
+    Optional<String> lossOfCommitted(long from, long detectedEvent) {
+        return lossOfCommitted(Event.UNKNOWN_OFFSET, from, from, detectedEvent);
     }
 
     /**
-     * The same for one committed record.
+     * Returns the clause that allows the loss of one committed record.
      *
-     * @param known index of an event at which the record was on all replicas in sync
+     * @param replicatedEvent index of an event at which the record was on all in-sync replicas
      */
-    Optional<String> lossOfCommitted(long offset, long invoked, long known, long shown) {
-        return lossOfCommitted(key.name(), time -> outlived(offset, invoked, time), invoked, known, shown);
+    Optional<String> lossOfCommitted(long offset, long invoked, long replicatedEvent, long detectedEvent) {
+        return lossOfCommitted(
+                partition.name(),
+                time -> laterRecordSurvived(offset, invoked, time),
+                invoked,
+                replicatedEvent,
+                detectedEvent);
     }
 
-    /** What allows that a group no longer has what it committed: its own topic lost it, if the observer watched that one. */
-    Optional<String> lossOfCommit(long committed, long shown) {
-        if (cluster.createdAnew(key.name(), committed, shown)) {
-            return Optional.of("the topic was deleted and created anew, so its old offsets mean nothing");
+    /**
+     * Returns the clause that allows the loss of a group's offset commit. Uses the offsets topic if it was observed.
+     */
+    Optional<String> lossOfCommit(long committed, long detectedEvent) {
+        if (cluster.wasRecreated(partition.name(), committed, detectedEvent)) {
+            return Optional.of("the topic was deleted and recreated, so its old offsets are obsolete");
         }
         List<String> partitions = cluster.offsetsPartitions();
         return partitions.isEmpty()
-                ? lossOfCommitted(committed, shown)
+                ? lossOfCommitted(committed, detectedEvent)
                 : partitions.stream()
-                        .flatMap(name -> lossOfCommitted(name, time -> false, committed, committed, shown).stream())
+                        .flatMap(name ->
+                                lossOfCommitted(name, time -> false, committed, committed, detectedEvent).stream())
                         .findFirst();
     }
 
-    /** @param outlived whether something behind the missing record was there at a time and stayed */
+    /**
+     * Returns the clause that allows the loss of committed data in the named partition.
+     *
+     * @param laterRecordSurvived tests whether a later record existed at a given time and survived
+     */
     private Optional<String> lossOfCommitted(
-            String name, LongPredicate outlived, long invoked, long known, long shown) {
-        Optional<String> unclean = uncleanElection(name, invoked, known, shown)
-                .filter(change -> !outlived.test(change.time()))
+            String name, LongPredicate laterRecordSurvived, long invoked, long replicatedEvent, long detectedEvent) {
+        Optional<String> unclean = uncleanElection(name, invoked, replicatedEvent, detectedEvent)
+                .filter(change -> !laterRecordSurvived.test(change.time()))
                 .map(change -> (contract.uncleanLeaderElection()
                                 ? "unclean-leader-election=true: "
-                                : "an unclean election was ordered: ")
-                        + ClusterContext.phrase(change));
-        return unclean.or(() -> lostDisks(name, outlived, invoked, shown));
+                                : "an unclean election was requested: ")
+                        + ClusterContext.describe(change));
+        return unclean.or(() -> lostDisks(name, laterRecordSurvived, invoked, detectedEvent));
     }
 
     /**
-     * What allows that a record is gone which a replica still showed after the unclean election, or after all who count had lost their
-     * disks: it had not heard of that yet, as after a pause. So it counts when the record was sent.
+     * Returns the clause that allows the loss of a record that a replica still had after an unclean election, or after
+     * the loss of all required copies. Such a replica truncates late, for example after a pause, so the record's send
+     * time decides.
      *
-     * @param seen index of the event that showed the record
+     * @param observedEvent index of the event that observed the record
      */
-    Optional<String> lossHeardOfLate(int row, long offset, long seen, long shown) {
-        long invoked = key.records().invoked(row);
-        return invoked == Records.NONE || key.log().keeps(row, offset)
+    Optional<String> delayedTruncation(int row, long offset, long observedEvent, long detectedEvent) {
+        long invoked = partition.records().invoked(row);
+        return invoked == Records.NONE || partition.log().keeps(row, offset)
                 ? Optional.empty()
-                : lossOfCommitted(offset, invoked, seen, shown);
+                : lossOfCommitted(offset, invoked, observedEvent, detectedEvent);
     }
 
     /**
-     * What allows that a position goes back between two events: the log did, or a replica that heard late of it had shown a record
-     * between the two offsets that is lost.
+     * Returns the clause that allows a position to move backwards between two events: committed data was truncated, or
+     * a replica that truncated late had exposed a lost record between the two offsets.
      *
-     * @param from the position at the event {@code seen}: the offset behind the last record
-     * @param to the one at the event {@code shown}
+     * @param from the position at the event {@code seen}, that is, the offset after the last record
+     * @param to the position at the event {@code shown}
      */
-    Optional<String> stepBack(long from, long seen, long to, long shown) {
-        return lossOfCommitted(seen, shown)
+    Optional<String> positionRegression(long from, long observedEvent, long to, long detectedEvent) {
+        return lossOfCommitted(observedEvent, detectedEvent)
                 .or(() -> IntStream.range(lost().firstAtOrBeyond(to), lost().firstAtOrBeyond(from))
                         .map(lost()::row)
-                        .mapToObj(row -> lossHeardOfLate(row, key.records().offset(row), seen, shown))
+                        .mapToObj(row ->
+                                delayedTruncation(row, partition.records().offset(row), observedEvent, detectedEvent))
                         .flatMap(Optional::stream)
                         .findFirst());
     }
 
-    /** The checkers that find losses run before those that ask. */
+    /** Returns the lost records. The checkers that detect losses must already have run. */
     private RowsByOffset lost() {
         if (lost == null) {
             lost = new RowsByOffset(
-                    key.records(),
-                    row -> key.explained().lost(row) && key.records().offset(row) != Event.UNKNOWN_OFFSET);
+                    partition.records(),
+                    row -> partition.reportedRecords().lost(row)
+                            && partition.records().offset(row) != Event.UNKNOWN_OFFSET);
         }
         return lost;
     }
 
-    private Optional<String> lostDisks(String name, LongPredicate outlived, long invoked, long shown) {
-        return cluster.allCopiesLost(name, invoked, shown, contract)
-                .filter(loss -> !outlived.test(loss.time()))
+    private Optional<String> lostDisks(
+            String name, LongPredicate laterRecordSurvived, long invoked, long detectedEvent) {
+        return cluster.allCopiesLost(name, invoked, detectedEvent, contract)
+                .filter(loss -> !laterRecordSurvived.test(loss.time()))
                 .map(loss -> (loss.nodes().size() < contract.minInsyncReplicas()
-                                ? "eligible-leader-replicas=false, so that the last one in sync alone keeps the records (KIP-966): "
+                                ? "eligible-leader-replicas=false, so the last ISR member holds the only guaranteed copy (KIP-966): "
                                 : "min-insync-replicas=" + contract.minInsyncReplicas() + ": ")
-                        + loss.words());
+                        + loss.describe());
     }
 
     /**
-     * An unclean election between two events, where the contract allows one, or where one was ordered and nobody claims more
-     * than was in effect.
+     * Returns an unclean election between two events if the contract allows unclean elections, or if a fault requested
+     * it and the history claims no stricter contract.
      */
-    private Optional<LeaderChange> uncleanElection(String name, long from, long known, long shown) {
+    private Optional<LeaderChange> uncleanElection(String name, long from, long replicatedEvent, long detectedEvent) {
         if (contract.uncleanLeaderElection()) {
-            return cluster.uncleanElection(name, from, known, shown);
+            return cluster.uncleanElection(name, from, replicatedEvent, detectedEvent);
         }
-        boolean claimed = key.history().header().flatMap(HistoryHeader::claim).isPresent();
-        return claimed ? Optional.empty() : cluster.orderedElection(name, from, known, shown);
+        boolean claimed =
+                partition.history().header().flatMap(HistoryHeader::claim).isPresent();
+        return claimed ? Optional.empty() : cluster.requestedElection(name, from, replicatedEvent, detectedEvent);
     }
 
     /**
-     * What allows that a record is not where it was, though the log goes on beyond it. Deletion explains gaps alone: it neither
-     * lowers the end of the log nor puts another value at an offset. Retention takes the oldest records only, so whoever finds an
-     * older one afterwards disproves it.
+     * Returns the clause that allows a record to be missing from a log that continues beyond it. Deletion explains only
+     * gaps: it never lowers the end offset or puts another value at an offset. Retention deletes the oldest records
+     * first, so a later read of an older record rules it out.
      *
-     * @param kind how a reader came across the gap
-     * @param shown index of the event that shows it
+     * @param kind how a reader encountered the gap
+     * @param detectedEvent index of the event that reveals the gap
      */
-    Optional<String> deletion(long offset, Gaps.Kind kind, long shown) {
+    Optional<String> deletion(long offset, Gaps.Kind kind, long detectedEvent) {
         if (contract.cleanupPolicy() == CleanupPolicy.COMPACT) {
             return Optional.of(COMPACTION);
         }
-        return kind == Gaps.Kind.WITHIN_POLL ? Optional.empty() : retention(offset, shown);
+        return kind == Gaps.Kind.WITHIN_POLL ? Optional.empty() : retention(offset, detectedEvent);
     }
 
-    /** What allows that a log begins behind an offset, as an event shows. */
-    Optional<String> retention(long offset, long shown) {
-        return contract.retention() == RecordRetention.LIMITED && !key.index().beganBelow(offset, shown)
+    /** Returns the clause that allows the log start offset to be above an offset at the given event. */
+    Optional<String> retention(long offset, long detectedEvent) {
+        return contract.retention() == RecordRetention.LIMITED
+                        && !partition.index().logStartedBelow(offset, detectedEvent)
                 ? Optional.of("retention=limited: the oldest records may have been deleted")
                 : Optional.empty();
     }
 
     /**
-     * What allows that a record is there twice. Idempotence ends where a producer gives up on a record (javadoc of KafkaProducer): it
-     * raises its epoch, and sends what was in flight behind that record as if it were new (KAFKA-14034).
+     * Returns the clause that allows a duplicate. Idempotence no longer holds once a producer gives up on a record
+     * (Javadoc of KafkaProducer): it bumps its epoch, and resends the later in-flight records as new ones
+     * (KAFKA-14034).
      *
-     * @param shown index of the event that shows the second copy
+     * @param detectedEvent index of the event that reveals the second copy
      */
-    Optional<String> duplicate(int row, long shown) {
+    Optional<String> duplicate(int row, long detectedEvent) {
         return retried("a retry may write a record twice")
-                .or(() -> givenUpBefore(row, shown)
-                        .map(earlier -> "its producer gave up on value " + key.value(earlier) + " ("
-                                + key.at(key.records().completed(earlier))
-                                + "), and may send again what was in flight behind it (KAFKA-14034)"));
+                .or(() -> earlierAbandonedSend(row, detectedEvent)
+                        .map(earlier -> "its producer gave up on value " + partition.value(earlier) + " ("
+                                + partition.at(partition.records().completed(earlier))
+                                + "), and may resend the records that were in flight after it (KAFKA-14034)"));
     }
 
-    /** An earlier record of the same producer that ended with an error while this one was in flight. */
-    private Optional<Integer> givenUpBefore(int row, long shown) {
-        Records records = key.records();
-        long until = records.completed(row) == Records.NONE ? shown : Math.min(shown, records.completed(row));
-        // A producer answers for the records of one partition in their order, so the search can end at the first that
-        // is too old.
-        return givenUp()
-                .getOrDefault(key.index().notes().producer(row), Collections.emptyNavigableSet())
+    /** Returns an earlier record of the same producer that completed with an error while this record was in flight. */
+    private Optional<Integer> earlierAbandonedSend(int row, long detectedEvent) {
+        Records records = partition.records();
+        long until = records.completed(row) == Records.NONE
+                ? detectedEvent
+                : Math.min(detectedEvent, records.completed(row));
+        // A producer completes the sends to one partition in order, so the search can stop at the first that is too
+        // old.
+        return abandonedSends()
+                .getOrDefault(partition.index().sendAttributes().producer(row), Collections.emptyNavigableSet())
                 .headSet(row, false)
                 .descendingSet()
                 .stream()
@@ -256,24 +284,28 @@ final class Allowances {
                 .findFirst();
     }
 
-    /** By producer, the rows of the sends that ended with an error. Most keys have no duplicate, and never ask. */
-    private Map<Long, NavigableSet<Integer>> givenUp() {
-        if (givenUp == null) {
-            Records records = key.records();
-            givenUp = new HashMap<>();
+    /**
+     * Returns the rows of the sends that completed with an error, by producer. Computed lazily: duplicates are rare.
+     */
+    private Map<Long, NavigableSet<Integer>> abandonedSends() {
+        if (abandonedSends == null) {
+            Records records = partition.records();
+            abandonedSends = new HashMap<>();
             for (int row = 0; row < records.size(); row++) {
-                long producer = key.index().notes().producer(row);
+                long producer = partition.index().sendAttributes().producer(row);
                 if (producer != Event.UNKNOWN_PRODUCER
                         && !records.acked(row)
                         && records.completed(row) != Records.NONE) {
-                    givenUp.computeIfAbsent(producer, none -> new TreeSet<>()).add(row);
+                    abandonedSends
+                            .computeIfAbsent(producer, none -> new TreeSet<>())
+                            .add(row);
                 }
             }
         }
-        return givenUp;
+        return abandonedSends;
     }
 
-    /** What allows that of two sends in flight at once the later one got the smaller offset. */
+    /** Returns the clause that allows two concurrent in-flight sends to be reordered. */
     Optional<String> orderOfSendsInFlight() {
         return retried("a retry may be written after later sends");
     }
@@ -284,49 +316,50 @@ final class Allowances {
                 : Optional.of("idempotence=false: " + effect);
     }
 
-    /** What allows that a record of a transaction that aborted was read. */
+    /** Returns the clause that allows reading a record of an aborted transaction. */
     Optional<String> abortedRead() {
         return contract.isolation() == Isolation.READ_UNCOMMITTED
                 ? Optional.of("isolation=read_uncommitted: aborted records are visible")
                 : Optional.empty();
     }
 
-    /** What allows that a record was read before its transaction's commit was requested. */
+    /** Returns the clause that allows reading a record before its transaction requested the commit. */
     static Optional<String> precommittedRead(Contract contract) {
         return contract.isolation() == Isolation.READ_UNCOMMITTED
-                ? Optional.of("isolation=read_uncommitted: what an open transaction wrote is visible")
+                ? Optional.of("isolation=read_uncommitted: records of open transactions are visible")
                 : Optional.empty();
     }
 
     /**
-     * What allows that a smaller offset was acknowledged after a larger one: offsets are used again after the end of a log was lost, and
-     * with it what had stood there.
+     * Returns the clause that allows a smaller offset to be acknowledged after a larger one. Offsets are reused after
+     * the end of a log is lost.
      *
-     * @param before the record that got the larger offset
-     * @param after the one that was sent later
+     * @param before the row of the record with the larger offset
+     * @param after the row of the record that was sent later
      */
     Optional<String> offsetReuse(int before, int after) {
-        Records records = key.records();
+        Records records = partition.records();
         long from = records.invoked(before);
-        long shown = records.completed(after);
-        long last = records.offset(before) - 1; // the record itself counts, too
-        if (key.acks(before) != Acks.ALL) {
-            Optional<Succession> change = cluster.succession(key.name(), from, shown)
-                    .filter(found -> !outlived(last, from, found.change().time()));
+        long detectedEvent = records.completed(after);
+        long last = records.offset(before) - 1; // include the record itself
+        if (partition.acks(before) != Acks.ALL) {
+            Optional<Succession> change = cluster.succession(partition.name(), from, detectedEvent)
+                    .filter(found ->
+                            !laterRecordSurvived(last, from, found.change().time()));
             if (change.isPresent()) {
-                return change.map(found -> "acks=" + key.acks(before).json() + ": " + found.phrase());
+                return change.map(found -> "acks=" + partition.acks(before).json() + ": " + found.describe());
             }
         }
-        return lossOfCommitted(last, from, from, shown);
+        return lossOfCommitted(last, from, from, detectedEvent);
     }
 
     /**
-     * What allows an end offset that does not cover a record.
+     * Returns the clause that allows an end offset that does not include an acknowledged record.
      *
      * @param acked index of the record's acknowledgement
      */
-    Optional<String> staleEndOffset(long acked, long asked, long answered) {
-        return cluster.deposedLeader(key.name(), acked, asked, answered)
-                .map(found -> "an old leader answers with what it has: " + found.phrase());
+    Optional<String> staleEndOffset(long acked, long requestEvent, long responseEvent) {
+        return cluster.deposedLeader(partition.name(), acked, requestEvent, responseEvent)
+                .map(found -> "a deposed leader may return a stale end offset: " + found.describe());
     }
 }

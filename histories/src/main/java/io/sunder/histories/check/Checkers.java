@@ -12,123 +12,127 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * All checkers, and which finding comes before which. A checker of a key is a function: it reads what was collected about the
- * key and returns what it found. What it explains, those behind it leave out; see {@link Explained}. The checkers of
- * transactions look across keys, after all that is wrong with single records is known.
+ * Runs all checkers in order of precedence. A partition checker is a function from the data collected for a partition
+ * to its findings. Later checkers skip the records that earlier ones reported; see {@link ReportedRecords}. The transaction
+ * checkers run last, across partitions.
  *
- * <p>A checker that looks into another key must find there what it needs in {@link Turns}, too.
+ * <p>If a checker reads another partition, {@link MultiPassCheck} must also provide that data.
  *
- * <p>A checker that crashes makes the verdict unknown, never valid, and does not keep the others from running.
+ * <p>A checker that throws an exception makes the verdict unknown, and does not stop the other checkers.
  */
 final class Checkers {
-    /** A checker, and what it looks at in words. */
-    private record OfKey(String name, Function<KeyCheck, KeyFindings> checker) {}
+    /** A partition checker and its name for error messages. */
+    private record PartitionChecker(String name, Function<PartitionCheck, PartitionFindings> checker) {}
 
-    private static final List<OfKey> OF_KEYS = List.of(
-            // These three say which records are gone, on which all others rely.
-            new OfKey("lost writes", LostWrites::check),
-            new OfKey("transactions of unknown outcome", UnknownOutcomes::check),
-            new OfKey("vanished reads", VanishedReads::check),
-            new OfKey("offsets and values in conflict", OffsetConflicts::check),
-            new OfKey("reads that should see nothing", DirtyReads::check),
-            new OfKey("order of polls", PollOrder::check),
-            new OfKey("groups", GroupOrder::check),
-            new OfKey("order of sends", SendOrder::check),
-            new OfKey("short end offsets", EndOffsets::stale),
-            new OfKey("end offsets", EndOffsets::regressions),
-            new OfKey("replicas' high watermarks", ReplicaRegressions::highWatermarks),
-            new OfKey("replicas' truncations", ReplicaRegressions::truncations),
-            new OfKey("replicas' agreement", ReplicaAgreement::check),
-            new OfKey("leader epochs", ReplicaRegressions::epochs));
+    private static final List<PartitionChecker> PARTITION_CHECKERS = List.of(
+            // The first three checkers find the missing records. All others depend on their results.
+            new PartitionChecker("lost writes", LostWrites::check),
+            new PartitionChecker("transactions of unknown outcome", UnknownOutcomes::check),
+            new PartitionChecker("vanished reads", VanishedReads::check),
+            new PartitionChecker("offset conflicts", OffsetConflicts::check),
+            new PartitionChecker("dirty reads", DirtyReads::check),
+            new PartitionChecker("poll order", PollOrder::check),
+            new PartitionChecker("groups", GroupOrder::check),
+            new PartitionChecker("send order", SendOrder::check),
+            new PartitionChecker("stale end offsets", EndOffsets::stale),
+            new PartitionChecker("end offset regressions", EndOffsets::regressions),
+            new PartitionChecker("replica high watermarks", ReplicaRegressions::highWatermarks),
+            new PartitionChecker("replica truncations", ReplicaRegressions::truncations),
+            new PartitionChecker("replica agreement", ReplicaAgreement::check),
+            new PartitionChecker("leader epochs", ReplicaRegressions::epochs));
 
-    private final KeyCheck.Scope scope;
-    private final List<Explained> explained;
+    private final PartitionCheck.Scope scope;
+    private final List<ReportedRecords> reportedRecords;
     private final List<String> crashes = new ArrayList<>();
 
-    private Checkers(KeyCheck.Scope scope, List<Explained> explained) {
+    private Checkers(PartitionCheck.Scope scope, List<ReportedRecords> reportedRecords) {
         this.scope = scope;
-        this.explained = explained;
+        this.reportedRecords = reportedRecords;
     }
 
     /**
-     * What all checkers found.
+     * The results of all checkers.
      *
-     * @param explained for each key which records have a finding
-     * @param crashes what went wrong with checkers, one sentence each
+     * @param reportedRecords the reported records of each partition
+     * @param crashes one message for each checker that threw an exception
      */
-    record Result(Report report, List<Explained> explained, List<String> crashes) {}
+    record Result(Report report, List<ReportedRecords> reportedRecords, List<String> crashes) {}
 
-    private record KeyResult(Report report, List<Missing> missing, List<String> crashes) {}
+    private record PartitionResult(Report report, List<Missing> missing, List<String> crashes) {}
 
     /**
-     * Runs them all, on several keys at once.
+     * Runs all checkers on all partitions, in parallel.
      *
-     * @param reports makes empty reports
+     * @param reports creates empty reports
      */
     static Result run(HistoryIndex history, Supplier<Report> reports) {
-        return run(history, reports, key -> true, true);
+        return run(history, reports, partition -> true, true);
     }
 
     /**
-     * The same on some keys.
+     * Runs all checkers on the selected partitions.
      *
-     * @param transactions whether all keys that transactions touch are among them; else none is
+     * @param transactions true if the selection includes all partitions that transactions access, false if it includes
+     *     none
      */
-    static Result run(HistoryIndex history, Supplier<Report> reports, IntPredicate keys, boolean transactions) {
-        KeyCheck.Scope scope =
-                new KeyCheck.Scope(history, new ClusterContext(history), new TornTransactions(history), reports);
-        List<Explained> explained = IntStream.range(0, history.keys())
-                .mapToObj(key -> new Explained())
+    static Result run(HistoryIndex history, Supplier<Report> reports, IntPredicate partitions, boolean transactions) {
+        PartitionCheck.Scope scope =
+                new PartitionCheck.Scope(history, new ClusterContext(history), new TornTransactions(history), reports);
+        List<ReportedRecords> reportedRecords = IntStream.range(0, history.partitionCount())
+                .mapToObj(partition -> new ReportedRecords())
                 .toList();
-        Checkers checkers = new Checkers(scope, explained);
-        List<KeyResult> results = IntStream.range(0, history.keys())
-                .filter(keys)
+        Checkers checkers = new Checkers(scope, reportedRecords);
+        List<PartitionResult> results = IntStream.range(0, history.partitionCount())
+                .filter(partitions)
                 .parallel()
-                .mapToObj(checkers::ofKey)
+                .mapToObj(checkers::checkPartition)
                 .toList();
         Report report = reports.get();
         List<Missing> missing = new ArrayList<>();
-        for (KeyResult result : results) {
+        for (PartitionResult result : results) {
             report.addAll(result.report);
             missing.addAll(result.missing);
             checkers.crashes.addAll(result.crashes);
         }
         if (transactions && history.transactions().any()) {
-            checkers.acrossKeys(missing, report);
+            checkers.checkAcrossPartitions(missing, report);
         }
-        return new Result(report, explained, checkers.crashes);
+        return new Result(report, reportedRecords, checkers.crashes);
     }
 
-    private KeyResult ofKey(int number) {
-        KeyCheck key = new KeyCheck(scope, number, explained.get(number));
-        KeyResult result = new KeyResult(scope.reports().get(), new ArrayList<>(0), new ArrayList<>(0));
-        for (OfKey one : OF_KEYS) {
-            guard(one.name, " on " + key.name(), result.crashes, () -> {
-                KeyFindings found = one.checker.apply(key);
+    private PartitionResult checkPartition(int number) {
+        PartitionCheck partition = new PartitionCheck(scope, number, reportedRecords.get(number));
+        PartitionResult result = new PartitionResult(scope.reports().get(), new ArrayList<>(0), new ArrayList<>(0));
+        for (PartitionChecker entry : PARTITION_CHECKERS) {
+            guard(entry.name, " on " + partition.name(), result.crashes, () -> {
+                PartitionFindings found = entry.checker.apply(partition);
                 result.report.addAll(found.report());
                 result.missing.addAll(found.missing());
-                explained.get(number).add(found.explained());
+                reportedRecords.get(number).add(found.reportedRecords());
             });
         }
         return result;
     }
 
-    private void acrossKeys(List<Missing> missing, Report report) {
-        Map<Integer, KeyFindings> looked = new HashMap<>(); // what one finding had to look up serves the next
-        IntFunction<KeyFindings> keys = number -> looked.computeIfAbsent(
-                number, key -> new KeyFindings(new KeyCheck(scope, key, explained.get(key)), report));
+    private void checkAcrossPartitions(List<Missing> missing, Report report) {
+        Map<Integer, PartitionFindings> findingsByPartition = new HashMap<>(); // caches lookups across findings
+        IntFunction<PartitionFindings> partitions = number -> findingsByPartition.computeIfAbsent(
+                number,
+                partition -> new PartitionFindings(
+                        new PartitionCheck(scope, partition, reportedRecords.get(partition)), report));
         guard("torn transactions", "", crashes, () -> scope.torn().check(missing, report));
-        guard("reads before the commit", "", crashes, () -> DirtyReads.amongTransactions(scope.history(), keys));
-        looked.forEach((key, found) -> explained.get(key).add(found.explained()));
-        guard("exactly-once processing", "", crashes, () -> Processing.check(scope.history(), keys));
-        guard("cycles", "", crashes, () -> TransactionCycles.check(scope, explained, report));
+        guard("precommitted reads", "", crashes, () -> DirtyReads.amongTransactions(scope.history(), partitions));
+        findingsByPartition.forEach(
+                (partition, found) -> reportedRecords.get(partition).add(found.reportedRecords()));
+        guard("exactly-once processing", "", crashes, () -> Processing.check(scope.history(), partitions));
+        guard("cycles", "", crashes, () -> TransactionCycles.check(scope, reportedRecords, report));
     }
 
     private static void guard(String checker, String where, List<String> crashes, Runnable check) {
         try {
             check.run();
         } catch (RuntimeException e) {
-            crashes.add("the checker of " + checker + " crashed" + where + ": " + e);
+            crashes.add("the checker for " + checker + " crashed" + where + ": " + e);
         }
     }
 }

@@ -15,172 +15,183 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Faults and elections around the events of a finding: what may excuse it, and what a reader should look at. */
+/**
+ * Finds the faults and elections near the events of a finding. They may allow the anomaly, and are reported as its
+ * context.
+ */
 final class ClusterContext {
-    /** How long after the fact the observer may see an election, and a deposed leader may hear of it. */
+    /** Maximum time for the observer to see an election, and for a deposed leader to learn of it. */
     private static final long GRACE_NANOS = 5_000_000_000L;
-    /** How late the observer may notice. */
+    /** Maximum delay of an observation. */
     private static final long OBSERVER_LAG_NANOS = 1_000_000_000L;
-    /** How long an election may be news to the one who lost it. */
-    private static final long NEWS_NANOS = 1_000_000_000L;
-    /** How long a controller that is started again may take until it serves: its fault ends when its process is there. */
+    /** Maximum time for a deposed leader to receive the new metadata. */
+    private static final long METADATA_PROPAGATION_NANOS = 1_000_000_000L;
+    /** Maximum time for a restarted controller to serve requests. Its fault already ends when the process starts. */
     private static final long RESTART_NANOS = 30_000_000_000L;
-    /** How long after its begin was told a kill may strike. */
-    private static final long STRIKE_NANOS = 1_000_000_000L;
-    /** How far around an event a fault is worth naming. */
-    private static final long AROUND_NANOS = 1_000_000_000L;
+    /** Maximum time from a kill fault's begin event until the process is dead. */
+    private static final long KILL_DELAY_NANOS = 1_000_000_000L;
+    /** Margin around a finding's events within which faults and elections are reported as context. */
+    private static final long CONTEXT_MARGIN_NANOS = 1_000_000_000L;
 
-    private static final long LONGEST_AROUND_NANOS = 10_000_000_000L;
+    private static final long MAX_CONTEXT_NANOS = 10_000_000_000L;
 
-    private static final int MOST_NAMED = 6;
+    private static final int MAX_CONTEXT_ENTRIES = 6;
     private static final Pattern NOT_DIGITS = Pattern.compile("\\D+");
 
     private final EventTimes timeline;
     private final List<RecordedFault> faults;
-    /** Those that surely took effect: no other excuses anything. */
-    private final List<RecordedFault> struck;
+    /** The faults that took effect. Only these can allow an anomaly. */
+    private final List<RecordedFault> effectiveFaults;
 
     private final ObservedLeaders elections;
     private final ReplicaTimeline replicas;
-    private final Copies copies;
+    private final ReplicaDataLoss copies;
     private final List<String> recoveryProblems;
 
     ClusterContext(HistoryIndex history) {
         this.timeline = history.times();
         this.faults = history.faults().all();
-        this.struck = faults.stream().filter(RecordedFault::struck).toList();
+        this.effectiveFaults = faults.stream().filter(RecordedFault::tookEffect).toList();
         this.elections = history.leaders();
         this.replicas = history.replicas();
-        this.copies = new Copies(struck, elections);
+        this.copies = new ReplicaDataLoss(effectiveFaults, elections);
         this.recoveryProblems = history.faults().recoveryProblems();
     }
 
-    /** Seconds since start with three decimals, for instance {@code 12.400 s}. */
+    /** Formats nanoseconds as seconds with three decimals, for example {@code 12.400 s}. */
     static String seconds(long nanos) {
         return BigDecimal.valueOf(nanos, 9).setScale(3, RoundingMode.HALF_UP).toPlainString() + " s";
     }
 
-    String when(long index) {
+    String formatTime(long index) {
         return seconds(timeline.time(index));
     }
 
-    /** An election, and why the old leader may not have known of it, where that matters. */
-    record Succession(LeaderChange change, String unaware) {
-        String phrase() {
-            return ClusterContext.phrase(change) + unaware;
+    /** An election and, if relevant, the reason why the old leader may have had stale metadata. */
+    record Succession(LeaderChange change, String staleLeaderReason) {
+        String describe() {
+            return ClusterContext.describe(change) + staleLeaderReason;
         }
     }
 
     /**
-     * The election that explains why what one leader had is unknown to the next: one that the observer saw after the
-     * first event and not long after the second; or one before the first, if a fault may have kept the old leader
-     * going.
+     * Returns the election that explains why a new leader lacks the old leader's data. It is either observed after
+     * {@code from} and not long after {@code shown}, or before {@code from} if the old leader may have continued to
+     * serve.
      */
-    Optional<Succession> succession(String key, long from, long shown) {
-        long latest = timeline.time(shown) + GRACE_NANOS;
-        for (LeaderChange change : elections.of(key)) {
+    Optional<Succession> succession(String partition, long from, long detectedEvent) {
+        long latest = timeline.time(detectedEvent) + GRACE_NANOS;
+        for (LeaderChange change : elections.of(partition)) {
             if (change.index() > from && change.time() <= latest) {
                 return Optional.of(new Succession(change, ""));
             }
-            Optional<String> unaware = change.index() <= from ? unaware(key, change, from) : Optional.empty();
-            if (unaware.isPresent()) {
-                return unaware.map(why -> new Succession(change, why));
+            Optional<String> staleLeaderReason =
+                    change.index() <= from ? staleLeaderReason(partition, change, from) : Optional.empty();
+            if (staleLeaderReason.isPresent()) {
+                return staleLeaderReason.map(why -> new Succession(change, why));
             }
         }
         return Optional.empty();
     }
 
     /**
-     * An election from outside the ISR, after which a record may be gone: the new leader may have lacked it, since
-     * nobody saw it in sync when the record was there, or since its disk was lost.
+     * Returns an unclean election that may have lost a record. The new leader may lack the record if it was not
+     * observed in the ISR after the record was committed, or if it lost its disk.
      *
-     * @param known index of the event from which on the record was on all that were in sync
+     * @param replicatedEvent index of the first event at which the record was on all in-sync replicas
      */
-    Optional<LeaderChange> uncleanElection(String key, long from, long known, long shown) {
-        long latest = timeline.time(shown) + GRACE_NANOS;
-        long certain = timeline.time(known) + OBSERVER_LAG_NANOS;
-        return elections.of(key).stream()
+    Optional<LeaderChange> uncleanElection(String partition, long from, long replicatedEvent, long detectedEvent) {
+        long latest = timeline.time(detectedEvent) + GRACE_NANOS;
+        long certain = timeline.time(replicatedEvent) + OBSERVER_LAG_NANOS;
+        return elections.of(partition).stream()
                 .filter(LeaderChange::unclean)
                 .filter(change -> change.index() > from && change.time() <= latest)
-                .filter(change -> !elections.wasInSync(key, change.to(), certain, change.time())
-                        || copies.lacked(key, change.to(), from, change.index(), change.time()))
+                .filter(change -> !elections.wasInSync(partition, change.to(), certain, change.time())
+                        || copies.lacked(partition, change.to(), from, change.index(), change.time()))
                 .findFirst();
     }
 
     /**
-     * The same where a fault had ordered it for this key: from the order on it promises no more than a topic that
-     * allows them.
+     * Returns an unclean election that a fault requested for the partition. After the request, the partition has only
+     * the guarantees of a topic that enables unclean elections.
      */
-    Optional<LeaderChange> orderedElection(String key, long from, long known, long shown) {
-        return struck.stream()
-                .filter(fault -> fault.effects().on(key, Effect.ELECTS_UNCLEAN))
-                .flatMap(order -> uncleanElection(key, Math.max(from, order.beginIndex()), known, shown).stream())
+    Optional<LeaderChange> requestedElection(String partition, long from, long replicatedEvent, long detectedEvent) {
+        return effectiveFaults.stream()
+                .filter(fault -> fault.effects().on(partition, Effect.UNCLEAN_ELECTION))
+                .flatMap(request ->
+                        uncleanElection(partition, Math.max(from, request.beginIndex()), replicatedEvent, detectedEvent)
+                                .stream())
                 .findFirst();
     }
 
     /**
-     * An election whose loser may still have answered a question, alive and not aware of it, and that came before the
-     * record which the answer does not cover: what the loser itself had acknowledged, it knows.
+     * Returns an election whose deposed leader may still have served a request. The election must precede the record
+     * that the response omits, because a leader has all records that it acknowledged itself.
      */
-    Optional<Succession> deposedLeader(String key, long acked, long asked, long answered) {
-        long latest = timeline.time(answered) + GRACE_NANOS;
-        for (LeaderChange change : elections.of(key)) {
+    Optional<Succession> deposedLeader(String partition, long acked, long requestEvent, long responseEvent) {
+        long latest = timeline.time(responseEvent) + GRACE_NANOS;
+        for (LeaderChange change : elections.of(partition)) {
             boolean before = timeline.time(acked) >= change.time() - OBSERVER_LAG_NANOS;
-            Optional<String> unaware =
-                    before && change.time() <= latest ? unaware(key, change, asked) : Optional.empty();
-            if (unaware.isPresent()) {
-                return unaware.map(why -> new Succession(change, why));
+            Optional<String> staleLeaderReason = before && change.time() <= latest
+                    ? staleLeaderReason(partition, change, requestEvent)
+                    : Optional.empty();
+            if (staleLeaderReason.isPresent()) {
+                return staleLeaderReason.map(why -> new Succession(change, why));
             }
         }
         return Optional.empty();
     }
 
     /**
-     * Why an old leader may not have known at an event that another led: the news take a moment; faults kept them from it; or its own shutdown,
-     * in which it is deposed first and serves on for a while. A leader that was dead after the change and before the
-     * event answers nobody.
+     * Returns why the old leader may have had stale metadata at an event: normal propagation delay, a fault that
+     * delayed the metadata, or a controlled shutdown, in which a broker keeps serving briefly after it loses
+     * leadership. Returns empty if the old leader was dead between the election and the event.
      */
-    private Optional<String> unaware(String key, LeaderChange change, long index) {
+    private Optional<String> staleLeaderReason(String partition, LeaderChange change, long index) {
         long time = timeline.time(index);
-        int old = change.from();
-        if (struck.stream().anyMatch(fault -> ended(fault, change, time))) {
+        int oldLeader = change.from();
+        if (effectiveFaults.stream().anyMatch(fault -> wasKilled(fault, change, time))) {
             return Optional.empty();
         }
-        // The observer may see it only after the event.
-        if (change.time() - time <= OBSERVER_LAG_NANOS && time - change.time() <= NEWS_NANOS) {
-            return Optional.of(", a moment before");
+        // The observer may report the election only after the event.
+        if (change.time() - time <= OBSERVER_LAG_NANOS && time - change.time() <= METADATA_PROPAGATION_NANOS) {
+            return Optional.of(", just before");
         }
-        return keptInTheDark(key, change, time)
-                .map(fault -> ", and fault " + fault.id() + " kept the old leader from hearing of it")
-                .or(() -> struck.stream()
+        return faultThatDelayedMetadata(partition, change, time)
+                .map(fault -> ", and fault " + fault.id() + " delayed the old leader's metadata update")
+                .or(() -> effectiveFaults.stream()
                         .filter(fault -> active(fault, change.time()) && active(fault, time))
                         .filter(fault ->
-                                fault.effects().on(old, Effect.SHUTS_DOWN) && time <= change.time() + GRACE_NANOS)
+                                fault.effects().on(oldLeader, Effect.SHUTDOWN) && time <= change.time() + GRACE_NANOS)
                         .findFirst()
                         .map(fault -> ", and the old leader was shutting down (fault " + fault.id() + ")"));
     }
 
     /**
-     * The last of the faults that, one after the other from an election until a time, parted the old leader from the controllers, stilled
-     * it, or took a controller away before that could tell it. Only the first can be an excuse once it shows that it has heard.
+     * Returns the last of a chain of faults that, from the election until the given time, isolated the old leader from
+     * the controllers, paused it, or stopped a controller before it could send the update. Once the old leader has
+     * shown that it has the new metadata, only the first fault of the chain can apply.
      */
-    private Optional<RecordedFault> keptInTheDark(String key, LeaderChange change, long time) {
-        long until = change.time() + NEWS_NANOS;
-        for (RecordedFault fault : struck) {
+    private Optional<RecordedFault> faultThatDelayedMetadata(String partition, LeaderChange change, long time) {
+        long until = change.time() + METADATA_PROPAGATION_NANOS;
+        for (RecordedFault fault : effectiveFaults) {
             if (fault.beginTime() > Math.min(until, time + OBSERVER_LAG_NANOS)) {
                 break;
             }
-            boolean deaf = fault.effects().on(change.from(), Effect.DEAFENS, Effect.STILLS);
-            if (deaf && active(fault, change.time()) && active(fault, time)) {
+            boolean isolated = fault.effects().on(change.from(), Effect.CONTROLLER_PARTITION, Effect.PAUSE);
+            if (isolated && active(fault, change.time()) && active(fault, time)) {
                 return Optional.of(fault);
             }
-            boolean untold = fault.beginTime() >= change.time() - OBSERVER_LAG_NANOS && takesController(fault);
-            if (deaf || untold) {
-                long after =
-                        untold && fault.effects().any(Effect.ENDS, Effect.SHUTS_DOWN) ? RESTART_NANOS : GRACE_NANOS;
+            boolean controllerDown = fault.beginTime() >= change.time() - OBSERVER_LAG_NANOS && stopsController(fault);
+            if (isolated || controllerDown) {
+                long after = controllerDown && fault.effects().any(Effect.CRASH, Effect.SHUTDOWN)
+                        ? RESTART_NANOS
+                        : GRACE_NANOS;
                 until = Math.max(
                         until, fault.endTime().isPresent() ? fault.endTime().getAsLong() + after : Long.MAX_VALUE);
-                if (time <= until && time > change.time() + NEWS_NANOS && !hadHeard(key, change, time)) {
+                if (time <= until
+                        && time > change.time() + METADATA_PROPAGATION_NANOS
+                        && !hadNewMetadata(partition, change, time)) {
                     return Optional.of(fault);
                 }
             }
@@ -188,89 +199,99 @@ final class ClusterContext {
         return Optional.empty();
     }
 
-    /** Whether by a time the old leader had told that it follows, or was seen in sync again. */
-    private boolean hadHeard(String key, LeaderChange change, long time) {
-        boolean follows = replicas.roles(key).stream()
+    /**
+     * Returns whether, by the given time, the old leader had reported that it is a follower or had rejoined the ISR.
+     */
+    private boolean hadNewMetadata(String partition, LeaderChange change, long time) {
+        boolean follows = replicas.roles(partition).stream()
                 .filter(role -> role.broker() == change.from() && role.time() <= time)
                 .reduce((before, next) -> next)
                 .filter(last -> !last.leads())
                 .isPresent();
-        return follows || elections.refilled(key, change.from(), change.time()).orElse(Long.MAX_VALUE) <= time;
+        return follows
+                || elections
+                                .rejoinedIsrAt(partition, change.from(), change.time())
+                                .orElse(Long.MAX_VALUE)
+                        <= time;
     }
 
-    private static boolean takesController(RecordedFault fault) {
-        return fault.effects().any(Effect.ENDS, Effect.SHUTS_DOWN, Effect.STILLS)
+    private static boolean stopsController(RecordedFault fault) {
+        return fault.effects().any(Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE)
                 && fault.targets().stream().anyMatch(target -> target.startsWith("controller-"));
     }
 
     private static boolean active(RecordedFault fault, long time) {
-        boolean over = fault.endTime().isPresent() && fault.endTime().getAsLong() + GRACE_NANOS < time;
-        return fault.beginTime() <= time + OBSERVER_LAG_NANOS && !over;
+        boolean expired = fault.endTime().isPresent() && fault.endTime().getAsLong() + GRACE_NANOS < time;
+        return fault.beginTime() <= time + OBSERVER_LAG_NANOS && !expired;
     }
 
     /**
-     * Whether the old leader was surely dead at some time from the change to the event. One that was killed only after
-     * the event may have answered, and so may one that was back before the change. A fault's begin is told before it
-     * strikes, so its victims may go on for a moment; once healed, it surely had struck.
+     * Returns whether the old leader was certainly dead at some point between the election and the given time. A broker
+     * that was killed later, or restarted before the election, may have responded. The begin event precedes the
+     * injection, so the broker may run briefly after it, but not beyond the heal.
      */
-    private static boolean ended(RecordedFault fault, LeaderChange change, long time) {
-        return fault.effects().on(change.from(), Effect.ENDS)
-                && Math.min(fault.beginTime() + STRIKE_NANOS, fault.endTime().orElse(Long.MAX_VALUE)) <= time
+    private static boolean wasKilled(RecordedFault fault, LeaderChange change, long time) {
+        return fault.effects().on(change.from(), Effect.CRASH)
+                && Math.min(
+                                fault.beginTime() + KILL_DELAY_NANOS,
+                                fault.endTime().orElse(Long.MAX_VALUE))
+                        <= time
                 && fault.endTime().orElse(Long.MAX_VALUE) >= change.time();
     }
 
-    private static boolean names(String text, int node) {
+    private static boolean mentionsNode(String text, int node) {
         return NOT_DIGITS.splitAsStream(text).anyMatch(Integer.toString(node)::equals);
     }
 
-    /** Whether a node was, or may have been, stopped and started again between two events, or has begun the key's log anew. */
-    boolean restarted(String key, int node, long from, long to) {
-        return struck(fault -> restarts(fault.effects(), node, key), from, to).isPresent()
-                || recoveryProblems.stream().anyMatch(problem -> names(problem, node));
+    /** Returns whether a node may have restarted, or recreated the partition's log, between two events. */
+    boolean restarted(String partition, int node, long from, long to) {
+        return findFault(fault -> restarts(fault.effects(), node, partition), from, to)
+                        .isPresent()
+                || recoveryProblems.stream().anyMatch(problem -> mentionsNode(problem, node));
     }
 
-    /** Whether a node may have forgotten its high watermark by it, stood still, or begun a log anew. */
-    private static boolean restarts(FaultEffects effects, int node, String key) {
-        return effects.on(node, Effect.ENDS, Effect.SHUTS_DOWN, Effect.STILLS, Effect.TAKES, Effect.DAMAGES)
-                || effects.on(key, Effect.MOVES);
+    /** Returns whether the effects may have reset a node's high watermark, paused the node, or recreated its log. */
+    private static boolean restarts(FaultEffects effects, int node, String partition) {
+        return effects.on(node, Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE, Effect.DATA_LOSS, Effect.CORRUPTION)
+                || effects.on(partition, Effect.REASSIGNMENT);
     }
 
-    /** The fault that took from a node, at some time between two events, what it had written. */
-    Optional<RecordedFault> tookDisk(int node, long from, long to) {
-        return struck(fault -> fault.effects().on(node, Effect.TAKES, Effect.DAMAGES), from, to);
+    /** Returns a fault that deleted or corrupted a node's data between two events. */
+    Optional<RecordedFault> dataLossFault(int node, long from, long to) {
+        return findFault(fault -> fault.effects().on(node, Effect.DATA_LOSS, Effect.CORRUPTION), from, to);
     }
 
-    private Optional<RecordedFault> struck(Predicate<RecordedFault> how, long from, long to) {
-        return struck.stream()
-                .filter(fault -> fault.beginIndex() < to && how.test(fault))
+    private Optional<RecordedFault> findFault(Predicate<RecordedFault> matches, long from, long to) {
+        return effectiveFaults.stream()
+                .filter(fault -> fault.beginIndex() < to && matches.test(fault))
                 .filter(fault ->
                         fault.endTime().isEmpty() || fault.endTime().getAsLong() + GRACE_NANOS >= timeline.time(from))
                 .findFirst();
     }
 
-    /** The first change of a key's leader that may have been felt between two events. */
-    Optional<String> leaderChange(String key, long from, long to) {
+    /** Describes the first leader change that may have affected the partition between two events. */
+    Optional<String> leaderChange(String partition, long from, long to) {
         long earliest = timeline.time(from) - GRACE_NANOS;
         long latest = timeline.time(to) + OBSERVER_LAG_NANOS;
-        return elections.of(key).stream()
+        return elections.of(partition).stream()
                 .filter(change -> change.time() >= earliest && change.time() <= latest)
-                .map(ClusterContext::phrase)
+                .map(ClusterContext::describe)
                 .findFirst();
     }
 
-    /** The event that told that the key's topic is gone, if it is. */
-    OptionalLong goneSince(String key) {
-        return elections.goneSince(key);
+    /** Returns the index of the event that reported the partition's topic as deleted, if any. */
+    OptionalLong deletedSince(String partition) {
+        return elections.deletedSince(partition);
     }
 
-    /** The epochs of a key that had two leaders. */
-    List<EpochFork> forks(String key) {
-        return elections.forksOf(key);
+    /** Returns the leader epochs of a partition that had two leaders. */
+    List<EpochFork> forks(String partition) {
+        return elections.forksOf(partition);
     }
 
     /**
-     * The event after which the cluster had no fault any more, {@link Records#NONE} if there were none at all; empty if one
-     * was never healed.
+     * Returns the index of the last heal: {@link Records#NONE} if there were no faults, and empty if a fault was never
+     * healed.
      */
     OptionalLong settledSince() {
         if (faults.stream().anyMatch(fault -> fault.endIndex().isEmpty())) {
@@ -282,61 +303,66 @@ final class ClusterContext {
                 .orElse(Records.NONE));
     }
 
-    /** The moment at which all that had what was committed lacked it, if there was one. */
-    Optional<Copies.Loss> allCopiesLost(String key, long from, long shown, Contract contract) {
-        return copies.allLost(key, from, timeline.time(from), shown, contract);
+    /** Returns the moment at which all required copies of the committed data were lost, if any. */
+    Optional<ReplicaDataLoss.Loss> allCopiesLost(String partition, long from, long detectedEvent, Contract contract) {
+        return copies.allLost(partition, from, timeline.time(from), detectedEvent, contract);
     }
 
-    /** The leader that acknowledged a record alone, if its disk lost what it had before an event. */
-    Optional<RecordedFault> leaderLostDisk(String key, long acked, long shown) {
-        int leader = elections.leaderAt(key, timeline.time(acked));
-        return leader < 0 ? Optional.empty() : tookDisk(leader, acked, shown);
+    /**
+     * Returns a fault that destroyed the data of the leader that acknowledged a record, before the event {@code shown}.
+     */
+    Optional<RecordedFault> leaderLostDisk(String partition, long acked, long detectedEvent) {
+        int leader = elections.leaderAt(partition, timeline.time(acked));
+        return leader < 0 ? Optional.empty() : dataLossFault(leader, acked, detectedEvent);
     }
 
-    /** Whether an event was surely over before a time: what the observer shows happened up to a second before. */
+    /** Returns whether an event certainly preceded an observation time, allowing for the observer's lag. */
     boolean wellBefore(long event, long time) {
         return event != Long.MAX_VALUE && timeline.time(event) + OBSERVER_LAG_NANOS <= time;
     }
 
-    /** The partitions of the topic in which groups keep their offsets, if the observer watched them. */
+    /** Returns the observed partitions of the consumer offsets topic. */
     List<String> offsetsPartitions() {
         return elections.partitionsOf("__consumer_offsets");
     }
 
-    /** Whether a key's topic was deleted and created anew between two events. */
-    boolean createdAnew(String key, long from, long shown) {
+    /** Returns whether the partition's topic was deleted and recreated between two events. */
+    boolean wasRecreated(String partition, long from, long detectedEvent) {
         return elections
-                .createdAnew(key)
+                .recreated(partition)
                 .longStream()
-                .anyMatch(observed -> observed > from && !wellBefore(shown, timeline.time(observed)));
+                .anyMatch(observed -> observed > from && !wellBefore(detectedEvent, timeline.time(observed)));
     }
 
-    static String phrase(LeaderChange change) {
+    static String describe(LeaderChange change) {
         String leaders = change.from() == change.to()
-                ? "another led between two terms of leader " + change.to() + ", seen"
+                ? "another broker was leader between two epochs of leader " + change.to() + ", observed"
                 : "leader " + change.from() + " changed to " + change.to();
         String outside = change.unclean() ? " (outside the ISR " + change.isrBefore() + ")" : "";
         return leaders + outside + " at " + seconds(change.time());
     }
 
-    /** What was going on between two events and shortly around them; ten seconds from the first at most. */
-    List<String> around(String key, long fromIndex, long toIndex) {
+    /**
+     * Describes the faults and elections between two events and shortly around them, for at most ten seconds from the
+     * first.
+     */
+    List<String> context(String partition, long fromIndex, long toIndex) {
         long first = timeline.time(fromIndex);
-        long from = first - AROUND_NANOS;
-        long to = Math.min(timeline.time(toIndex), first + LONGEST_AROUND_NANOS) + AROUND_NANOS;
-        List<String> named = new ArrayList<>();
+        long from = first - CONTEXT_MARGIN_NANOS;
+        long to = Math.min(timeline.time(toIndex), first + MAX_CONTEXT_NANOS) + CONTEXT_MARGIN_NANOS;
+        List<String> descriptions = new ArrayList<>();
         for (RecordedFault fault : faults) {
             if (fault.activeBetween(from, to)) {
                 String end =
                         fault.endTime().isPresent() ? seconds(fault.endTime().getAsLong()) : "the end";
-                named.add("fault " + fault.words() + " from " + seconds(fault.beginTime()) + " to " + end);
+                descriptions.add("fault " + fault.describe() + " from " + seconds(fault.beginTime()) + " to " + end);
             }
         }
-        for (LeaderChange change : elections.of(key)) {
+        for (LeaderChange change : elections.of(partition)) {
             if (change.time() >= from && change.time() <= to) {
-                named.add(phrase(change));
+                descriptions.add(describe(change));
             }
         }
-        return named.size() <= MOST_NAMED ? named : named.subList(0, MOST_NAMED);
+        return descriptions.size() <= MAX_CONTEXT_ENTRIES ? descriptions : descriptions.subList(0, MAX_CONTEXT_ENTRIES);
     }
 }

@@ -1,69 +1,71 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
 import io.sunder.histories.history.Event;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.Optional;
 
 /**
- * How far a key's log was committed at which event, and what of it outlived everything. A log is written and copied in order:
- * what readers or end offsets show of one offset holds for all below it. Computed when it is first asked for, which few
- * histories do.
+ * Tracks when each offset of a partition was known to be committed, and which records survived until the final read. A
+ * log is written and replicated in order, so evidence for one offset holds for all lower offsets. The data is computed
+ * lazily, because few histories need it.
  */
 final class CommittedLog {
-    private final KeyIndex key;
+    private final PartitionIndex partition;
     private final long finalReadAt;
     private final RisingOffsets reads = new RisingOffsets();
-    private final RisingOffsets kept = new RisingOffsets();
+    private final RisingOffsets survivors = new RisingOffsets();
     private boolean computed;
 
-    CommittedLog(KeyIndex key, Optional<KeyFinalRead> finalRead) {
-        this.key = key;
+    CommittedLog(PartitionIndex partition, Optional<PartitionFinalRead> finalRead) {
+        this.partition = partition;
         this.finalReadAt = finalRead
-                .filter(KeyFinalRead::complete)
-                .map(KeyFinalRead::askedAt)
+                .filter(PartitionFinalRead::complete)
+                .map(PartitionFinalRead::requestEvent)
                 .orElse(Long.MAX_VALUE);
     }
 
     /**
-     * Index of the first event that shows the offset to be committed: it or what lies beyond was read, or is below an
-     * end offset.
+     * Returns the index of the first event that proves the offset committed: a read at or beyond it, or an end offset
+     * above it.
      */
     long committedAt(long offset) {
         compute();
-        return Math.min(reads.firstBeyond(offset - 1), key.endOffsetBeyond(offset));
-    }
-
-    /** The same, also if only a replica's high watermark shows it, which says nothing of transactions. */
-    long replicatedAt(long offset) {
-        return Math.min(committedAt(offset), key.replicas().highWatermarkBeyond(offset));
+        return Math.min(reads.firstBeyond(offset - 1), partition.endOffsetBeyond(offset));
     }
 
     /**
-     * Index of the event by which a record beyond the offset was in the log that the final read still found there. Whatever takes
-     * the end of a log, as elections do, cannot have taken the offset after that event.
+     * Like {@link #committedAt}, but also accepts a replica's high watermark, which says nothing about transactions.
      */
-    long outlivedSince(long offset) {
-        compute();
-        return kept.firstBeyond(offset);
+    long replicatedAt(long offset) {
+        return Math.min(committedAt(offset), partition.replicas().highWatermarkBeyond(offset));
     }
 
-    /** Whether the final read found a record at an offset, and nobody found it elsewhere or another one there. */
+    /**
+     * Returns the index of the first event at which the log had a record beyond the offset that survived until the
+     * final read. No truncation can have removed the offset after that event.
+     */
+    long laterRecordSurvivedSince(long offset) {
+        compute();
+        return survivors.firstBeyond(offset);
+    }
+
+    /** Returns whether the final read found the record at the offset, and the record has no duplicate or conflict. */
     boolean keeps(int row, long offset) {
-        Records records = key.records();
+        Records records = partition.records();
         return records.lastRead(row) >= finalReadAt
                 && records.offset(row) == offset
                 && !records.duplicated(row)
                 && !records.conflicting(row);
     }
 
-    /** Only records count that were read at one offset and nowhere else. */
+    /** Indexes the records that were read at exactly one offset. */
     private void compute() {
         if (computed) {
             return;
         }
         computed = true;
-        Records records = key.records();
+        Records records = partition.records();
         RowsByOffset rows = new RowsByOffset(
                 records,
                 row -> records.wasRead(row)
@@ -75,17 +77,17 @@ final class CommittedLog {
             reads.addHigher(records.offset(row), records.firstRead(row));
             if (records.lastRead(row) >= finalReadAt) {
                 long acked = records.ackedWithOffset(row) ? records.completed(row) : Long.MAX_VALUE;
-                kept.addHigher(records.offset(row), Math.min(acked, records.firstRead(row)));
+                survivors.addHigher(records.offset(row), Math.min(acked, records.firstRead(row)));
             }
         }
     }
 
-    /** How far something had come by when: offsets that rise, each with the first event that told it or more. */
+    /** A sequence of increasing offsets, each with the first event that reported at least that offset. */
     static final class RisingOffsets {
         private final LongArrayList offsets = new LongArrayList(0);
         private final LongArrayList events = new LongArrayList(0);
 
-        /** Events come in their order; an offset that is no higher than one before it tells nothing new. */
+        /** Adds an entry in event order. An offset that is not higher than all previous ones is ignored. */
         void add(long offset, long event) {
             if (offsets.isEmpty() || offset > offsets.topLong()) {
                 offsets.add(offset);
@@ -93,7 +95,7 @@ final class CommittedLog {
             }
         }
 
-        /** Offsets come in their order; whatever no earlier event told of smaller ones is nothing new any more. */
+        /** Adds an entry in offset order, and drops the smaller offsets that were not reported by an earlier event. */
         void addHigher(long offset, long event) {
             while (!events.isEmpty() && events.topLong() >= event) {
                 offsets.popLong();
@@ -103,7 +105,10 @@ final class CommittedLog {
             events.add(event);
         }
 
-        /** Index of the first event that told more than an offset; {@link Long#MAX_VALUE} if none did. */
+        /**
+         * Returns the index of the first event that reported a higher offset, or {@link Long#MAX_VALUE} if there is
+         * none.
+         */
         long firstBeyond(long offset) {
             int low = 0;
             int high = offsets.size();

@@ -9,22 +9,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds short cycles inside a strongly connected component, by breadth-first search from its nodes. A search that has begun
- * is always finished, so there is always a cycle, the shortest through its node. Further nodes are tried while the budget
- * lasts, and it lasts for all of them in components of up to some thousand edges: there the cycle is the shortest there is.
+ * Finds short cycles in a strongly connected component by breadth-first search from its nodes. A search that has
+ * started always completes, so there is always a result: the shortest cycle through its start node. Further nodes are
+ * tried while the budget lasts. In components of up to a few thousand edges it covers all nodes, and the result is a
+ * shortest cycle.
  */
 public final class CycleFinder {
     /**
-     * One edge of a cycle between real nodes.
+     * One edge of a cycle, between two real nodes.
      *
-     * @param label the label of the edge; 0 where the step leads over waypoints
+     * @param label the label of the edge, or 0 if the step passes through waypoints
      */
     public record CycleStep(int from, int to, EdgeKind kind, int label) {}
 
-    /** Edges looked at in one component before the shortest cycle so far has to do. */
+    /** Number of edges to visit in one component before the shortest cycle found so far is accepted. */
     private static final long BUDGET = 2_000_000;
 
-    private static final int SHORTEST = 2;
+    private static final int MIN_CYCLE_LENGTH = 2;
 
     private final Graph graph;
     private final PathSearch search;
@@ -35,17 +36,18 @@ public final class CycleFinder {
     }
 
     /**
-     * A short cycle.
+     * Returns a short cycle.
      *
-     * @param component strongly connected by edges of {@code kinds}
-     * @param kinds the kinds of edges to go along ({@link EdgeKind#set})
+     * @param component nodes that are strongly connected by edges of {@code kinds}
+     * @param kinds the edge kinds to follow ({@link EdgeKind#set})
      */
     public List<CycleStep> shortest(int[] component, int kinds) {
-        search.confine(component);
-        long began = search.looked();
+        search.restrictTo(component);
+        long visitedAtStart = search.visitedEdges();
         List<CycleStep> best = List.of();
         for (int node : component) {
-            boolean enough = !best.isEmpty() && (search.looked() - began > BUDGET || best.size() <= SHORTEST);
+            boolean enough = !best.isEmpty()
+                    && (search.visitedEdges() - visitedAtStart > BUDGET || best.size() <= MIN_CYCLE_LENGTH);
             if (node >= graph.real() || enough) {
                 break;
             }
@@ -59,19 +61,19 @@ public final class CycleFinder {
     }
 
     /**
-     * A short cycle with exactly one edge of a kind. None within the budget does not prove that there is none in a large
-     * component.
+     * Returns a short cycle with exactly one edge of a given kind. In a large component, an empty result may only mean
+     * that the budget ran out.
      *
      * @param once the kind of that edge
      * @param otherKinds the kinds of the other edges
      */
     public Optional<List<CycleStep>> shortestWithOne(EdgeKind once, int[] component, int otherKinds) {
-        search.confine(component);
-        long began = search.looked();
+        search.restrictTo(component);
+        long visitedAtStart = search.visitedEdges();
         List<CycleStep> best = List.of();
         for (int node : component) {
             for (int edge = graph.first(node); edge < graph.end(node); edge++) {
-                if (search.looked() - began > BUDGET || best.size() == SHORTEST) {
+                if (search.visitedEdges() - visitedAtStart > BUDGET || best.size() == MIN_CYCLE_LENGTH) {
                     return Optional.of(best).filter(steps -> !steps.isEmpty());
                 }
                 if (graph.kind(edge) == once && search.inside(graph.target(edge))) {
@@ -95,8 +97,8 @@ public final class CycleFinder {
     }
 
     /**
-     * Breadth-first search that counts real nodes only: what leads into a waypoint costs nothing and is followed first. Its
-     * arrays serve one search after the other, so that many small searches in a large graph stay cheap.
+     * A 0-1 breadth-first search that counts only real nodes: an edge into a waypoint costs nothing and is followed
+     * first. The arrays are reused, so that many small searches in a large graph stay cheap.
      */
     private static final class PathSearch {
         private final Graph graph;
@@ -109,7 +111,7 @@ public final class CycleFinder {
         private int members;
         private final IntArrayFIFOQueue queue = new IntArrayFIFOQueue();
         private int search;
-        private long looked;
+        private long visitedEdges;
 
         PathSearch(Graph graph) {
             this.graph = graph;
@@ -121,8 +123,8 @@ public final class CycleFinder {
             memberOf = new int[graph.nodes()];
         }
 
-        /** From now on searches keep to these nodes. */
-        void confine(int[] nodes) {
+        /** Restricts the following searches to these nodes. */
+        void restrictTo(int[] nodes) {
             members++;
             for (int node : nodes) {
                 memberOf[node] = members;
@@ -133,17 +135,17 @@ public final class CycleFinder {
             return memberOf[node] == members;
         }
 
-        /** How many edges all searches have looked at. */
-        long looked() {
-            return looked;
+        /** Returns the number of edges visited by all searches so far. */
+        long visitedEdges() {
+            return visitedEdges;
         }
 
         /**
-         * The shortest path, or the shortest cycle where both ends are the same.
+         * Returns the shortest path, or the shortest cycle if both ends are the same node.
          *
          * @param start a real node
          * @param goal a real node
-         * @param fewerThan only a path of fewer steps will do
+         * @param fewerThan exclusive upper bound for the number of steps
          */
         Optional<List<CycleStep>> path(int start, int goal, int kinds, int fewerThan) {
             search++;
@@ -159,7 +161,7 @@ public final class CycleFinder {
                 if (distance[node] + 1 >= fewerThan) {
                     break;
                 }
-                int last = spread(node, goal, kinds);
+                int last = relaxEdges(node, goal, kinds);
                 if (last >= 0) {
                     return Optional.of(steps(start, node, last));
                 }
@@ -167,10 +169,10 @@ public final class CycleFinder {
             return Optional.empty();
         }
 
-        /** Follows the edges of a node; returns the one that leads to the goal, else -1. */
-        private int spread(int node, int goal, int kinds) {
+        /** Relaxes the edges of a node. Returns the edge that leads to the goal, or -1. */
+        private int relaxEdges(int node, int goal, int kinds) {
             for (int edge = graph.first(node); edge < graph.end(node); edge++) {
-                looked++;
+                visitedEdges++;
                 int target = graph.target(edge);
                 if (!graph.isOf(edge, kinds) || !inside(target)) {
                     continue;

@@ -11,89 +11,89 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Which transaction came before which. The nodes are the operations of {@link Transactions} that took effect: committed,
- * or seen by a reader. The versions of a key are their records, in the order of offsets.
+ * Builds the dependency graph of transactions. The nodes are the operations of {@link Transactions} that took effect,
+ * that is, that committed or were read. The versions of a partition are its records in offset order.
  *
  * <ul>
- *   <li>ww: from the writer of a version to the writer of the next.
- *   <li>wr: from the writer of a version to a transaction that read it.
- *   <li>rw: from a transaction to the writer of the version after the last that it read of a key. A poll hands out a prefix
- *       of the log and may lag behind as far as it likes, so there is none where that writer was over before the
- *       transaction began.
- *   <li>process: from a process's transaction to its next.
- *   <li>realtime: from an operation that was over, or whose record somebody had read, to those that began afterwards. Not an
- *       edge for each pair: the moments at which operations were over are waypoints in a chain, into which each operation
- *       leads once, and out of which one edge leads to each.
+ * <li>ww: from the writer of a version to the writer of the next version.
+ * <li>wr: from the writer of a version to a transaction that read it.
+ * <li>rw: from a transaction to the writer of the version after the last one that it read from a partition. A poll
+ *     returns a prefix of the log and may lag arbitrarily, so there is no edge if that writer finished before the
+ *     transaction started.
+ * <li>process: from a transaction to the next transaction of the same process.
+ * <li>realtime: from an operation that had finished, or whose record had been read, to those that started later. To
+ *     avoid an edge for each pair, the finish times form a chain of waypoints. Each operation has one edge into the
+ *     chain and one from it.
  * </ul>
  *
- * <p>Edges that a finding explains are left out: records that are lost, duplicated, in conflict or misplaced have no version,
- * and reads before the request for the commit, or before the send, make no edge.
+ * <p>Edges that another finding explains are omitted: lost, duplicated, conflicting and misplaced records have no
+ * version, and a read before the commit request or before the send creates no edge.
  */
 final class Dependencies {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final HistoryIndex history;
-    private final List<Explained> explained;
+    private final List<ReportedRecords> reportedRecords;
     private final Transactions transactions;
     private final BitSet effective;
-    private final long[] over;
-    private final int[] begun;
-    private final int[] ended;
+    private final long[] finishedAt;
+    private final int[] byInvocation;
+    private final int[] byFinish;
     private final RowsByOffset[] versions;
     private final int[] versionsBefore;
 
-    Dependencies(HistoryIndex history, List<Explained> explained) {
-        this.explained = explained;
+    Dependencies(HistoryIndex history, List<ReportedRecords> reportedRecords) {
+        this.reportedRecords = reportedRecords;
         this.history = history;
         this.transactions = history.transactions();
         this.effective = new BitSet(transactions.size());
-        this.over = new long[transactions.size()];
-        this.versions = new RowsByOffset[history.keys()];
-        this.versionsBefore = new int[history.keys() + 1];
+        this.finishedAt = new long[transactions.size()];
+        this.versions = new RowsByOffset[history.partitionCount()];
+        this.versionsBefore = new int[history.partitionCount() + 1];
         findEffects();
-        for (int key = 0; key < history.keys(); key++) {
-            versions[key] = versions(key);
-            versionsBefore[key + 1] = versionsBefore[key] + versions[key].size();
+        for (int partition = 0; partition < history.partitionCount(); partition++) {
+            versions[partition] = versions(partition);
+            versionsBefore[partition + 1] = versionsBefore[partition] + versions[partition].size();
         }
-        this.begun = begun();
-        this.ended = ended();
+        this.byInvocation = byInvocation();
+        this.byFinish = byFinish();
     }
 
     private void findEffects() {
-        Arrays.fill(over, NEVER);
-        for (int operation = 0; operation < over.length; operation++) {
+        Arrays.fill(finishedAt, NEVER);
+        for (int operation = 0; operation < finishedAt.length; operation++) {
             if (transactions.committed(operation)) {
                 effective.set(operation);
-                over[operation] = transactions.completed(operation);
+                finishedAt[operation] = transactions.completed(operation);
             }
         }
-        for (int key = 0; key < history.keys(); key++) {
-            Records records = history.key(key).records();
+        for (int partition = 0; partition < history.partitionCount(); partition++) {
+            Records records = history.partition(partition).records();
             for (int row = 0; records.hasOperations() && row < records.size(); row++) {
                 if (records.operation(row) != Records.NONE) {
-                    effectOf(records, row, explained.get(key));
+                    effectOf(records, row, reportedRecords.get(partition));
                 }
             }
         }
     }
 
-    private void effectOf(Records records, int row, Explained known) {
+    private void effectOf(Records records, int row, ReportedRecords known) {
         int operation = records.operation(row);
         if (!records.wasRead(row) || records.readTooEarly(row) || records.failed(row)) {
             return;
         }
         effective.set(operation);
         if (!known.readEarly(row)) {
-            over[operation] = Math.min(over[operation], records.firstRead(row));
+            finishedAt[operation] = Math.min(finishedAt[operation], records.firstRead(row));
         }
         if (transactions.single(operation) && records.acked(row)) {
-            over[operation] = Math.min(over[operation], records.completed(row));
+            finishedAt[operation] = Math.min(finishedAt[operation], records.completed(row));
         }
     }
 
-    private RowsByOffset versions(int key) {
-        Records records = history.key(key).records();
-        Explained known = explained.get(key);
+    private RowsByOffset versions(int partition) {
+        Records records = history.partition(partition).records();
+        ReportedRecords known = reportedRecords.get(partition);
         return new RowsByOffset(
                 records,
                 row -> records.operation(row) != Records.NONE
@@ -106,8 +106,8 @@ final class Dependencies {
                         && !records.readTooEarly(row));
     }
 
-    /** The effective operations as they began. */
-    private int[] begun() {
+    /** Returns the operations that took effect, in order of invocation. */
+    private int[] byInvocation() {
         int[] operations = effective.stream().toArray();
         for (int i = 1; i < operations.length; i++) {
             if (transactions.invoked(operations[i - 1]) > transactions.invoked(operations[i])) {
@@ -119,15 +119,16 @@ final class Dependencies {
         return operations;
     }
 
-    /** Those that were over at a known moment, as they ended. */
-    private int[] ended() {
-        int[] operations = effective.stream().filter(o -> over[o] != NEVER).toArray();
-        LongArrays.radixSortIndirect(operations, over, true);
+    /** Returns the operations with a known finish event, in finish order. */
+    private int[] byFinish() {
+        int[] operations =
+                effective.stream().filter(o -> finishedAt[o] != NEVER).toArray();
+        LongArrays.radixSortIndirect(operations, finishedAt, true);
         return operations;
     }
 
     Graph graph() {
-        return Graph.of(transactions.size(), ended.length, this::edges);
+        return Graph.of(transactions.size(), byFinish.length, this::edges);
     }
 
     private void edges(Graph.Edges edges) {
@@ -138,13 +139,13 @@ final class Dependencies {
     }
 
     private void writeEdges(Graph.Edges edges) {
-        for (int key = 0; key < versions.length; key++) {
-            Records records = history.key(key).records();
-            for (int i = 0; i + 1 < versions[key].size(); i++) {
-                int first = records.operation(versions[key].row(i));
-                int next = records.operation(versions[key].row(i + 1));
-                if (first != next && over[next] > transactions.invoked(first)) {
-                    edges.add(first, next, EdgeKind.WW, versionsBefore[key] + i);
+        for (int partition = 0; partition < versions.length; partition++) {
+            Records records = history.partition(partition).records();
+            for (int i = 0; i + 1 < versions[partition].size(); i++) {
+                int first = records.operation(versions[partition].row(i));
+                int next = records.operation(versions[partition].row(i + 1));
+                if (first != next && finishedAt[next] > transactions.invoked(first)) {
+                    edges.add(first, next, EdgeKind.WW, versionsBefore[partition] + i);
                 }
             }
         }
@@ -154,11 +155,11 @@ final class Dependencies {
         Int2IntOpenHashMap last = new Int2IntOpenHashMap();
         last.defaultReturnValue(Records.NONE);
         for (int read = 0; read < transactions.reads(); read++) {
-            wrote(read, edges);
-            int key = transactions.readKey(read);
-            int before = last.get(key);
+            addWriteReadEdge(read, edges);
+            int partition = transactions.readPartition(read);
+            int before = last.get(partition);
             if (before == Records.NONE || offset(read) > offset(before)) {
-                last.put(key, read);
+                last.put(partition, read);
             }
             boolean end =
                     read + 1 == transactions.reads() || transactions.reader(read + 1) != transactions.reader(read);
@@ -170,37 +171,37 @@ final class Dependencies {
     }
 
     private long offset(int read) {
-        return history.key(transactions.readKey(read)).records().offset(transactions.readRow(read));
+        return history.partition(transactions.readPartition(read)).records().offset(transactions.readRow(read));
     }
 
-    private void wrote(int read, Graph.Edges edges) {
-        Records records = history.key(transactions.readKey(read)).records();
+    private void addWriteReadEdge(int read, Graph.Edges edges) {
+        Records records = history.partition(transactions.readPartition(read)).records();
         int row = transactions.readRow(read);
         int reader = transactions.reader(read);
         int writer = records.operation(row);
         boolean known = records.readTooEarly(row)
-                || explained.get(transactions.readKey(read)).readEarly(row);
+                || reportedRecords.get(transactions.readPartition(read)).readEarly(row);
         if (writer != reader && effective.get(writer) && !known) {
             edges.add(writer, reader, EdgeKind.WR, read);
         }
     }
 
     private void missed(int read, Graph.Edges edges) {
-        Records records = history.key(transactions.readKey(read)).records();
+        Records records = history.partition(transactions.readPartition(read)).records();
         int reader = transactions.reader(read);
-        int next = after(read);
+        int next = versionAfter(read);
         if (next == Records.NONE) {
             return;
         }
         int writer = records.operation(next);
-        if (writer != reader && over[writer] > transactions.invoked(reader)) {
+        if (writer != reader && finishedAt[writer] > transactions.invoked(reader)) {
             edges.add(reader, writer, EdgeKind.RW, read);
         }
     }
 
-    /** The version after what was read, a row of the same key. */
-    private int after(int read) {
-        RowsByOffset rows = versions[transactions.readKey(read)];
+    /** Returns the row of the version that follows the one read, in the same partition. */
+    private int versionAfter(int read) {
+        RowsByOffset rows = versions[transactions.readPartition(read)];
         int next = rows.firstAtOrBeyond(offset(read) + 1);
         return next == rows.size() ? Records.NONE : rows.row(next);
     }
@@ -208,7 +209,7 @@ final class Dependencies {
     private void processEdges(Graph.Edges edges) {
         Long2IntOpenHashMap last = new Long2IntOpenHashMap();
         last.defaultReturnValue(Records.NONE);
-        for (int operation : begun) {
+        for (int operation : byInvocation) {
             int before = last.put(transactions.process(operation), operation);
             if (before != Records.NONE) {
                 edges.add(before, operation, EdgeKind.PROCESS, 0);
@@ -218,15 +219,15 @@ final class Dependencies {
 
     private void realtimeEdges(Graph.Edges edges) {
         int waypoints = transactions.size();
-        for (int i = 0; i < ended.length; i++) {
-            edges.add(ended[i], waypoints + i, EdgeKind.REALTIME, 0);
-            if (i + 1 < ended.length) {
+        for (int i = 0; i < byFinish.length; i++) {
+            edges.add(byFinish[i], waypoints + i, EdgeKind.REALTIME, 0);
+            if (i + 1 < byFinish.length) {
                 edges.add(waypoints + i, waypoints + i + 1, EdgeKind.REALTIME, 0);
             }
         }
         int passed = 0;
-        for (int operation : begun) {
-            while (passed < ended.length && over[ended[passed]] < transactions.invoked(operation)) {
+        for (int operation : byInvocation) {
+            while (passed < byFinish.length && finishedAt[byFinish[passed]] < transactions.invoked(operation)) {
                 passed++;
             }
             if (passed > 0) {
@@ -235,37 +236,38 @@ final class Dependencies {
         }
     }
 
-    /** A record: a row of a key. */
-    record Place(int key, int row) {}
+    /** Identifies a record by its partition and row. */
+    record RecordRef(int partition, int row) {}
 
-    /** The version that the edge's origin wrote. */
-    Place version(int writeLabel) {
-        int key = Arrays.binarySearch(versionsBefore, writeLabel);
-        key = key < 0 ? -key - 2 : key;
-        while (versionsBefore[key + 1] == writeLabel) {
-            key++; // keys without versions share the number of the next
+    /** Returns the version written by the source of a ww edge. */
+    RecordRef version(int writeLabel) {
+        int partition = Arrays.binarySearch(versionsBefore, writeLabel);
+        partition = partition < 0 ? -partition - 2 : partition;
+        while (versionsBefore[partition + 1] == writeLabel) {
+            partition++; // a partition without versions has the same start as the next one
         }
-        return new Place(key, versions[key].row(writeLabel - versionsBefore[key]));
+        return new RecordRef(partition, versions[partition].row(writeLabel - versionsBefore[partition]));
     }
 
-    /** The version after it. */
-    Place nextVersion(int writeLabel) {
-        Place first = version(writeLabel);
-        return new Place(first.key, versions[first.key].row(writeLabel + 1 - versionsBefore[first.key]));
+    /** Returns the version written by the target of a ww edge. */
+    RecordRef nextVersion(int writeLabel) {
+        RecordRef first = version(writeLabel);
+        return new RecordRef(
+                first.partition, versions[first.partition].row(writeLabel + 1 - versionsBefore[first.partition]));
     }
 
-    /** What was read on an edge wr or rw. */
-    Place read(int readLabel) {
-        return new Place(transactions.readKey(readLabel), transactions.readRow(readLabel));
+    /** Returns the record that was read on a wr or rw edge. */
+    RecordRef read(int readLabel) {
+        return new RecordRef(transactions.readPartition(readLabel), transactions.readRow(readLabel));
     }
 
-    /** The version that the read of an edge rw missed. */
-    Place missed(int readLabel) {
-        return new Place(transactions.readKey(readLabel), after(readLabel));
+    /** Returns the version that the read of an rw edge missed. */
+    RecordRef missed(int readLabel) {
+        return new RecordRef(transactions.readPartition(readLabel), versionAfter(readLabel));
     }
 
-    /** Index of the event at which an operation was over, or its record had been read. */
-    long over(int operation) {
-        return over[operation];
+    /** Returns the index of the first event at which the operation had finished or one of its records had been read. */
+    long finishedAt(int operation) {
+        return finishedAt[operation];
     }
 }

@@ -6,27 +6,27 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Reads of values that nobody should have seen; one finding per value. {@code phantom}: it was never sent, or read before its
- * send was invoked. {@code G1a}: its send certainly failed, or its transaction aborted. {@code precommitted-read}: it was read
- * before its transaction's commit was requested.
+ * Detects reads of values that should not be visible, with one finding per value. {@code phantom}: the value was never
+ * sent, or was read before its send was invoked. {@code G1a}: its send certainly failed, or its transaction aborted.
+ * {@code precommitted-read}: it was read before its transaction requested the commit.
  *
- * <p>Two things prove that last one. A transaction read its own value: its polls come before its commit. Or the transaction's
- * completion tells when the commit was requested ({@code commit-invoked}), and a read of the value was over by then, be it a
- * poll or the reads of a transaction whose own commit was requested no later.
+ * <p>There are two proofs of a precommitted read. First, a transaction read its own value, since its polls precede its
+ * commit. Second, the transaction's completion records when the commit was requested ({@code commit-invoked}), and a
+ * read of the value had finished by then: either a poll, or a transaction whose own commit was requested no later.
  */
 final class DirtyReads {
-    private final KeyCheck key;
+    private final PartitionCheck partition;
     private final Records records;
-    private final KeyFindings found;
+    private final PartitionFindings found;
 
-    private DirtyReads(KeyFindings found) {
-        this.key = found.key();
-        this.records = key.records();
+    private DirtyReads(PartitionFindings found) {
+        this.partition = found.partition();
+        this.records = partition.records();
         this.found = found;
     }
 
-    static KeyFindings check(KeyCheck key) {
-        DirtyReads check = new DirtyReads(new KeyFindings(key));
+    static PartitionFindings check(PartitionCheck partition) {
+        DirtyReads check = new DirtyReads(new PartitionFindings(partition));
         for (int row = 0; row < check.records.size(); row++) {
             if (check.records.wasRead(row)) {
                 check.read(row);
@@ -37,7 +37,7 @@ final class DirtyReads {
 
     private void read(int row) {
         if (!records.sent(row) || records.readTooEarly(row)) {
-            if (key.expected().sends()) {
+            if (partition.expected().sends()) {
                 phantom(row);
             }
         } else if (records.failed(row)) {
@@ -48,31 +48,34 @@ final class DirtyReads {
     }
 
     private void phantom(int row) {
-        String why = records.sent(row)
-                ? "before its send was invoked (" + key.at(records.invoked(row)) + ")"
+        String reason = records.sent(row)
+                ? "before its send was invoked (" + partition.at(records.invoked(row)) + ")"
                 : sentElsewhere(records.value(row))
-                        .map(sent -> "but it was sent to " + sent + " and stands in the wrong partition")
-                        .orElse("but nobody ever sent it");
-        found.judged(
+                        .map(sent -> "but it was sent to " + sent + ", so it is in the wrong partition")
+                        .orElse("but it was never sent");
+        found.addAnomaly(
                 AnomalyKind.PHANTOM,
                 Optional.empty(),
                 () -> found.evidence(
                         records.offset(row),
                         row,
-                        wasRead(row) + " (" + key.at(records.firstRead(row)) + "), " + why,
+                        describeRead(row) + " (" + partition.at(records.firstRead(row)) + "), " + reason,
                         records.firstRead(row),
                         records.invoked(row)));
     }
 
-    private String wasRead(int row) {
-        return "value " + key.value(row) + " was read at offset " + records.offset(row) + " of " + key.name();
+    private String describeRead(int row) {
+        return "value " + partition.value(row) + " was read at offset " + records.offset(row) + " of "
+                + partition.name();
     }
 
-    /** The other key that a value was sent to, in words. */
+    /** Describes the send of a value to another partition, if there was one. */
     private Optional<String> sentElsewhere(long value) {
-        for (int other = 0; other < key.history().keys(); other++) {
-            KeyIndex candidate = key.history().key(other);
-            int row = other == key.number() ? Records.NONE : candidate.records().rowOf(value);
+        for (int other = 0; other < partition.history().partitionCount(); other++) {
+            PartitionIndex candidate = partition.history().partition(other);
+            int row = other == partition.number()
+                    ? Records.NONE
+                    : candidate.records().rowOf(value);
             if (row != Records.NONE && candidate.records().sent(row)) {
                 return Optional.of(
                         candidate.name() + " (event " + candidate.records().invoked(row) + ")");
@@ -81,22 +84,24 @@ final class DirtyReads {
         return Optional.empty();
     }
 
-    /** Without the marker that ended it, a transaction commits with its producer's next. */
+    /** Reports G1a. If the abort marker is lost, the transaction commits together with its producer's next one. */
     private void aborted(int row) {
         boolean txn = records.inTransaction(row);
         Optional<String> clause = txn
-                ? key.allowances()
+                ? partition
+                        .allowances()
                         .abortedRead()
-                        .or(() -> key.allowances().lossOfCommitted(records.invoked(row), records.firstRead(row)))
+                        .or(() -> partition.allowances().lossOfCommitted(records.invoked(row), records.firstRead(row)))
                 : Optional.empty();
-        found.judged(
+        found.addAnomaly(
                 AnomalyKind.G1A,
                 clause,
                 () -> found.evidence(
                         records.offset(row),
                         row,
-                        wasRead(row) + " (" + key.at(records.firstRead(row)) + ") although its "
-                                + (txn ? "transaction aborted" : "send failed") + " (" + key.at(records.completed(row))
+                        describeRead(row) + " (" + partition.at(records.firstRead(row)) + ") although its "
+                                + (txn ? "transaction aborted" : "send failed") + " ("
+                                + partition.at(records.completed(row))
                                 + ")",
                         records.invoked(row),
                         records.completed(row),
@@ -105,50 +110,52 @@ final class DirtyReads {
 
     private void committed(int row) {
         int writer = records.operation(row);
-        long commit = key.transactions().commitInvoked(writer);
+        long commit = partition.transactions().commitInvoked(writer);
         if (records.readByItself(row)) {
-            precommitted(row, key.transactions().completed(writer), "the transaction that had sent it");
+            precommitted(row, partition.transactions().completed(writer), "the transaction that had sent it");
         } else if (commit != Event.UNKNOWN_COMMIT && records.firstRead(row) < commit) {
             precommitted(row, records.firstRead(row), "event " + records.firstRead(row));
         }
     }
 
-    private void precommitted(int row, long shown, String who) {
-        found.explained().addReadEarly(row);
+    private void precommitted(int row, long detectedEvent, String readerDescription) {
+        found.reportedRecords().addReadEarly(row);
         int writer = records.operation(row);
-        long commit = key.transactions().commitInvoked(writer);
+        long commit = partition.transactions().commitInvoked(writer);
         String when = commit == Event.UNKNOWN_COMMIT
-                ? "before it committed (" + key.at(shown) + ")"
+                ? "before it committed (" + partition.at(detectedEvent) + ")"
                 : "before event " + commit + ", when the commit of its transaction was requested";
-        found.judged(
+        found.addAnomaly(
                 AnomalyKind.PRECOMMITTED_READ,
-                Allowances.precommittedRead(key.contract()),
+                Allowances.precommittedRead(partition.contract()),
                 () -> found.evidence(
                         records.offset(row),
                         row,
-                        wasRead(row) + " by " + who + ", " + when,
+                        describeRead(row) + " by " + readerDescription + ", " + when,
                         records.invoked(row),
-                        shown,
-                        key.transactions().completed(writer)));
+                        detectedEvent,
+                        partition.transactions().completed(writer)));
     }
 
-    /** The reads of transactions that requested their own commit no later than the writer's was requested. */
-    static void amongTransactions(HistoryIndex history, IntFunction<KeyFindings> keys) {
+    /** Checks the reads of transactions that requested their commit before the writer did. */
+    static void amongTransactions(HistoryIndex history, IntFunction<PartitionFindings> partitions) {
         Transactions transactions = history.transactions();
         for (int read = 0; transactions.commitsTimed() && read < transactions.reads(); read++) {
             int row = transactions.readRow(read);
             int reader = transactions.reader(read);
-            int writer = history.key(transactions.readKey(read)).records().operation(row);
+            int writer = history.partition(transactions.readPartition(read))
+                    .records()
+                    .operation(row);
             boolean early = transactions.commitInvoked(writer) != Event.UNKNOWN_COMMIT
                     && transactions.commitInvoked(reader) != Event.UNKNOWN_COMMIT
                     && transactions.commitInvoked(reader) < transactions.commitInvoked(writer)
                     && reader != writer;
             if (early && !transactions.aborted(writer) && !transactions.single(writer)) {
-                DirtyReads check = new DirtyReads(keys.apply(transactions.readKey(read)));
-                boolean known = check.records.readTooEarly(row)
-                        || check.key.explained().readEarly(row)
-                        || check.found.explained().readEarly(row);
-                if (!known) {
+                DirtyReads check = new DirtyReads(partitions.apply(transactions.readPartition(read)));
+                boolean alreadyReported = check.records.readTooEarly(row)
+                        || check.partition.reportedRecords().readEarly(row)
+                        || check.found.reportedRecords().readEarly(row);
+                if (!alreadyReported) {
                     check.precommitted(
                             row,
                             transactions.completed(reader),

@@ -10,75 +10,76 @@ import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Optional;
 
 /**
- * The end offsets that each process got. The pass over the history keeps those that go back or fall short of what was
- * acknowledged, and two checkers judge them.
+ * Tracks the end offsets returned to each process. Indexing keeps those that decrease or that exclude an acknowledged
+ * record, and two checkers evaluate them.
  */
 final class EndOffsets {
     private static final long NONE = -1;
 
-    private static final class Seen {
+    private static final class LastEndOffsets {
         private final Int2LongOpenHashMap offsets = new Int2LongOpenHashMap();
         private final Int2LongOpenHashMap events = new Int2LongOpenHashMap();
 
-        private Seen() {
+        private LastEndOffsets() {
             offsets.defaultReturnValue(NONE);
         }
     }
 
-    private final Long2ObjectOpenHashMap<Seen> byProcess = new Long2ObjectOpenHashMap<>();
+    private final Long2ObjectOpenHashMap<LastEndOffsets> byProcess = new Long2ObjectOpenHashMap<>();
 
-    void answered(KeyIndex index, int key, Event event, int i, OpenOperation question) {
+    void onResponse(PartitionIndex index, int partition, Event event, int i, OpenOperation request) {
         long endOffset = event.endOffset(i);
         index.endOffset(endOffset, event.index());
-        Seen seen = byProcess.computeIfAbsent(event.process(), process -> new Seen());
-        long previous = seen.offsets.put(key, endOffset);
-        long previousEvent = seen.events.put(key, event.index());
+        LastEndOffsets seen = byProcess.computeIfAbsent(event.process(), process -> new LastEndOffsets());
+        long previous = seen.offsets.put(partition, endOffset);
+        long previousEvent = seen.events.put(partition, event.index());
         if (endOffset < previous) {
             index.endOffsetDrops()
-                    .add(new KeyIndex.EndOffsetDrop(
+                    .add(new PartitionIndex.EndOffsetDrop(
                             event.process(), previous, previousEvent, endOffset, event.index()));
         }
-        if (endOffset <= highestAckedWhenAsked(question, key)) {
+        if (endOffset <= highestAckedAtRequest(request, partition)) {
             index.shortEndOffsets()
-                    .add(new KeyIndex.ShortEndOffset(
-                            event.process(), question.invokeIndex(), event.index(), endOffset));
+                    .add(new PartitionIndex.ShortEndOffset(
+                            event.process(), request.invokeIndex(), event.index(), endOffset));
         }
     }
 
-    private static long highestAckedWhenAsked(OpenOperation question, int key) {
-        for (int note = 0; note < question.notes(); note++) {
-            if (question.key(note) == key) {
-                return question.mark(note);
+    private static long highestAckedAtRequest(OpenOperation request, int partition) {
+        for (int note = 0; note < request.notes(); note++) {
+            if (request.partition(note) == partition) {
+                return request.mark(note);
             }
         }
         return NONE;
     }
 
     /**
-     * {@code end-offset-regression}: end offsets seen by one process go back. Where a record between was lost, or another took
-     * its place, that is the finding, and the end offset follows from it.
+     * Detects {@code end-offset-regression}: the end offsets returned to one process decrease. If a record between them
+     * was lost or replaced, only that is reported, because the regression is a consequence.
      */
-    static KeyFindings regressions(KeyCheck key) {
-        KeyFindings found = new KeyFindings(key);
-        if (key.index().endOffsetDrops().isEmpty()) {
+    static PartitionFindings regressions(PartitionCheck partition) {
+        PartitionFindings found = new PartitionFindings(partition);
+        if (partition.index().endOffsetDrops().isEmpty()) {
             return found;
         }
-        Records records = key.records();
-        RowsByOffset explained = new RowsByOffset(
+        Records records = partition.records();
+        RowsByOffset reportedRecords = new RowsByOffset(
                 records,
                 row -> records.offset(row) != Event.UNKNOWN_OFFSET
-                        && (key.explained().gone(row) || records.conflicting(row)));
-        for (KeyIndex.EndOffsetDrop drop : key.index().endOffsetDrops()) {
-            if (explained.firstAtOrBeyond(drop.endOffset()) == explained.firstAtOrBeyond(drop.previous())) {
-                found.judged(
+                        && (partition.reportedRecords().gone(row) || records.conflicting(row)));
+        for (PartitionIndex.EndOffsetDrop drop : partition.index().endOffsetDrops()) {
+            if (reportedRecords.firstAtOrBeyond(drop.endOffset()) == reportedRecords.firstAtOrBeyond(drop.previous())) {
+                found.addAnomaly(
                         AnomalyKind.END_OFFSET_REGRESSION,
-                        key.allowances().lossOfCommitted(drop.previousEvent(), drop.event()),
+                        partition.allowances().lossOfCommitted(drop.previousEvent(), drop.event()),
                         () -> found.evidence(
                                 drop.endOffset(),
                                 Records.NONE,
-                                "process " + drop.process() + " got the end offset " + drop.previous() + " of "
-                                        + key.name() + " (" + key.at(drop.previousEvent())
-                                        + ") and later the smaller " + drop.endOffset() + " (" + key.at(drop.event())
+                                "process " + drop.process() + " received end offset " + drop.previous() + " of "
+                                        + partition.name() + " (" + partition.at(drop.previousEvent())
+                                        + ") and later the smaller end offset " + drop.endOffset() + " ("
+                                        + partition.at(drop.event())
                                         + ")",
                                 drop.previousEvent(),
                                 drop.event()));
@@ -88,64 +89,71 @@ final class EndOffsets {
     }
 
     /**
-     * {@code stale-end-offset}: an end offset at or below the offset of a record that had been acknowledged when the question
-     * was asked. With acks 0 and 1 that proves nothing, because their acknowledgement does not wait for the high watermark,
-     * which is what end offsets tell. A record that was lost does not count; its loss is the finding. Nor does an answer that
-     * went back from an earlier one of the same process: that is the finding then.
+     * Detects {@code stale-end-offset}: an end offset at or below the offset of a record that was acknowledged before
+     * the request. This applies only to acks=all, because other acknowledgements do not wait for the high watermark,
+     * which is what an end offset reports. Lost records and end offset regressions are skipped, because they have their
+     * own findings.
      */
-    static KeyFindings stale(KeyCheck key) {
-        KeyFindings found = new KeyFindings(key);
-        if (key.contract().acks() != Acks.ALL || key.index().shortEndOffsets().isEmpty()) {
+    static PartitionFindings stale(PartitionCheck partition) {
+        PartitionFindings found = new PartitionFindings(partition);
+        if (partition.contract().acks() != Acks.ALL
+                || partition.index().shortEndOffsets().isEmpty()) {
             return found;
         }
         LongOpenHashSet drops = new LongOpenHashSet();
-        key.index().endOffsetDrops().forEach(drop -> drops.add(drop.event()));
-        StableOffsets stable = new StableOffsets(key);
-        for (KeyIndex.ShortEndOffset answer : key.index().shortEndOffsets()) {
-            int row = key.firstAckedAtOrBeyond(answer.endOffset());
-            boolean stale = row != Records.NONE && key.records().completed(row) < answer.asked();
-            if (stale && !drops.contains(answer.event())) {
-                stale(found, stable, answer, row);
+        partition.index().endOffsetDrops().forEach(drop -> drops.add(drop.event()));
+        StableOffsets stable = new StableOffsets(partition);
+        for (PartitionIndex.ShortEndOffset response : partition.index().shortEndOffsets()) {
+            int row = partition.firstAckedAtOrBeyond(response.endOffset());
+            boolean stale = row != Records.NONE && partition.records().completed(row) < response.requestEvent();
+            if (stale && !drops.contains(response.event())) {
+                stale(found, stable, response, row);
             }
         }
         return found;
     }
 
-    private static void stale(KeyFindings found, StableOffsets stable, KeyIndex.ShortEndOffset answer, int row) {
-        KeyCheck key = found.key();
-        Records records = key.records();
+    private static void stale(
+            PartitionFindings found, StableOffsets stable, PartitionIndex.ShortEndOffset response, int row) {
+        PartitionCheck partition = found.partition();
+        Records records = partition.records();
         long acked = records.completed(row);
-        Optional<String> clause = stable.heldBack(answer.endOffset(), answer.asked(), answer.event(), acked)
-                .or(() -> key.allowances().staleEndOffset(acked, answer.asked(), answer.event()))
-                .or(() -> openAtOldLeader(key, stable, answer, acked))
-                .or(() -> key.allowances().lossOfCommitted(records.invoked(row), answer.event()));
-        found.judged(
+        Optional<String> clause = stable.heldBack(
+                        response.endOffset(), response.requestEvent(), response.event(), acked)
+                .or(() -> partition.allowances().staleEndOffset(acked, response.requestEvent(), response.event()))
+                .or(() -> openAtOldLeader(partition, stable, response, acked))
+                .or(() -> partition.allowances().lossOfCommitted(records.invoked(row), response.event()));
+        found.addAnomaly(
                 AnomalyKind.STALE_END_OFFSET,
                 clause,
                 () -> found.evidence(
                                 records.offset(row),
                                 row,
-                                "process " + answer.process() + " got the end offset " + answer.endOffset() + " of "
-                                        + key.name() + " (" + key.at(answer.event())
-                                        + "; exclusive: it covers only smaller offsets), though value "
-                                        + key.value(row) + " had been acknowledged at offset " + records.offset(row)
-                                        + " (" + key.at(acked) + ") before it asked",
+                                "process " + response.process() + " received end offset " + response.endOffset()
+                                        + " of "
+                                        + partition.name() + " (" + partition.at(response.event())
+                                        + "; the end offset is exclusive), although value "
+                                        + partition.value(row) + " had been acknowledged at offset "
+                                        + records.offset(row)
+                                        + " (" + partition.at(acked) + ") before the request",
                                 acked,
-                                answer.asked(),
-                                answer.event())
-                        .around(answer.asked(), answer.event()));
+                                response.requestEvent(),
+                                response.event())
+                        .withContext(response.requestEvent(), response.event()));
     }
 
     /**
-     * A commit is acknowledged before its markers are written. If only the next leader got the marker, the transaction stays
-     * open for the old one, whatever readers have seen since the election.
+     * Returns the clause for a transaction that is still open on a deposed leader. A commit is acknowledged before its
+     * markers are written, so only the new leader may have the marker, regardless of what consumers have read since the
+     * election.
      */
     private static Optional<String> openAtOldLeader(
-            KeyCheck key, StableOffsets stable, KeyIndex.ShortEndOffset answer, long acked) {
-        long seenClosed = Math.min(key.log().committedAt(answer.endOffset()), answer.asked());
-        return stable.heldBack(answer.endOffset(), seenClosed, answer.event(), acked)
-                .flatMap(open -> key.allowances()
-                        .staleEndOffset(seenClosed, answer.asked(), answer.event())
+            PartitionCheck partition, StableOffsets stable, PartitionIndex.ShortEndOffset response, long acked) {
+        long seenClosed = Math.min(partition.log().committedAt(response.endOffset()), response.requestEvent());
+        return stable.heldBack(response.endOffset(), seenClosed, response.event(), acked)
+                .flatMap(open -> partition
+                        .allowances()
+                        .staleEndOffset(seenClosed, response.requestEvent(), response.event())
                         .map(old -> open + "; " + old));
     }
 }

@@ -3,13 +3,14 @@ package io.sunder.histories.check;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 
 /**
- * When events happened, without keeping every time: all of a small history's, every 64th of a large one's and one in
- * every 20 ms, the rest by interpolation, which is good to these 20 ms and serves explanations and grace periods only.
+ * Maps event indexes to times without storing every time. All times of a small history are stored. For a large one,
+ * every 64th event and one event in every 20 ms are stored, and the others are interpolated. The result is accurate to
+ * 20 ms, and is used only for explanations and grace periods.
  */
 public final class EventTimes {
-    private static final int EXACT = 4096;
+    private static final int EXACT_EVENTS = 4096;
     private static final int STEP = 64;
-    private static final long LONGEST_STEP_NANOS = 20_000_000;
+    private static final long MAX_SAMPLE_INTERVAL_NANOS = 20_000_000;
 
     private final LongArrayList indexes = new LongArrayList();
     private final LongArrayList times = new LongArrayList();
@@ -17,7 +18,9 @@ public final class EventTimes {
     private long lastTime;
 
     void add(long index, long time) {
-        if (events < EXACT || events % STEP == 0 || time - times.getLong(times.size() - 1) > LONGEST_STEP_NANOS) {
+        if (events < EXACT_EVENTS
+                || events % STEP == 0
+                || time - times.getLong(times.size() - 1) > MAX_SAMPLE_INTERVAL_NANOS) {
             indexes.add(index);
             times.add(time);
         }
@@ -25,12 +28,12 @@ public final class EventTimes {
         lastTime = time;
     }
 
-    /** Time of the last event, nanoseconds since start; 0 of an empty history. */
+    /** Returns the time of the last event in nanoseconds since start, or 0 for an empty history. */
     public long lastTime() {
         return lastTime;
     }
 
-    /** About when the event with that index happened, nanoseconds since start. */
+    /** Returns the approximate time of an event, in nanoseconds since start. */
     public long time(long index) {
         if (indexes.isEmpty()) {
             return 0;
@@ -45,10 +48,10 @@ public final class EventTimes {
         }
         double share =
                 (double) (index - indexes.getLong(found)) / (indexes.getLong(found + 1) - indexes.getLong(found));
-        return base + (long) (share * Math.min(LONGEST_STEP_NANOS, times.getLong(found + 1) - base));
+        return base + (long) (share * Math.min(MAX_SAMPLE_INTERVAL_NANOS, times.getLong(found + 1) - base));
     }
 
-    /** Position of the last sample at or before an index, -1 if there is none. */
+    /** Returns the position of the last sample at or before an event index, or -1 if there is none. */
     private int floor(long index) {
         int low = 0;
         int high = indexes.size() - 1;

@@ -3,6 +3,7 @@ package io.sunder.histories.check;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.history.LegacyNames;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,31 +15,31 @@ import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The faults of a run, from the nemesis rows:
+ * Collects the faults of a run from nemesis events of the form
  * {@code {"id":"f1","targets":["2>1"],"phase":"begin|witness|end", "witness":"81234 bytes swallowed"}}. A witness
- * counts if it came before the fault's end or with it; the last one counts, since it has seen most. An id that begins
- * again after its end is another fault. An {@code error} on a begin or end row says that the fault could not strike
- * wholly or could not be healed. Rows without an id and a phase, as other tools write them, tell of no fault that could
- * be paired or that shows its effect: they are counted, and neither prove nor excuse anything.
+ * counts if it is recorded no later than the fault's end, and the last one wins. An id that begins again after its end
+ * denotes a new fault. An {@code error} on a begin or end event means that injection or healing failed. Events without
+ * an id and a phase, as written by other tools, cannot be paired: they are only counted, and neither prove nor allow
+ * anything.
  *
- * <p>A row {@code recovery} with {@code {"phase":"note","problems":["broker-2 ended by itself"]}} is no fault: it tells
- * what was still wrong before the final read. A row {@code stopped} of the same form tells that somebody ended the run
- * early, and {@code never-ready} that the cluster did not start to serve.
- * A row {@code harness} with {@code from} and {@code to} tells that the harness itself stood still.
+ * <p>Some nemesis events are not faults. {@code recovery}, with {@code {"phase":"note","problems":["..."]}}, lists the
+ * problems that remained before the final read. In the same form, {@code stopped} means that the run was stopped early,
+ * and {@code never-ready} that the cluster did not become ready. {@code harness}, with {@code from} and {@code to},
+ * means that the harness itself was paused.
  */
 public final class Faults {
     /**
-     * A fault as the nemesis told it.
+     * A fault as recorded by the nemesis.
      *
-     * @param beginIndex index of the event that began it
+     * @param beginIndex index of the begin event
      * @param beginTime nanoseconds since start
-     * @param endIndex index of the event that healed it, if it was healed
-     * @param endTime nanoseconds since start, if it was healed
-     * @param optional whether the run may do without it
-     * @param witness proof that it took effect
-     * @param witnessTime when that was first written, nanoseconds since start; if it was before the end
-     * @param effects what it does to whom
-     * @param problem why it could not strike wholly or could not be healed, if so
+     * @param endIndex index of the end event, if the fault was healed
+     * @param endTime nanoseconds since start, if the fault was healed
+     * @param optional whether the run can be valid even if this fault had no effect
+     * @param witness evidence that the fault took effect
+     * @param witnessTime time of the first witness event before the end, in nanoseconds since start
+     * @param effects the fault's effects on nodes and partitions
+     * @param problem why injection or healing failed, if it did
      */
     public record RecordedFault(
             String id,
@@ -57,9 +58,9 @@ public final class Faults {
             targets = List.copyOf(targets);
         }
 
-        /** Its id, kind and targets: {@code f1 (kill broker-2)}. */
-        public String words() {
-            return id + " (" + FaultSummary.what(kind, targets) + ")";
+        /** Returns the id, kind and targets, for example {@code f1 (kill broker-2)}. */
+        public String describe() {
+            return id + " (" + FaultSummary.describe(kind, targets) + ")";
         }
 
         RecordedFault withWitness(String proof, long time) {
@@ -82,72 +83,72 @@ public final class Faults {
             return new FaultSummary(id, kind, targets, beginTime, endTime, optional, witness);
         }
 
-        /** Whether it surely took effect: one that the run can do without, and that nothing shows to have struck, did nothing. */
-        public boolean struck() {
+        /** Returns whether the fault counts as effective. An optional fault does so only if it has a witness. */
+        public boolean tookEffect() {
             return witness.isPresent() || !optional;
         }
 
-        /** Whether it was active at some time between two times, nanoseconds since start. */
+        /** Returns whether the fault was active at any point between two times, in nanoseconds since start. */
         public boolean activeBetween(long from, long to) {
             return beginTime <= to && endTime.orElse(Long.MAX_VALUE) >= from;
         }
     }
 
-    /** Kind of the row that tells how the cluster recovered. */
+    /** The {@code f} of the event that reports how the cluster recovered. */
     private static final String RECOVERY = "recovery";
 
     private static final String STOPPED = "stopped";
     private static final String CLIENT = "client";
 
     private static final String NEVER_READY = "never-ready";
-    /** Kind of the row that tells that the harness itself stood still. */
+    /** The {@code f} of the event that reports a pause of the harness. */
     private static final String HARNESS = "harness";
-    /** So long after the heal a client may learn that it was taken for dead. */
-    public static final long LEARNS_NANOS = 10_000_000_000L;
+    /** Maximum time after a heal for a client to discover that its session expired. */
+    public static final long CLIENT_RECOVERY_NANOS = 10_000_000_000L;
 
     private final List<RecordedFault> ended = new ArrayList<>();
     private final Map<String, RecordedFault> active = new LinkedHashMap<>();
-    private final List<String> strayProblems = new ArrayList<>();
+    private final List<String> unmatchedEndErrors = new ArrayList<>();
     private final Map<String, Integer> unpaired = new LinkedHashMap<>();
     private final List<String> recoveryProblems = new ArrayList<>();
     private final List<String> stopped = new ArrayList<>();
     private final List<String> clientProblems = new ArrayList<>();
     private final List<String> neverReady = new ArrayList<>();
-    private final List<Standstill> standstills = new ArrayList<>();
+    private final List<HarnessPause> harnessPauses = new ArrayList<>();
 
     /**
-     * A time in which the harness did nothing, so that nothing that is missing from it is the cluster's doing.
+     * A period in which the harness was paused. The cluster is not responsible for missing activity in it.
      *
      * @param from nanoseconds since start
-     * @param by in words, what stopped it
+     * @param cause a description of the cause
      */
-    public record Standstill(long from, long to, String by) {}
+    public record HarnessPause(long from, long to, String cause) {}
 
-    /** Takes a row; returns whether a fault began or ended with it. */
-    boolean row(Event event) {
+    /** Processes a nemesis event, and returns whether it begins or ends a fault. */
+    boolean onEvent(Event event) {
         JsonNode value = event.value().orElse(null);
         if (value == null || !value.isObject()) {
             return unpaired(event);
         }
         if (event.f().equals(RECOVERY) || event.f().equals(STOPPED)) {
-            words(value.path("problems")).stream()
+            strings(value.path("problems")).stream()
                     .filter(problem -> !problem.isBlank())
                     .forEach((event.f().equals(STOPPED) ? stopped : recoveryProblems)::add);
             return false;
         }
         if (event.f().equals(CLIENT) && value.has("problems")) {
-            clientProblems.addAll(words(value.path("problems")));
+            clientProblems.addAll(strings(value.path("problems")));
             return false;
         }
         if (event.f().equals(NEVER_READY)) {
-            neverReady.addAll(words(value.path("problems")));
+            neverReady.addAll(strings(value.path("problems")));
             return false;
         }
         if (event.f().equals(HARNESS) && value.path("from").isIntegralNumber()) {
-            standstills.add(new Standstill(
+            harnessPauses.add(new HarnessPause(
                     value.path("from").asLong(0),
                     value.path("to").asLong(event.time()),
-                    value.path("by").asString("the harness stood still")));
+                    value.path("by").asString("the harness was paused")));
             return false;
         }
         if (!value.hasNonNull("id") || !value.hasNonNull("phase")) {
@@ -176,57 +177,57 @@ public final class Faults {
     private void begin(String id, Event event, JsonNode value) {
         RecordedFault before = active.remove(id);
         if (before != null) {
-            ended.add(before); // it was never healed; it stays in the record as such
+            ended.add(before); // keep it as a fault that was never healed
         }
         RecordedFault begun = new RecordedFault(
                 id,
                 event.f(),
-                words(value.path("targets")),
+                strings(value.path("targets")),
                 event.index(),
                 event.time(),
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 value.path("optional").asBoolean(false),
-                given(value.path("witness")),
+                optionalText(value.path("witness")),
                 OptionalLong.empty(),
-                FaultEffects.of(event.f(), words(value.path("targets")), value.path("does")),
-                given(value.path("error")));
+                FaultEffects.of(event.f(), strings(value.path("targets")), LegacyNames.HISTORY.field(value, "effects")),
+                optionalText(value.path("error")));
         active.put(id, begun);
     }
 
     private void end(String id, Event event, JsonNode value) {
         RecordedFault begun = active.remove(id);
-        Optional<String> error = given(value.path("error"));
+        Optional<String> error = optionalText(value.path("error"));
         if (begun == null) {
-            error.ifPresent(
-                    text -> strayProblems.add(id + " (" + event.f() + "), which never began, went wrong: " + text));
+            error.ifPresent(text ->
+                    unmatchedEndErrors.add(id + " (" + event.f() + ") failed without having been injected: " + text));
             return;
         }
         ended.add(new RecordedFault(
                 id,
                 begun.kind(),
-                begun.targets().isEmpty() ? words(value.path("targets")) : begun.targets(),
+                begun.targets().isEmpty() ? strings(value.path("targets")) : begun.targets(),
                 begun.beginIndex(),
                 begun.beginTime(),
                 OptionalLong.of(event.index()),
                 OptionalLong.of(event.time()),
                 begun.optional(),
-                given(value.path("witness")).or(begun::witness),
+                optionalText(value.path("witness")).or(begun::witness),
                 begun.witnessTime(),
                 begun.effects(),
-                both(begun.problem(), error)));
+                joinErrors(begun.problem(), error)));
     }
 
-    /** What both rows of a fault complain of, said once. */
-    private static Optional<String> both(Optional<String> first, Optional<String> second) {
+    /** Joins the errors of a fault's begin and end events, without repeating identical text. */
+    private static Optional<String> joinErrors(Optional<String> first, Optional<String> second) {
         if (first.isEmpty() || second.isEmpty() || first.equals(second)) {
             return first.or(() -> second);
         }
         return Optional.of(first.get() + "; " + second.get());
     }
 
-    /** The text of a field that a row may bring along. */
-    private static Optional<String> given(JsonNode field) {
+    /** Returns the text of an optional field, or empty if it is missing or blank. */
+    private static Optional<String> optionalText(JsonNode field) {
         boolean blank = field.isString() && field.asString().isBlank();
         if (field.isMissingNode() || field.isNull() || blank) {
             return Optional.empty();
@@ -234,11 +235,11 @@ public final class Faults {
         return Optional.of(field.isString() ? field.asString() : field.toString());
     }
 
-    /** What a row of phase witness says: its witness field, else all that it holds beyond id, phase and targets. */
+    /** Returns the {@code witness} field of a witness event, or else all fields other than id, phase and targets. */
     private static String proof(JsonNode value) {
-        Optional<String> given = given(value.path("witness"));
-        if (given.isPresent()) {
-            return given.get();
+        Optional<String> optionalText = optionalText(value.path("witness"));
+        if (optionalText.isPresent()) {
+            return optionalText.get();
         }
         List<String> rest = new ArrayList<>();
         value.properties().forEach(field -> {
@@ -250,70 +251,73 @@ public final class Faults {
         return rest.isEmpty() ? "seen" : String.join(", ", rest);
     }
 
-    /** A list of words, or the one word that stands in its place. */
-    private static List<String> words(JsonNode found) {
-        List<String> words = new ArrayList<>();
+    /** Reads a list of strings. A single value is accepted as a list of one. */
+    private static List<String> strings(JsonNode found) {
+        List<String> strings = new ArrayList<>();
         if (found.isArray()) {
-            found.forEach(word -> words.add(word.isString() ? word.asString() : word.toString()));
+            found.forEach(item -> strings.add(item.isString() ? item.asString() : item.toString()));
         } else if (found.isValueNode() && !found.isNull()) {
-            words.add(found.asString());
+            strings.add(found.asString());
         }
-        return words;
+        return strings;
     }
 
-    /** What went wrong with ends that no begin belongs to: {@code f1 (kill), which never began, went wrong: no shell}. */
-    public List<String> strayProblems() {
-        return List.copyOf(strayProblems);
+    /**
+     * Returns the errors of end events that have no matching begin event, each prefixed with the fault's id and kind.
+     */
+    public List<String> unmatchedEndErrors() {
+        return List.copyOf(unmatchedEndErrors);
     }
 
-    /** How many rows of the nemesis there are that tell of no fault, by their {@code f}. */
+    /** Returns the number of nemesis events without an id and a phase, by their {@code f}. */
     public Map<String, Integer> unpaired() {
         return Collections.unmodifiableMap(unpaired);
     }
 
-    /** What was still wrong with the cluster before the final read. */
+    /** Returns the problems that the cluster still had before the final read. */
     public List<String> recoveryProblems() {
         return List.copyOf(recoveryProblems);
     }
 
-    /** What went wrong with the user's programs: rows {@code client}, in the form of {@code recovery}. */
+    /** Returns the failures of external client programs, from {@code client} events in the form of {@code recovery}. */
     List<String> clientProblems() {
         return List.copyOf(clientProblems);
     }
 
-    /** What was missing of a cluster that never got ready. */
+    /** Returns the reasons why the cluster never became ready. */
     List<String> neverReady() {
         return List.copyOf(neverReady);
     }
 
-    /** When the harness itself stood still. */
-    public List<Standstill> standstills() {
-        return List.copyOf(standstills);
+    /** Returns the periods in which the harness was paused. */
+    public List<HarnessPause> harnessPauses() {
+        return List.copyOf(harnessPauses);
     }
 
-    /** That somebody ended the run early, and what had not begun. */
+    /** Returns the messages that the run was stopped early, including the faults that had not been injected. */
     public List<String> stopped() {
         return List.copyOf(stopped);
     }
 
     /**
-     * Whether since a time a client may have been out of touch with a node, or have stood still itself. A group puts
-     * such members out and gives their keys away, even the only member's, who gets them back at what was committed.
+     * Returns whether a client may have been disconnected from a node, or paused, since the given time. A group evicts
+     * such members and revokes their partitions. Even a sole member then resumes from the committed offsets.
      */
-    boolean silencedSince(long time) {
-        return active.values().stream().anyMatch(Faults::silences)
+    boolean clientsDisruptedSince(long time) {
+        return active.values().stream().anyMatch(Faults::disruptsClients)
                 || ended.stream()
-                        .filter(Faults::silences)
-                        .anyMatch(fault -> time <= fault.endTime().orElse(fault.beginTime()) + LEARNS_NANOS)
-                || standstills.stream().anyMatch(still -> time <= still.to() + LEARNS_NANOS);
+                        .filter(Faults::disruptsClients)
+                        .anyMatch(fault -> time <= fault.endTime().orElse(fault.beginTime()) + CLIENT_RECOVERY_NANOS)
+                || harnessPauses.stream().anyMatch(pause -> time <= pause.to() + CLIENT_RECOVERY_NANOS);
     }
 
-    /** Whether somebody who talks to any node may get no answer for a while. */
-    private static boolean silences(RecordedFault fault) {
-        return fault.effects().any(Effect.PARTS, Effect.DEAFENS, Effect.ENDS, Effect.SHUTS_DOWN, Effect.STILLS);
+    /** Returns whether the fault can delay responses to clients. */
+    private static boolean disruptsClients(RecordedFault fault) {
+        return fault.effects()
+                .any(Effect.PARTITION, Effect.CONTROLLER_PARTITION, Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE);
     }
 
-    /** All faults in the order in which they began. */
+    /** Returns all faults in order of injection. */
     public List<RecordedFault> all() {
         List<RecordedFault> all = new ArrayList<>(ended);
         all.addAll(active.values());

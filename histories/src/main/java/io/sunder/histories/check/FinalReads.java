@@ -9,137 +9,138 @@ import java.util.OptionalLong;
 import java.util.function.IntToLongFunction;
 
 /**
- * Finds the final complete read in a history: after the last fault was healed, an assignment that goes to the
- * beginning, end offsets asked before or after it, and the polls of that process up to them. Each further such
- * assignment is another try; a fault that begins or ends afterwards makes all of them worthless. Of a key's tries those
- * of readers that asked for the end offsets themselves count before others, then those that read all, then the latest.
+ * Finds the final read in a history. After the last heal, it consists of an assignment that seeks to the beginning, an
+ * end offsets request before or after it, and the polls of that process up to those offsets. Each further such
+ * assignment is another attempt, and a later injection or heal discards all attempts. For each partition, attempts
+ * whose reader requested the end offsets itself take precedence, then complete attempts, then the latest.
  */
 public final class FinalReads {
     /**
-     * The final read of one key.
+     * The final read of one partition.
      *
-     * @param process who read
-     * @param wanted the end offset asked after healing
-     * @param askedAt index of the question for it
-     * @param answeredAt index of the answer
-     * @param reached one past the highest offset that was read
-     * @param complete whether that covers everything below {@code wanted}
+     * @param process the reading process
+     * @param targetOffset the end offset returned after the last heal
+     * @param requestEvent index of the end offsets request
+     * @param responseEvent index of the response
+     * @param reached the highest offset read, plus one
+     * @param complete whether the read covers all offsets below {@code wanted}
      */
-    public record KeyFinalRead(
-            long process, long wanted, long askedAt, long answeredAt, long reached, boolean complete) {
+    public record PartitionFinalRead(
+            long process, long targetOffset, long requestEvent, long responseEvent, long reached, boolean complete) {
 
-        /** The end offset if the read was complete. */
+        /** Returns the end offset if the read was complete. */
         public OptionalLong completeUpTo() {
-            return complete ? OptionalLong.of(wanted) : OptionalLong.empty();
+            return complete ? OptionalLong.of(targetOffset) : OptionalLong.empty();
         }
     }
 
-    /** Markers are few: more unread offsets than this are no tail of markers. */
-    private static final long MOST_MARKERS = 1_000;
+    /** Maximum number of unread trailing offsets that can be assumed to be transaction markers. */
+    private static final long MAX_TRAILING_MARKERS = 1_000;
 
-    /** More tries than this are forgotten, the oldest first. */
-    private static final int MOST_TRIES = 1_000;
+    /** Maximum number of attempts to keep. The oldest is dropped first. */
+    private static final int MAX_ATTEMPTS = 1_000;
 
     /**
-     * A reader's way from the beginning of its keys to an end, whether or not anybody knew where the end was.
+     * A read from the beginning until polls returned no more records, with or without known end offsets.
      *
-     * @param process who read
-     * @param startedAt index of the assignment that went to the beginning
-     * @param emptySince index of the first poll behind everything that brought nothing
-     * @param farthest the highest offset that it read, by key; -1 if none
+     * @param process the reading process
+     * @param startedAt index of the assignment that moved to the beginning
+     * @param emptySince index of the first empty poll after the last record
+     * @param highestOffset the highest offset read, by partition; -1 if none
      */
-    public record Reread(long process, long startedAt, long emptySince, IntToLongFunction farthest) {}
+    public record Reread(long process, long startedAt, long emptySince, IntToLongFunction highestOffset) {}
 
-    private record Answer(long endOffset, long askedAt, long answeredAt) {}
+    private record EndOffsetResponse(long endOffset, long requestEvent, long responseEvent) {}
 
-    private static final class Asker {
-        private final Int2ObjectOpenHashMap<Answer> answers = new Int2ObjectOpenHashMap<>();
+    private static final class Requester {
+        private final Int2ObjectOpenHashMap<EndOffsetResponse> responses = new Int2ObjectOpenHashMap<>();
     }
 
-    /** One reader's way from the beginning; {@code farthest} is the highest offset that it read, by key. */
-    private record Try(long process, Int2ObjectOpenHashMap<Answer> wanted, IntToLongFunction farthest) {
-        Optional<KeyFinalRead> of(int key, KeyIndex index, boolean transactions) {
-            Answer answer = wanted.get(key);
-            if (answer == null) {
+    /** One attempt at a final read; {@code farthest} gives the highest offset read, by partition. */
+    private record Attempt(
+            long process, Int2ObjectOpenHashMap<EndOffsetResponse> endOffsets, IntToLongFunction highestOffset) {
+        Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions) {
+            EndOffsetResponse response = endOffsets.get(partition);
+            if (response == null) {
                 return Optional.empty();
             }
-            long reached = farthest.applyAsLong(key) + 1;
-            boolean complete =
-                    reached >= answer.endOffset || (transactions && nothingKnown(index, reached, answer.endOffset));
-            return Optional.of(
-                    new KeyFinalRead(process, answer.endOffset, answer.askedAt, answer.answeredAt, reached, complete));
+            long reached = highestOffset.applyAsLong(partition) + 1;
+            boolean complete = reached >= response.endOffset
+                    || (transactions && hasNoKnownRecords(index, reached, response.endOffset));
+            return Optional.of(new PartitionFinalRead(
+                    process, response.endOffset, response.requestEvent, response.responseEvent, reached, complete));
         }
     }
 
-    private final Int2ObjectOpenHashMap<Answer> latest = new Int2ObjectOpenHashMap<>();
-    private final Long2ObjectOpenHashMap<Asker> askers = new Long2ObjectOpenHashMap<>();
+    private final Int2ObjectOpenHashMap<EndOffsetResponse> latest = new Int2ObjectOpenHashMap<>();
+    private final Long2ObjectOpenHashMap<Requester> requesters = new Long2ObjectOpenHashMap<>();
     private long healedAt = -1;
-    private boolean readerAskedItself;
-    private final ArrayDeque<Try> tries = new ArrayDeque<>();
+    private boolean readerRequestedEndOffsets;
+    private final ArrayDeque<Attempt> attempts = new ArrayDeque<>();
 
     void faultChanged(long event) {
         healedAt = event;
         latest.clear();
-        askers.clear();
-        tries.clear();
-        readerAskedItself = false;
+        requesters.clear();
+        attempts.clear();
+        readerRequestedEndOffsets = false;
     }
 
-    void answered(long asker, int key, long endOffset, long askedAt, long answeredAt) {
-        if (askedAt < healedAt) {
+    void onEndOffset(long requester, int partition, long endOffset, long requestEvent, long responseEvent) {
+        if (requestEvent < healedAt) {
             return;
         }
-        Answer answer = new Answer(endOffset, askedAt, answeredAt);
-        latest.put(key, answer);
-        askers.computeIfAbsent(asker, a -> new Asker()).answers.put(key, answer);
-        Try last = tries.peekLast();
-        if (last != null && last.process == asker) {
-            if (!readerAskedItself) {
-                othersCountNoMore();
-                tries.add(last);
+        EndOffsetResponse response = new EndOffsetResponse(endOffset, requestEvent, responseEvent);
+        latest.put(partition, response);
+        requesters.computeIfAbsent(requester, a -> new Requester()).responses.put(partition, response);
+        Attempt last = attempts.peekLast();
+        if (last != null && last.process == requester) {
+            if (!readerRequestedEndOffsets) {
+                discardOtherAttempts();
+                attempts.add(last);
             }
-            last.wanted.put(key, answer);
-        } else if (!readerAskedItself) {
-            tries.forEach(other -> other.wanted.putIfAbsent(key, answer));
+            last.endOffsets.put(partition, response);
+        } else if (!readerRequestedEndOffsets) {
+            attempts.forEach(other -> other.endOffsets.putIfAbsent(partition, response));
         }
     }
 
-    /** Whoever asks for the end that it is to reach is the final reader; what others did counts no more. */
-    private void othersCountNoMore() {
-        tries.clear();
-        readerAskedItself = true;
+    /** Discards all attempts so far: a reader that requests its own end offsets takes precedence. */
+    private void discardOtherAttempts() {
+        attempts.clear();
+        readerRequestedEndOffsets = true;
     }
 
-    void wentToBeginning(long byProcess, Reader byReader) {
-        Asker own = askers.get(byProcess);
-        Int2ObjectOpenHashMap<Answer> answers = own == null ? latest : own.answers;
-        if (own == null && readerAskedItself) {
+    void onSeekToBeginning(long byProcess, Reader byReader) {
+        Requester own = requesters.get(byProcess);
+        Int2ObjectOpenHashMap<EndOffsetResponse> responses = own == null ? latest : own.responses;
+        if (own == null && readerRequestedEndOffsets) {
             return;
         }
-        if (own != null && !readerAskedItself) {
-            othersCountNoMore();
+        if (own != null && !readerRequestedEndOffsets) {
+            discardOtherAttempts();
         }
-        if (tries.size() == MOST_TRIES) {
-            tries.removeFirst();
+        if (attempts.size() == MAX_ATTEMPTS) {
+            attempts.removeFirst();
         }
-        tries.addLast(new Try(byProcess, answers.clone(), byReader.farthest()));
+        attempts.addLast(new Attempt(byProcess, responses.clone(), byReader.highestOffset()));
     }
 
-    /** Whether there was a final read at all. */
+    /** Returns whether a final read was attempted. */
     public boolean attempted() {
-        return tries.stream().anyMatch(one -> !one.wanted.isEmpty());
+        return attempts.stream().anyMatch(one -> !one.endOffsets.isEmpty());
     }
 
     /**
-     * The final read of a key, if there was one.
+     * Returns the final read of a partition, if there was one.
      *
-     * @param transactions whether the history has transactions, whose markers take offsets that no reader sees
+     * @param transactions whether the history has transactions, whose markers occupy offsets that consumers do not see
      */
-    public Optional<KeyFinalRead> of(int key, KeyIndex index, boolean transactions) {
-        Optional<KeyFinalRead> incomplete = Optional.empty();
-        for (Iterator<Try> newestFirst = tries.descendingIterator(); newestFirst.hasNext(); ) {
-            Optional<KeyFinalRead> read = newestFirst.next().of(key, index, transactions);
-            if (read.filter(KeyFinalRead::complete).isPresent()) {
+    public Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions) {
+        Optional<PartitionFinalRead> incomplete = Optional.empty();
+        for (Iterator<Attempt> newestFirst = attempts.descendingIterator(); newestFirst.hasNext(); ) {
+            Optional<PartitionFinalRead> read = newestFirst.next().of(partition, index, transactions);
+            if (read.filter(PartitionFinalRead::complete).isPresent()) {
                 return read;
             }
             incomplete = incomplete.or(() -> read);
@@ -147,8 +148,8 @@ public final class FinalReads {
         return incomplete;
     }
 
-    private static boolean nothingKnown(KeyIndex index, long from, long to) {
-        if (to - from > MOST_MARKERS) {
+    private static boolean hasNoKnownRecords(PartitionIndex index, long from, long to) {
+        if (to - from > MAX_TRAILING_MARKERS) {
             return false;
         }
         for (long offset = from; offset < to; offset++) {

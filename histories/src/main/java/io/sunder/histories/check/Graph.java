@@ -9,22 +9,23 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A directed graph whose edges lie sorted by their origin in flat arrays: nine bytes an edge, four a node. Nodes are 0, 1,
- * 2...; those from {@link #real()} on are waypoints, through which one edge stands for many: a path from a real node over
- * waypoints to a real node counts as one edge. An edge has a kind, and a label by which its maker finds its reason again.
+ * A directed graph in compressed sparse row form: nine bytes per edge and four per node. Nodes are numbered from 0.
+ * Those from {@link #real()} on are waypoints, which let a few edges represent many: a path from a real node through
+ * waypoints to a real node counts as one edge. Each edge has a kind, and a label with which the caller can look up its
+ * cause.
  */
 public final class Graph {
-    /** Why one operation comes before another. */
+    /** The reason why the source operation precedes the target operation. */
     public enum EdgeKind {
-        /** It wrote the version before the other's. */
+        /** The source wrote the version before the target's version. */
         WW(0),
-        /** It wrote what the other read. */
+        /** The source wrote a version that the target read. */
         WR(1),
-        /** The same process did it earlier. */
+        /** The same process performed the source before the target. */
         PROCESS(2),
-        /** It was over before the other began. */
+        /** The source finished before the target started. */
         REALTIME(3),
-        /** It read the version before the one that the other wrote. */
+        /** The source read the version before the one that the target wrote. */
         RW(4);
 
         private static final EdgeKind[] KINDS = values();
@@ -39,7 +40,7 @@ public final class Graph {
             return KINDS[code];
         }
 
-        /** The kind in one byte. */
+        /** Returns the one-byte encoding of this kind. */
         byte code() {
             return code;
         }
@@ -48,7 +49,7 @@ public final class Graph {
             return 1 << code;
         }
 
-        /** A set of kinds as the bits of a number. */
+        /** Returns a set of kinds as a bit mask. */
         public static int set(EdgeKind... kinds) {
             int set = 0;
             for (EdgeKind kind : kinds) {
@@ -57,13 +58,13 @@ public final class Graph {
             return set;
         }
 
-        /** Whether a set holds this kind. */
+        /** Returns whether a bit mask contains this kind. */
         public boolean in(int set) {
             return (set & bit()) != 0;
         }
     }
 
-    /** Takes edges. */
+    /** Receives the edges of a graph. */
     public interface Edges {
         void add(int from, int to, EdgeKind kind, int label);
     }
@@ -84,11 +85,12 @@ public final class Graph {
     }
 
     /**
-     * Builds a graph without ever holding its edges twice: they are called up once to be counted, and again to be stored.
+     * Builds a graph without a temporary copy of its edges: they are generated once to count them, and again to store
+     * them.
      *
      * @param real number of real nodes
      * @param waypoints number of waypoints
-     * @param edges gives all edges to whoever asks, the same ones in the same order each time
+     * @param edges emits the same edges in the same order on each call
      * @throws IllegalStateException if there are more than 2^31 edges
      */
     public static Graph of(int real, int waypoints, Consumer<Edges> edges) {
@@ -112,17 +114,17 @@ public final class Graph {
         return graph;
     }
 
-    /** Number of real nodes. */
+    /** Returns the number of real nodes. */
     public int real() {
         return real;
     }
 
-    /** Number of nodes, waypoints included. */
+    /** Returns the number of nodes, including waypoints. */
     public int nodes() {
         return ends.length - 1;
     }
 
-    /** Number of edges, those from and to waypoints included. */
+    /** Returns the number of edges, including those from and to waypoints. */
     public int edges() {
         return targets.length;
     }
@@ -131,7 +133,7 @@ public final class Graph {
         return ends[node];
     }
 
-    /** One past the last edge. */
+    /** Returns the index after the node's last edge. */
     int end(int node) {
         return ends[node + 1];
     }
@@ -153,13 +155,12 @@ public final class Graph {
     }
 
     /**
-     * Strongly connected components: sets of nodes each of which is reached from each other. Tarjan's algorithm ("Depth-first
-     * search and linear graph algorithms", 1972), with a stack of its own instead of recursion, which a path of a million nodes
-     * would overflow.
+     * Finds strongly connected components with Tarjan's algorithm ("Depth-first search and linear graph algorithms",
+     * 1972). It uses an explicit stack, because recursion would overflow on a path of a million nodes.
      */
     public static final class Components {
         private static final int UNSEEN = 0;
-        /** Number of a node whose component is complete: no number is larger, so nothing is drawn to it. */
+        /** The number of a node whose component is complete. It is the maximum, so it never lowers a low-link value. */
         private static final int CLOSED = Integer.MAX_VALUE;
 
         private final Graph graph;
@@ -183,10 +184,10 @@ public final class Graph {
         }
 
         /**
-         * The components of two nodes or more, each ascending, in order of their first nodes.
+         * Returns the components with at least two nodes. Each is sorted, and they are ordered by their first node.
          *
-         * @param kinds the kinds of edges to go along ({@link EdgeKind#set})
-         * @param within the nodes to look at
+         * @param kinds the edge kinds to follow ({@link EdgeKind#set})
+         * @param within the nodes to consider
          */
         public static List<int[]> of(Graph graph, int kinds, BitSet within) {
             Components components = new Components(graph, kinds, within);
@@ -224,7 +225,7 @@ public final class Graph {
             open.push(node);
         }
 
-        /** Goes on from a node to the next that is new; returns whether there was one. */
+        /** Enters the next unvisited successor of a node, and returns whether there was one. */
         private boolean step(int node) {
             int end = graph.end(node);
             while (cursor[node] < end) {

@@ -7,43 +7,45 @@ import io.sunder.histories.history.Event;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import java.util.Optional;
 
-/** A process as a member of a group: where it stands in each key, and what it received. */
+/** Tracks one group member: its position in each partition, and the records that it received. */
 final class GroupMember {
     /**
-     * A member of a share group may hand out a record that it took long ago and that went to another member since, but not sooner
-     * than the shortest lock that brokers allow.
+     * Minimum record lock duration that brokers allow. After this time, a share group member may return a record that
+     * it fetched earlier and that has since been delivered to another member.
      */
-    private static final long SHORTEST_LOCK_NANOS = 15_000_000_000L;
-    /** The default of {@code max.poll.interval.ms}: who polls later was put out of the group. */
-    private static final long LONGEST_SILENCE_NANOS = 300_000_000_000L;
+    private static final long MIN_RECORD_LOCK_NANOS = 15_000_000_000L;
+    /** The default of {@code max.poll.interval.ms}. A member that polls less often is removed from the group. */
+    private static final long MAX_POLL_INTERVAL_NANOS = 300_000_000_000L;
 
     final long process;
     final ObservedGroup group;
-    /** Whether the history says that it subscribed. */
+    /** Whether the history records the member's subscription. */
     final boolean subscribed;
 
     private final boolean toBeginning;
     private final long since;
     private final Faults faults;
-    private final Int2ObjectOpenHashMap<Stand> stands = new Int2ObjectOpenHashMap<>();
+    private final Int2ObjectOpenHashMap<MemberPosition> positions = new Int2ObjectOpenHashMap<>();
 
-    /** Where a member stands in one key. */
-    static final class Stand {
-        /** The next offset that it gets, {@link Records#NONE} if the group says where it starts. */
+    /** The member's position in one partition. */
+    static final class MemberPosition {
+        /** The next offset to receive, or {@link Records#NONE} if the group determines the start. */
         long next = Records.NONE;
-        /** The highest offset of the last poll. */
+        /** The highest offset returned by the last poll. */
         long last = Records.NONE;
-        /** What last told where it stands. */
+        /** Index of the last event that revealed the position. */
         long event = Records.NONE;
-        /** The time of that. */
+        /** Time of that event, in nanoseconds since start. */
         long time = Records.NONE;
-        /** It asks the group for its position after this event. */
-        long asked;
+        /** Index of the event after which the member fetches the committed offset. */
+        long offsetFetchAfter;
     }
 
     /**
-     * @param toBeginning whether it goes to the beginning, whatever the group committed
-     * @param since the invocation of its subscription, or of its first poll
+     * Creates a member.
+     *
+     * @param toBeginning whether the member seeks to the beginning, regardless of committed offsets
+     * @param since index of the invocation of its subscription, or of its first poll
      */
     GroupMember(long process, ObservedGroup group, boolean subscribed, boolean toBeginning, long since, Faults faults) {
         this.process = process;
@@ -54,98 +56,99 @@ final class GroupMember {
         this.faults = faults;
     }
 
-    Stand stand(int key) {
-        Stand stand = stands.get(key);
-        if (stand == null) {
-            stand = new Stand();
-            stand.asked = since;
-            stands.put(key, stand);
+    MemberPosition position(int partition) {
+        MemberPosition position = positions.get(partition);
+        if (position == null) {
+            position = new MemberPosition();
+            position.offsetFetchAfter = since;
+            positions.put(partition, position);
         }
-        return stand;
+        return position;
     }
 
-    /** Its client may have put it anywhere, and may well read the same again. */
-    void loosen() {
-        stands.values().forEach(stand -> {
-            stand.next = Records.NONE;
-            stand.last = Records.NONE;
+    /** Forgets all positions, because the client may have moved them and may read the same records again. */
+    void resetPositions() {
+        positions.values().forEach(position -> {
+            position.next = Records.NONE;
+            position.last = Records.NONE;
         });
     }
 
-    /** A rebalance gave it the event's i-th key, or took that away. */
-    void given(GroupProgress progress, Event event, int i) {
-        Stand stand = stand(event.key(i));
-        stand.next = Records.NONE;
+    /** Records that a rebalance assigned or revoked the event's i-th partition. */
+    void onRebalance(GroupProgress progress, Event event, int i) {
+        MemberPosition position = position(event.partition(i));
+        position.next = Records.NONE;
         long start = event.endOffset(i);
-        if (start == Event.TAKEN_AWAY) {
+        if (start == Event.REVOKED) {
             return;
         }
-        stand.asked = Math.max(stand.asked, event.within());
+        position.offsetFetchAfter = Math.max(position.offsetFetchAfter, event.enclosingInvokeIndex());
         if (start != Event.UNKNOWN_OFFSET) {
-            moved(progress, stand, start, event, true);
-            stand.next = start;
+            moved(progress, position, start, event, true);
+            position.next = start;
         }
-        stand.event = event.index();
-        stand.time = event.time();
+        position.event = event.index();
+        position.time = event.time();
     }
 
-    /** A poll handed out records of one key. */
+    /** Records that a poll returned records of one partition. */
     void received(GroupProgress progress, Event event, int group, long invoked, boolean shared) {
         int first = event.groupStart(group);
         int end = event.groupEnd(group);
-        Stand stand = stand(event.groupKey(group));
-        long least = event.recordOffset(first);
-        long highest = least;
+        MemberPosition position = position(event.groupPartition(group));
+        long lowest = event.recordOffset(first);
+        long highest = lowest;
         for (int i = first + 1; i < end; i++) {
-            least = Math.min(least, event.recordOffset(i)); // order within a poll is judged by itself
+            lowest = Math.min(lowest, event.recordOffset(i)); // the order within a poll is checked separately
             highest = Math.max(highest, event.recordOffset(i));
         }
-        if (!shared && (least != stand.next || least <= stand.last)) {
-            moved(progress, stand, least, event, false);
+        if (!shared && (lowest != position.next || lowest <= position.last)) {
+            moved(progress, position, lowest, event, false);
         }
-        if (shared && (stand.time == Records.NONE || event.time() - stand.time < SHORTEST_LOCK_NANOS)) {
+        if (shared && (position.time == Records.NONE || event.time() - position.time < MIN_RECORD_LOCK_NANOS)) {
             for (int i = first; i < end; i++) {
                 progress.delivered(process, event.recordOffset(i), invoked, event.index());
             }
         }
         progress.received(event, first, end);
-        stand.last = highest;
-        stand.next = highest + 1;
-        stand.event = event.index();
-        stand.time = event.time();
-        stand.asked = Math.max(stand.asked, invoked);
+        position.last = highest;
+        position.next = highest + 1;
+        position.event = event.index();
+        position.time = event.time();
+        position.offsetFetchAfter = Math.max(position.offsetFetchAfter, invoked);
     }
 
-    /** Keeps a move if anything may be wrong with it. */
-    private void moved(GroupProgress progress, Stand stand, long to, Event event, boolean told) {
-        boolean stood = stand.next != Records.NONE;
-        boolean movable = stood
+    /** Stores a position change if it may be an anomaly. */
+    private void moved(GroupProgress progress, MemberPosition position, long to, Event event, boolean fromRebalance) {
+        boolean hasPosition = position.next != Records.NONE;
+        boolean movable = hasPosition
                 && (group.members > 1
-                        || group.changedAt > stand.event
-                        || event.time() - stand.time > LONGEST_SILENCE_NANOS
-                        || faults.silencedSince(stand.time));
-        Optional<Commits.Floor> committed =
-                toBeginning && !stood ? Optional.empty() : progress.commits().floorSince(stand.asked);
+                        || group.changedAt > position.event
+                        || event.time() - position.time > MAX_POLL_INTERVAL_NANOS
+                        || faults.clientsDisruptedSince(position.time));
+        Optional<Commits.Floor> committed = toBeginning && !hasPosition
+                ? Optional.empty()
+                : progress.commits().floorSince(position.offsetFetchAfter);
         long highest = committed.isPresent() ? progress.commits().highest() : Records.NONE;
-        boolean again = !told && to <= stand.last;
+        boolean again = !fromRebalance && to <= position.last;
         boolean below = committed.isPresent() && to < committed.get().offset();
         boolean beyond =
                 committed.isPresent() && to > highest && !progress.received().covers(highest, to);
-        boolean skipped = stood
-                && to > stand.next
-                && (group.rebalancesTold || !progress.received().covers(stand.next, to));
-        boolean back = stood && to < stand.next;
-        if (again || back || below || beyond || skipped || (stood && !movable)) {
+        boolean skipped = hasPosition
+                && to > position.next
+                && (group.rebalancesRecorded || !progress.received().covers(position.next, to));
+        boolean back = hasPosition && to < position.next;
+        if (again || back || below || beyond || skipped || (hasPosition && !movable)) {
             progress.moves()
                     .add(new Move(
                             process,
-                            stand.next,
-                            stand.event,
+                            position.next,
+                            position.event,
                             to,
                             event.index(),
                             movable,
                             again,
-                            stand.asked,
+                            position.offsetFetchAfter,
                             committed,
                             highest));
         }

@@ -9,33 +9,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What one group did with one key: what its members received, where they started, what they committed and processed. */
+/**
+ * The progress of one group in one partition: received offsets, position changes, commits and transactional
+ * consumption.
+ */
 public final class GroupProgress {
     private final ObservedGroup group;
     private final OffsetRanges received = new OffsetRanges();
     private final Commits commits = new Commits();
     private final List<Move> moves = new ArrayList<>();
-    private final List<Ahead> aheads = new ArrayList<>();
+    private final List<CommitAhead> commitsAhead = new ArrayList<>();
     private final List<Consumption> consumptions = new ArrayList<>();
-    /** In a share group: the event by which a member acknowledged a record, by its offset. */
+    /** For a share group, the index of the event that acknowledged each offset. */
     private final Long2LongOpenHashMap acknowledged = new Long2LongOpenHashMap(0);
 
-    private final List<Forgotten> forgotten = new ArrayList<>(0);
-    private long plainlyCommitted = Records.NONE;
-    private long leastPlainlyCommitted = Long.MAX_VALUE;
+    private final List<RedeliveryAfterAck> redeliveriesAfterAck = new ArrayList<>(0);
+    private long maxNonTransactionalCommit = Records.NONE;
+    private long minNonTransactionalCommit = Long.MAX_VALUE;
 
     /**
-     * A member did not go on where it stood.
+     * A position change that may be an anomaly.
      *
-     * @param from where it stood, {@link Records#NONE} if the group had put it anew
-     * @param fromEvent the event since which it stood there, {@link Records#NONE} if there was none
-     * @param to where it went on
-     * @param event what shows it
-     * @param movable whether the group may have rebalanced in between, as far as rows of members tell
-     * @param again whether the member had read the record before
-     * @param asked the event after which it asked the group for its position
-     * @param committed what the group had committed by then
-     * @param highestCommit what the group had committed at most, {@link Records#NONE} if nothing
+     * @param from the previous position, or {@link Records#NONE} if the group had just assigned the partition
+     * @param fromEvent index of the event that revealed the previous position, or {@link Records#NONE}
+     * @param to the offset at which the member continued
+     * @param event index of the event that reveals the change
+     * @param movable whether the members' events leave room for a rebalance in between
+     * @param again whether the member had already read the record
+     * @param offsetFetchAfter index of the event after which the member fetched the committed offset
+     * @param committed the offset that the group had certainly committed by then
+     * @param highestCommit the highest offset that the group may have committed, or {@link Records#NONE}
      */
     public record Move(
             long process,
@@ -45,28 +48,28 @@ public final class GroupProgress {
             long event,
             boolean movable,
             boolean again,
-            long asked,
+            long offsetFetchAfter,
             Optional<Commits.Floor> committed,
             long highestCommit) {
-        /** Whether it is known where the member stood. */
-        public boolean stood() {
+        /** Returns whether the previous position is known. */
+        public boolean hasPreviousPosition() {
             return from != Records.NONE;
         }
     }
 
-    /** A commit of an offset beyond what had been handed out. */
-    public record Ahead(long process, long from, long committed, long event) {}
+    /** A commit of an offset beyond the records that the group had received. */
+    public record CommitAhead(long process, long from, long committed, long event) {}
 
     /**
-     * What a transaction consumed, from one offset up to another, which is not among it.
+     * The offsets that a transaction consumed, from {@code from} (inclusive) to {@code to} (exclusive).
      *
-     * @param transaction its number in {@link Transactions}
-     * @param told whether the transaction said so; else it is what its poll handed out
+     * @param transaction the transaction's id in {@link Transactions}
+     * @param declared true if the transaction declared the range, false if it is inferred from its polls
      */
-    public record Consumption(long from, long to, int transaction, boolean told) {}
+    public record Consumption(long from, long to, int transaction, boolean declared) {}
 
-    /** A share group delivered a record that a member had acknowledged. */
-    public record Forgotten(long process, long offset, long acknowledged, long event) {}
+    /** A record that a share group delivered again after a member had acknowledged it. */
+    public record RedeliveryAfterAck(long process, long offset, long acknowledged, long event) {}
 
     GroupProgress(ObservedGroup group) {
         this.group = group;
@@ -77,7 +80,7 @@ public final class GroupProgress {
         return group;
     }
 
-    /** The offsets that some member received. */
+    /** Returns the offsets that any member received. */
     public OffsetRanges received() {
         return received;
     }
@@ -90,11 +93,11 @@ public final class GroupProgress {
         return moves;
     }
 
-    public List<Ahead> aheads() {
-        return aheads;
+    public List<CommitAhead> commitsAhead() {
+        return commitsAhead;
     }
 
-    /** In the order in which the transactions completed. */
+    /** Returns the consumed ranges, in the order in which the transactions completed. */
     public List<Consumption> consumptions() {
         return consumptions;
     }
@@ -103,15 +106,15 @@ public final class GroupProgress {
         acknowledged.putIfAbsent(offset, event);
     }
 
-    /** A member of a share group got a record in a poll. */
+    /** Records that a poll of a share group member returned a record. */
     void delivered(long process, long offset, long invoked, long event) {
         long before = acknowledged.isEmpty() ? Records.NONE : acknowledged.get(offset);
         if (before != Records.NONE && before < invoked) {
-            forgotten.add(new Forgotten(process, offset, before, event));
+            redeliveriesAfterAck.add(new RedeliveryAfterAck(process, offset, before, event));
         }
     }
 
-    /** Some of an event's records went to a member. */
+    /** Records that a member received the event's records from {@code first} (inclusive) to {@code end} (exclusive). */
     void received(Event event, int first, int end) {
         int from = first;
         for (int i = first; i < end; i++) {
@@ -122,85 +125,88 @@ public final class GroupProgress {
         }
     }
 
-    public List<Forgotten> forgotten() {
-        return forgotten;
+    public List<RedeliveryAfterAck> redeliveriesAfterAck() {
+        return redeliveriesAfterAck;
     }
 
     void committing(long offset) {
-        plainlyCommitted = Math.max(plainlyCommitted, offset);
-        leastPlainlyCommitted = Math.min(leastPlainlyCommitted, offset);
+        maxNonTransactionalCommit = Math.max(maxNonTransactionalCommit, offset);
+        minNonTransactionalCommit = Math.min(minNonTransactionalCommit, offset);
     }
 
-    /** The highest offset that was committed outside any transaction, {@link Records#NONE} if none was. */
-    public long plainlyCommitted() {
-        return plainlyCommitted;
+    /** Returns the highest offset committed outside a transaction, or {@link Records#NONE}. */
+    public long maxNonTransactionalCommit() {
+        return maxNonTransactionalCommit;
     }
 
-    /** The smallest such offset, {@link Long#MAX_VALUE} if there is none: from there on the group may have been meant to begin again. */
-    public long leastPlainlyCommitted() {
-        return leastPlainlyCommitted;
+    /**
+     * Returns the lowest offset committed outside a transaction, or {@link Long#MAX_VALUE}. Such a commit may be a
+     * deliberate rewind.
+     */
+    public long minNonTransactionalCommit() {
+        return minNonTransactionalCommit;
     }
 
-    /** How far the group has come, -1 if nobody knows. */
+    /** Returns the highest position that the group reached, or -1 if it is unknown. */
     public long reached() {
         return Math.max(received.end(), commits.highest());
     }
 
     /**
-     * What a group may have committed of one key, at any time. Commits overlap, and of some nobody knows whether they took effect;
-     * so what counts is the smallest offset that may stand: whoever asks gets that or more.
+     * Tracks the committed offset of a group in one partition over time. Commits overlap and some have an unknown
+     * outcome, so the class keeps a lower bound: an offset fetch returns at least that offset.
      */
     public static final class Commits {
-        /** More moments than this are thinned out, the old ones first, so that they promise less and never more. */
-        private static final int MOST_MOMENTS = 512;
+        /** Maximum number of snapshots. Beyond it, old snapshots are merged, which can only lower their bounds. */
+        private static final int MAX_SNAPSHOTS = 512;
 
         private static final long OPEN = Long.MAX_VALUE;
 
         private record Commit(long process, long offset, long invoked, long ended, boolean acked) {}
 
         /**
-         * What a group had surely committed.
+         * A lower bound for the committed offset.
          *
-         * @param offset who asks afterwards is told this or more
-         * @param event the newest acknowledgement
-         * @param acknowledged the offset that it acknowledged
+         * @param offset the minimum that a later offset fetch returns
+         * @param event index of the latest commit acknowledgement
+         * @param acknowledged the offset of that commit
          */
         public record Floor(long offset, long event, long acknowledged) {}
 
-        private record Moment(long index, Floor floor) {}
+        private record FloorSnapshot(long index, Floor floor) {}
 
-        /** Those that may be in effect. */
-        private final List<Commit> standing = new ArrayList<>();
+        /** The commits that may be in effect. */
+        private final List<Commit> candidates = new ArrayList<>();
 
-        private final List<Moment> moments = new ArrayList<>();
+        private final List<FloorSnapshot> snapshots = new ArrayList<>();
         private Optional<Commit> newest = Optional.empty();
         private long highest = -1;
 
         void invoked(long process, long offset, long event) {
-            standing.add(new Commit(process, offset, event, OPEN, false));
+            candidates.add(new Commit(process, offset, event, OPEN, false));
             highest = Math.max(highest, offset);
             changed(event);
         }
 
-        /** A commit is over: what had ended before it was invoked no longer counts if it took effect. */
+        /** Records a successful commit. It supersedes all commits that completed before it was invoked. */
         void acknowledged(long process, long offset, long invokedAt, long event) {
-            standing.removeIf(
+            candidates.removeIf(
                     commit -> commit.ended < invokedAt || (commit.process == process && commit.ended == OPEN));
             Commit commit = new Commit(process, offset, invokedAt, event, true);
-            standing.add(commit);
+            candidates.add(commit);
             newest = Optional.of(commit);
             highest = Math.max(highest, offset);
             changed(event);
         }
 
         void failed(long process, long event) {
-            standing.removeIf(commit -> commit.process == process && commit.ended == OPEN);
+            candidates.removeIf(commit -> commit.process == process && commit.ended == OPEN);
             changed(event);
         }
 
-        /** Nobody knows whether it took effect. */
-        void lost(long process, long event) {
-            standing.replaceAll(commit -> commit.process == process && commit.ended == OPEN
+        /** Records that the outcome of a process's open commit is unknown. */
+        void outcomeUnknown(long process, long event) {
+            candidates.replaceAll(commit -> commit.process == process && commit.ended == OPEN
                     ? new Commit(process, commit.offset, commit.invoked, event, false)
                     : commit);
         }
@@ -209,75 +215,79 @@ public final class GroupProgress {
             if (newest.isEmpty()) {
                 return;
             }
-            long least = standing.stream().mapToLong(Commit::offset).min().orElse(newest.get().offset);
-            moments.add(new Moment(event, new Floor(least, newest.get().ended, newest.get().offset)));
-            if (moments.size() > MOST_MOMENTS) {
+            long lowest = candidates.stream().mapToLong(Commit::offset).min().orElse(newest.get().offset);
+            snapshots.add(new FloorSnapshot(event, new Floor(lowest, newest.get().ended, newest.get().offset)));
+            if (snapshots.size() > MAX_SNAPSHOTS) {
                 thinOut();
             }
         }
 
         private void thinOut() {
-            List<Moment> kept = new ArrayList<>();
-            int half = moments.size() / 2;
+            List<FloorSnapshot> kept = new ArrayList<>();
+            int half = snapshots.size() / 2;
             for (int i = 0; i < half; i += 2) {
-                Moment moment = moments.get(i);
-                Floor floor = moment.floor;
-                long least = i + 1 < half ? Math.min(floor.offset, moments.get(i + 1).floor.offset) : floor.offset;
-                kept.add(new Moment(moment.index, new Floor(least, floor.event, floor.acknowledged)));
+                FloorSnapshot snapshot = snapshots.get(i);
+                Floor floor = snapshot.floor;
+                long lowest = i + 1 < half ? Math.min(floor.offset, snapshots.get(i + 1).floor.offset) : floor.offset;
+                kept.add(new FloorSnapshot(snapshot.index, new Floor(lowest, floor.event, floor.acknowledged)));
             }
-            kept.addAll(moments.subList(half, moments.size()));
-            moments.clear();
-            moments.addAll(kept);
+            kept.addAll(snapshots.subList(half, snapshots.size()));
+            snapshots.clear();
+            snapshots.addAll(kept);
         }
 
         /**
-         * What whoever asks between an event and now is told at least; empty if nothing had been acknowledged before that event.
+         * Returns the lower bound for an offset fetch between an event and now, or empty if no commit was acknowledged
+         * before the event.
          */
         Optional<Floor> floorSince(long event) {
-            long least = Long.MAX_VALUE;
-            for (int i = moments.size() - 1; i >= 0; i--) {
-                Floor floor = moments.get(i).floor;
-                least = Math.min(least, floor.offset);
-                if (moments.get(i).index < event) {
-                    return Optional.of(new Floor(least, floor.event, floor.acknowledged));
+            long lowest = Long.MAX_VALUE;
+            for (int i = snapshots.size() - 1; i >= 0; i--) {
+                Floor floor = snapshots.get(i).floor;
+                lowest = Math.min(lowest, floor.offset);
+                if (snapshots.get(i).index < event) {
+                    return Optional.of(new Floor(lowest, floor.event, floor.acknowledged));
                 }
             }
             return Optional.empty();
         }
 
-        /** The highest offset that anybody ever wanted to commit, -1 if nobody did. */
+        /** Returns the highest offset of any attempted commit, or -1 if there was none. */
         public long highest() {
             return highest;
         }
     }
 
     /**
-     * A set of offsets, held as ranges that do not touch. Readers mostly go on where the last range ends, which costs no search.
+     * A set of offsets, stored as disjoint, non-adjacent ranges. Extending the latest range, the common case, needs no
+     * search.
      */
     public static final class OffsetRanges {
         private static final long NOTHING = -1;
 
-        /** The end of each range, exclusive, by its start. */
+        /** The exclusive end of each range, by its start. */
         private final Long2LongRBTreeMap ends = new Long2LongRBTreeMap();
 
         private long latestStart = NOTHING;
         private long latestEnd = NOTHING;
-        /** Where the range behind the latest one starts. */
-        private long roomUntil = NOTHING;
+        /** The start of the range that follows the latest one. */
+        private long nextRangeStart = NOTHING;
 
-        /** Adds the offsets from one on up to another, which is not among them. */
+        /** Adds the offsets from {@code from} (inclusive) to {@code to} (exclusive). */
         void add(long from, long to) {
             if (from >= to || (from >= latestStart && to <= latestEnd)) {
                 return;
             }
-            if (from < latestStart || from > latestEnd || to >= roomUntil) {
+            if (from < latestStart || from > latestEnd || to >= nextRangeStart) {
                 find(from, to);
             }
             latestEnd = Math.max(latestEnd, to);
             ends.put(latestStart, latestEnd);
         }
 
-        /** Makes the range that is to take the offsets the latest one, and takes into it all others that they touch. */
+        /**
+         * Makes the range that will contain the offsets the latest one, and merges all ranges that they touch into it.
+         */
         private void find(long from, long to) {
             long start = from;
             long end = to;
@@ -286,27 +296,27 @@ public final class GroupProgress {
                 start = before.lastLongKey();
                 end = Math.max(end, before.get(start));
             }
-            for (var behind = ends.tailMap(from); !behind.isEmpty() && behind.firstLongKey() <= end; ) {
-                end = Math.max(end, ends.remove(behind.firstLongKey()));
+            for (var following = ends.tailMap(from); !following.isEmpty() && following.firstLongKey() <= end; ) {
+                end = Math.max(end, ends.remove(following.firstLongKey()));
             }
             var next = ends.tailMap(end);
             latestStart = start;
             latestEnd = end;
-            roomUntil = next.isEmpty() ? Long.MAX_VALUE : next.firstLongKey();
+            nextRangeStart = next.isEmpty() ? Long.MAX_VALUE : next.firstLongKey();
         }
 
-        /** Whether an offset is among them. */
+        /** Returns whether the set contains the offset. */
         public boolean has(long offset) {
             return covers(offset, offset + 1);
         }
 
-        /** Whether all offsets from one on up to another, which is not asked for, are among them. */
+        /** Returns whether the set contains all offsets from {@code from} (inclusive) to {@code to} (exclusive). */
         public boolean covers(long from, long to) {
             var before = ends.headMap(from + 1);
             return !before.isEmpty() && before.get(before.lastLongKey()) >= to;
         }
 
-        /** One past the highest offset, -1 if there is none. */
+        /** Returns the highest offset plus one, or -1 if the set is empty. */
         public long end() {
             return ends.isEmpty() ? NOTHING : ends.get(ends.lastLongKey());
         }

@@ -1,6 +1,6 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.GroupProgress.Ahead;
+import io.sunder.histories.check.GroupProgress.CommitAhead;
 import io.sunder.histories.check.GroupProgress.Commits;
 import io.sunder.histories.check.GroupProgress.Consumption;
 import io.sunder.histories.history.Contract.Assignment;
@@ -20,38 +20,43 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * The consumer groups and share groups of a history: follows each member in each key, and keeps where one did not go on where it
- * stood. A history without groups costs a look at an empty map for each operation.
+ * Tracks the consumer groups and share groups of a history. Follows each member's position in each partition, and
+ * stores unexpected position changes. For a history without groups, the cost is one lookup in an empty map per
+ * operation.
  */
 public final class Groups {
     private static final String UNNAMED = "";
 
-    private final IntFunction<KeyIndex> keys;
+    private final IntFunction<PartitionIndex> partitions;
     private final Map<String, ObservedGroup> byName = new LinkedHashMap<>();
     private final Long2ObjectOpenHashMap<GroupMember> members = new Long2ObjectOpenHashMap<>();
-    /** Processes that assigned themselves their keys, where others are members without having said so. */
-    private final LongOpenHashSet loners = new LongOpenHashSet();
+    /** Processes that use manual assignment, in a history in which other consumers are implicitly group members. */
+    private final LongOpenHashSet manualConsumers = new LongOpenHashSet();
 
     private final Faults faults;
     private Assignment assignment = Assignment.ASSIGN;
 
-    /** @param keys what is collected about each key, by its number */
-    Groups(IntFunction<KeyIndex> keys, Faults faults) {
-        this.keys = keys;
+    /**
+     * Creates an empty tracker.
+     *
+     * @param partitions returns the index of a partition by its id
+     */
+    Groups(IntFunction<PartitionIndex> partitions, Faults faults) {
+        this.partitions = partitions;
         this.faults = faults;
     }
 
-    /** What consumers do whose history records no assignment. */
+    /** Sets the assignment mode of consumers whose assignment is not recorded. */
     void contract(Assignment found) {
         assignment = found;
     }
 
-    /** Whether there is anything to follow. */
+    /** Returns whether the history may contain groups. */
     boolean any() {
         return assignment != Assignment.ASSIGN || !byName.isEmpty();
     }
 
-    /** Rows without a name are about the only group there is, whichever tells its name. */
+    /** Returns the group with a name. If there is only one group, events without a group name refer to it. */
     private ObservedGroup group(String name) {
         if (byName.size() == 1 && (name.isEmpty() || byName.containsKey(UNNAMED))) {
             ObservedGroup only = byName.values().iterator().next();
@@ -65,10 +70,10 @@ public final class Groups {
         return byName.computeIfAbsent(name, ObservedGroup::new);
     }
 
-    private GroupProgress progress(ObservedGroup group, int key) {
-        return group.byKey.computeIfAbsent(key, id -> {
+    private GroupProgress progress(ObservedGroup group, int partition) {
+        return group.byPartition.computeIfAbsent(partition, id -> {
             GroupProgress progress = new GroupProgress(group);
-            keys.apply(id).groups().add(progress);
+            partitions.apply(id).groups().add(progress);
             return progress;
         });
     }
@@ -78,15 +83,15 @@ public final class Groups {
         if (event.type() == EventType.FAIL || (!subscribes && !any())) {
             return;
         }
-        leaves(event.process(), event.index());
+        leave(event.process(), event.index());
         if (!subscribes) {
-            loners.add(event.process());
+            manualConsumers.add(event.process());
         }
         if (subscribes && event.type() == EventType.OK) {
             ObservedGroup group = group(event.groupName());
             join(member(event, group, true, operation.invokeIndex()), event);
-            for (int i = 0; i < event.keys(); i++) {
-                group.topics.add(keys.apply(event.key(i)).name());
+            for (int i = 0; i < event.partitionCount(); i++) {
+                group.topics.add(partitions.apply(event.partition(i)).name());
             }
         }
     }
@@ -101,33 +106,33 @@ public final class Groups {
         return member;
     }
 
-    private void leaves(long process, long event) {
+    private void leave(long process, long event) {
         GroupMember member = members.remove(process);
         if (member != null) {
             member.group.left(event);
         }
     }
 
-    /** A process is gone, or one that assigns itself keys. */
-    void gone(long process, long event) {
+    /** Removes a terminated process from its group. */
+    void terminated(long process, long event) {
         if (!members.isEmpty()) {
-            leaves(process, event);
+            leave(process, event);
         }
     }
 
-    /** The member that polled; empty if the process assigned itself its keys. */
+    /** Returns the member that polled, or empty if the process uses manual assignment. */
     private Optional<GroupMember> poller(Event event, OpenOperation operation) {
         GroupMember member = members.get(event.process());
-        if (member == null && assignment != Assignment.ASSIGN && !loners.contains(event.process())) {
+        if (member == null && assignment != Assignment.ASSIGN && !manualConsumers.contains(event.process())) {
             member = join(member(event, group(event.groupName()), false, operation.invokeIndex()), event);
         }
         return Optional.ofNullable(member);
     }
 
     /**
-     * A poll is over, maybe that of a transaction.
+     * Records a completed poll, which may be part of a transaction.
      *
-     * @param transaction its number in {@link Transactions}, or {@link Records#NONE}
+     * @param transaction the transaction's id in {@link Transactions}, or {@link Records#NONE}
      */
     void polled(Event event, OpenOperation operation, int transaction) {
         poller(event, operation).ifPresent(member -> polled(member, event, operation, transaction));
@@ -138,7 +143,7 @@ public final class Groups {
         for (int group = 0; group < event.groups(); group++) {
             boolean empty = event.groupStart(group) == event.groupEnd(group);
             if (!empty && event.recordOffset(event.groupStart(group)) != Event.UNKNOWN_OFFSET) {
-                GroupProgress progress = progress(member.group, event.groupKey(group));
+                GroupProgress progress = progress(member.group, event.groupPartition(group));
                 member.received(progress, event, group, operation.invokeIndex(), assignment == Assignment.SHARE);
             }
             if (transaction != Records.NONE && event.ranges() == 0 && member.subscribed) {
@@ -147,22 +152,22 @@ public final class Groups {
         }
         member.group.polled(event.time(), event.groups() > 0);
         if (transaction != Records.NONE && event.type() != EventType.OK) {
-            member.loosen(); // who aborts goes back to what was committed
+            member.resetPositions(); // after an abort, the client rewinds to the committed offsets
         }
     }
 
-    /** The group gives a member keys, or takes some from it. */
+    /** Records that the group assigned partitions to a member or revoked them. */
     void rebalanced(Event event) {
         ObservedGroup group = groupOf(event);
-        group.rebalancesTold = true;
+        group.rebalancesRecorded = true;
         GroupMember known = members.get(event.process());
         GroupMember member = known != null ? known : join(member(event, group, false, event.index()), event);
-        for (int i = 0; i < event.keys(); i++) {
-            member.given(progress(group, event.key(i)), event, i);
+        for (int i = 0; i < event.partitionCount(); i++) {
+            member.onRebalance(progress(group, event.partition(i)), event, i);
         }
     }
 
-    /** A row without a name is about its member's group. */
+    /** Returns the event's group. An event without a group name refers to the group of its process. */
     private ObservedGroup groupOf(Event event) {
         GroupMember member = members.get(event.process());
         return event.groupName().isEmpty() && member != null ? member.group : group(event.groupName());
@@ -171,10 +176,10 @@ public final class Groups {
     void commitInvoked(Event event, OpenOperation operation) {
         ObservedGroup group = groupOf(event);
         group.commits = true;
-        for (int i = 0; i < event.keys(); i++) {
-            progress(group, event.key(i)).committing(event.endOffset(i));
-            progress(group, event.key(i)).commits().invoked(event.process(), event.endOffset(i), event.index());
-            operation.note(event.key(i), Records.NONE, event.endOffset(i));
+        for (int i = 0; i < event.partitionCount(); i++) {
+            progress(group, event.partition(i)).committing(event.endOffset(i));
+            progress(group, event.partition(i)).commits().invoked(event.process(), event.endOffset(i), event.index());
+            operation.note(event.partition(i), Records.NONE, event.endOffset(i));
         }
     }
 
@@ -182,38 +187,40 @@ public final class Groups {
         GroupMember member = members.get(event.process());
         ObservedGroup group = groupOf(event);
         for (int note = 0; note < operation.notes(); note++) {
-            int key = operation.key(note);
-            Commits commits = progress(group, key).commits();
+            int partition = operation.partition(note);
+            Commits commits = progress(group, partition).commits();
             switch (event.type()) {
                 case OK -> {
                     commits.acknowledged(event.process(), operation.mark(note), operation.invokeIndex(), event.index());
-                    committed(group, Optional.ofNullable(member), key, operation.mark(note), event);
+                    committed(group, Optional.ofNullable(member), partition, operation.mark(note), event);
                 }
                 case FAIL -> commits.failed(event.process(), event.index());
-                case INFO, INVOKE -> commits.lost(event.process(), event.index());
+                case INFO, INVOKE -> commits.outcomeUnknown(event.process(), event.index());
             }
         }
     }
 
-    private void committed(ObservedGroup group, Optional<GroupMember> member, int key, long offset, Event event) {
-        GroupProgress progress = progress(group, key);
-        long stood = member.map(m -> m.stand(key).next).orElse((long) Records.NONE);
-        long given = stood == Records.NONE ? progress.received().end() : stood;
-        if (given != Records.NONE && offset > given && !progress.received().covers(given, offset)) {
-            progress.aheads().add(new Ahead(event.process(), given, offset, event.index()));
+    private void committed(ObservedGroup group, Optional<GroupMember> member, int partition, long offset, Event event) {
+        GroupProgress progress = progress(group, partition);
+        long position = member.map(m -> m.position(partition).next).orElse((long) Records.NONE);
+        long receivedUntil = position == Records.NONE ? progress.received().end() : position;
+        if (receivedUntil != Records.NONE
+                && offset > receivedUntil
+                && !progress.received().covers(receivedUntil, offset)) {
+            progress.commitsAhead().add(new CommitAhead(event.process(), receivedUntil, offset, event.index()));
         }
-        member.ifPresent(m -> m.stand(key).asked = event.index() + 1);
+        member.ifPresent(m -> m.position(partition).offsetFetchAfter = event.index() + 1);
     }
 
-    /** A member of a share group is done with records. */
+    /** Records that a share group member acknowledged records. */
     void acknowledged(Event event) {
         ObservedGroup group = groupOf(event);
         for (int range = 0; range < event.ranges() && event.type() == EventType.OK; range++) {
-            progress(group, event.rangeKey(range)).acknowledged(event.rangeStart(range), event.index());
+            progress(group, event.rangePartition(range)).acknowledged(event.rangeStart(range), event.index());
         }
     }
 
-    /** What a transaction says that it consumed; once it committed, the group goes on behind it. */
+    /** Records the ranges that a transaction declares as consumed. If it commits, the group continues after them. */
     private void consumed(Event event, OpenOperation operation, int transaction) {
         if (event.ranges() == 0) {
             return;
@@ -221,14 +228,14 @@ public final class Groups {
         ObservedGroup group = groupOf(event);
         group.commits = true;
         for (int range = 0; range < event.ranges(); range++) {
-            GroupProgress progress = progress(group, event.rangeKey(range));
+            GroupProgress progress = progress(group, event.rangePartition(range));
             long end = event.rangeEnd(range);
             progress.consumptions().add(new Consumption(event.rangeStart(range), end, transaction, true));
             if (event.type() == EventType.OK) {
                 progress.commits().acknowledged(event.process(), end, operation.invokeIndex(), event.index());
             } else if (event.type() == EventType.INFO) {
                 progress.commits().invoked(event.process(), end, event.index());
-                progress.commits().lost(event.process(), event.index());
+                progress.commits().outcomeUnknown(event.process(), event.index());
             }
         }
     }
@@ -239,29 +246,31 @@ public final class Groups {
         if (first < end && event.type() != EventType.FAIL && event.recordOffset(first) != Event.UNKNOWN_OFFSET) {
             long from = event.recordOffset(first);
             long to = event.recordOffset(end - 1) + 1;
-            progress(group, event.groupKey(polled)).consumptions().add(new Consumption(from, to, transaction, false));
+            progress(group, event.groupPartition(polled))
+                    .consumptions()
+                    .add(new Consumption(from, to, transaction, false));
         }
     }
 
-    /** Whether a process is in a share group, where order means nothing. */
+    /** Returns whether a process is in a share group, where delivery order is not guaranteed. */
     boolean shares(long process) {
-        return assignment == Assignment.SHARE && !loners.contains(process);
+        return assignment == Assignment.SHARE && !manualConsumers.contains(process);
     }
 
     public Collection<ObservedGroup> all() {
         return byName.values();
     }
 
-    /** A consumer group or a share group: who is in it, and when it last received anything. */
+    /** A consumer group or share group: its membership, and when it last received records. */
     public static final class ObservedGroup {
         String name;
-        final Map<Integer, GroupProgress> byKey = new HashMap<>();
+        final Map<Integer, GroupProgress> byPartition = new HashMap<>();
         final List<String> topics = new ArrayList<>();
-        private final LongOpenHashSet everMembers = new LongOpenHashSet();
+        private final LongOpenHashSet allMembers = new LongOpenHashSet();
         int members;
-        boolean several;
+        boolean hadSeveralMembers;
         long changedAt = Records.NONE;
-        boolean rebalancesTold;
+        boolean rebalancesRecorded;
         boolean commits;
         long firstPollTime = Records.NONE;
         long lastPollTime = Records.NONE;
@@ -272,9 +281,9 @@ public final class Groups {
         }
 
         void joined(long process, long event) {
-            everMembers.add(process);
+            allMembers.add(process);
             members++;
-            several |= members > 1;
+            hadSeveralMembers |= members > 1;
             changedAt = event;
         }
 
@@ -289,47 +298,50 @@ public final class Groups {
             lastDeliveryTime = delivered ? time : lastDeliveryTime;
         }
 
-        /** Whether it reads a key: it did, or it subscribed to its topic. */
-        public boolean reads(String partition, int key) {
-            int dash = partition.lastIndexOf('-');
-            return byKey.containsKey(key)
-                    || topics.contains(partition)
-                    || (dash > 0 && topics.contains(partition.substring(0, dash)));
+        /** Returns whether the group has read the partition or subscribed to its topic. */
+        public boolean reads(String partitionName, int partition) {
+            int dash = partitionName.lastIndexOf('-');
+            return byPartition.containsKey(partition)
+                    || topics.contains(partitionName)
+                    || (dash > 0 && topics.contains(partitionName.substring(0, dash)));
         }
 
-        /** What it did with a key, if anything. */
-        public Optional<GroupProgress> progress(int key) {
-            return Optional.ofNullable(byKey.get(key));
+        /** Returns the group's progress in a partition, if any. */
+        public Optional<GroupProgress> progress(int partition) {
+            return Optional.ofNullable(byPartition.get(partition));
         }
 
-        /** When a member polled for the last time, {@link Records#NONE} if none did. */
+        /** Returns the time of the last poll in nanoseconds since start, or {@link Records#NONE} if there was none. */
         public long lastPollTime() {
             return lastPollTime;
         }
 
-        /** When a poll last brought something to a member, or else when the first of them polled. */
+        /**
+         * Returns the time of the last poll that returned records, or else of the first poll, in nanoseconds since
+         * start.
+         */
         public long servedUntil() {
             return lastDeliveryTime == Records.NONE ? firstPollTime : lastDeliveryTime;
         }
 
-        /** {@code group sunder}, or {@code the group} where the history has no name for it. */
-        public String words() {
+        /** Returns {@code group NAME}, or {@code the group} if the history does not name it. */
+        public String describe() {
             return name.isEmpty() ? "the group" : "group " + name;
         }
 
-        /** Whether rows tell of its rebalances; then there were no others. */
-        public boolean rebalancesTold() {
-            return rebalancesTold;
+        /** Returns whether the history records the group's rebalances. If so, it records all of them. */
+        public boolean rebalancesRecorded() {
+            return rebalancesRecorded;
         }
 
         /**
-         * Whether it may be a share group, whose members get the records of one key side by side: nobody committed an offset, and
-         * no key was ever given to one member.
+         * Returns whether this may be a share group, whose members consume one partition concurrently: it never
+         * committed an offset, and no partition assignment was recorded.
          *
-         * @param process one of its members; of others it says nothing
+         * @param process a process; the result is false if it was never a member
          */
         public boolean maybeShared(long process) {
-            return several && everMembers.contains(process) && !commits && !rebalancesTold;
+            return hadSeveralMembers && allMembers.contains(process) && !commits && !rebalancesRecorded;
         }
     }
 }

@@ -1,13 +1,15 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.check.Faults.RecordedFault;
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
-import io.sunder.histories.check.UnknownReasons.SilentGroup;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.UnknownReasons.StalledGroup;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Finding;
+import io.sunder.histories.verdict.UnknownReason;
+import io.sunder.histories.verdict.UnknownReason.Kind;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Availability;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -23,33 +25,36 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Checks a history file: one streaming pass collects, then the checkers run on each key, in parallel. The verdict follows
- * from the file alone; no clock, network or cluster is asked.
+ * Checks a history and returns its {@link Verdict}. One streaming pass indexes the history, then the checkers run on
+ * all partitions in parallel. The verdict depends only on the file, not on a clock, the network or a cluster.
  */
 public final class HistoryCheck {
-    /** How long a group may need to come together again after the last fault. If it is not served for longer, the verdict is unknown. */
+    /**
+     * Maximum time for a group to resume consuming after the last heal. If it stalls for longer, the verdict is
+     * unknown.
+     */
     public static final Duration GROUP_RECOVERY = Duration.ofSeconds(10);
 
     /**
-     * A check that looked out for certain findings.
+     * The detailed result of a check.
      *
-     * @param verdict the verdict, as any check gives it
-     * @param history what the pass over the history collected
-     * @param wanted the findings that were looked for, also those beyond the examples of the verdict
-     * @param places where all findings are, but for notes
+     * @param verdict the verdict
+     * @param history the index of the history
+     * @param matches the findings that match the filter, including those beyond the verdict's examples
+     * @param locations the locations of all findings other than notes
      */
     public record CheckedHistory(
-            Verdict verdict, HistoryIndex history, List<Finding> wanted, List<AnomalyPlaces> places) {
-        /** More wanted findings than this are counted in the verdict and not kept. */
-        public static final int MOST_WANTED = 1_000;
+            Verdict verdict, HistoryIndex history, List<Finding> matches, List<AnomalyLocations> locations) {
+        /** Maximum number of matching findings to keep. Further ones are only counted in the verdict. */
+        public static final int MAX_MATCHES = 1_000;
 
         public CheckedHistory {
-            wanted = List.copyOf(wanted);
+            matches = List.copyOf(matches);
         }
     }
 
     private static final long DEFAULT_LIMIT_MS = 1_000;
-    private static final int MOST_NAMED = 10;
+    private static final int MAX_LISTED = 10;
 
     private HistoryCheck() {}
 
@@ -59,63 +64,63 @@ public final class HistoryCheck {
     }
 
     /**
-     * Checks a history.
+     * Checks a history, and keeps {@link Findings#DEFAULT_EXAMPLES} examples of each kind and class.
      *
      * @param source JSON Lines or EDN, plain or compressed
-     * @throws io.sunder.histories.history.HistoryException if it is missing, unreadable or malformed
+     * @throws io.sunder.histories.history.HistoryException if the history is missing, unreadable or malformed
      */
     public static Verdict check(HistorySource source) {
         return check(source, Findings.DEFAULT_EXAMPLES);
     }
 
     /**
-     * Checks a history; otherwise as {@link #check(HistorySource)}.
+     * Checks a history as {@link #check(HistorySource)} does, with a different number of examples.
      *
-     * @param mostExamples how many findings of each kind and class the verdict shows; all are counted
+     * @param maxExamples the maximum number of examples of each kind and class; all findings are counted
      */
-    public static Verdict check(HistorySource source, int mostExamples) {
-        return soFar(source, mostExamples).verdict();
+    public static Verdict check(HistorySource source, int maxExamples) {
+        return checkInterim(source, maxExamples).verdict();
     }
 
     /**
-     * A verdict, and whether more is to come.
+     * The verdict on a history that may still be growing.
      *
-     * @param complete whether the history shows its own end: every key was read completely after the last fault, and nothing
-     *     is cut off
+     * @param complete true if the history is not truncated, and every partition was read completely after the last
+     *     fault
      */
-    public record SoFar(Verdict verdict, boolean complete) {}
+    public record InterimVerdict(Verdict verdict, boolean complete) {}
 
-    /** Checks a history that may still be growing; otherwise as {@link #check(HistorySource, int)}. */
-    public static SoFar soFar(HistorySource source, int mostExamples) {
+    /** Checks a history that may still be growing; see {@link #check(HistorySource, int)}. */
+    public static InterimVerdict checkInterim(HistorySource source, int maxExamples) {
         HistoryIndex history = HistoryIndex.of(source);
-        Verdict verdict = verdict(source.name(), history, Checkers.run(history, () -> new Report(mostExamples)));
-        boolean complete = history.summary().cutOff().isEmpty() && readToTheEnd(history);
-        return new SoFar(verdict, complete);
+        Verdict verdict = verdict(source.name(), history, Checkers.run(history, () -> new Report(maxExamples)));
+        boolean complete = history.summary().truncation().isEmpty() && isFinalReadComplete(history);
+        return new InterimVerdict(verdict, complete);
     }
 
-    private static boolean readToTheEnd(HistoryIndex history) {
+    private static boolean isFinalReadComplete(HistoryIndex history) {
         return history.finalReads().attempted()
-                && IntStream.range(0, history.keys())
-                        .allMatch(key -> history.finalRead(key)
-                                .map(KeyFinalRead::complete)
-                                .orElse(history.key(key).records().size() == 0));
+                && IntStream.range(0, history.partitionCount())
+                        .allMatch(partition -> history.finalRead(partition)
+                                .map(PartitionFinalRead::complete)
+                                .orElse(history.partition(partition).records().size() == 0));
     }
 
     /**
-     * Checks a history and looks out for certain findings, of which a verdict might show only the first few.
+     * Checks a history and collects the findings that match a filter, including those that the verdict omits.
      *
-     * @throws io.sunder.histories.history.HistoryException if it is missing, unreadable or malformed
+     * @throws io.sunder.histories.history.HistoryException if the history is missing, unreadable or malformed
      */
-    public static CheckedHistory examine(Path file, Predicate<Finding> lookout) {
-        return examine(file, HistoryIndex.of(file), lookout);
+    public static CheckedHistory examine(Path file, Predicate<Finding> filter) {
+        return examine(file, HistoryIndex.of(file), filter);
     }
 
-    /** The same for a history whose index is known. */
-    public static CheckedHistory examine(Path file, HistoryIndex history, Predicate<Finding> lookout) {
-        return examined(file, history, () -> new Report(lookout));
+    /** Checks an already indexed history and collects the findings that match a filter. */
+    public static CheckedHistory examine(Path file, HistoryIndex history, Predicate<Finding> filter) {
+        return examined(file, history, () -> new Report(filter));
     }
 
-    /** Checks a history as {@link #check(Path)} does, and keeps what was learned of it. */
+    /** Checks a history as {@link #check(Path)} does, and also returns its index. */
     public static CheckedHistory examine(Path file) {
         return examined(file, HistoryIndex.of(file), () -> new Report(Findings.DEFAULT_EXAMPLES));
     }
@@ -124,24 +129,27 @@ public final class HistoryCheck {
         Checkers.Result checked = Checkers.run(history, reports);
         Verdict verdict = verdict(HistorySource.of(file).name(), history, checked);
         return new CheckedHistory(
-                verdict, history, checked.report().wanted(), checked.report().places());
+                verdict, history, checked.report().matches(), checked.report().locations());
     }
 
     private static Verdict verdict(String name, HistoryIndex history, Checkers.Result checked) {
-        return verdict(name, history, CheckedKeys.of(history, checked, key -> true));
+        return verdict(name, history, CheckedPartitions.of(history, checked, partition -> true));
     }
 
-    /** Needs no record of the history, only what its keys have in common. */
-    static Verdict verdict(String name, HistoryIndex history, CheckedKeys checked) {
+    /** Builds the verdict. The index need not contain any records, only the data that all partitions share. */
+    static Verdict verdict(String name, HistoryIndex history, CheckedPartitions checked) {
         List<Findings> findings = checked.findings();
-        List<String> unknown = new ArrayList<>(checked.crashes());
+        List<UnknownReason> unknown = new ArrayList<>();
+        checked.crashes().forEach(crash -> unknown.add(new UnknownReason(Kind.CHECKER_CRASHED, crash)));
         unknown.addAll(UnknownReasons.of(history, checked));
         Map<String, Availability> availability = new LinkedHashMap<>();
-        checked.keys().forEach(key -> key.availability().ifPresent(found -> availability.put(key.name(), found)));
-        for (SilentGroup group : SilentGroup.of(history)) {
-            long waiting = checked.waitingFor(group);
-            if (waiting > 0) {
-                unknown.add(group.words(waiting));
+        checked.partitions()
+                .forEach(partition ->
+                        partition.availability().ifPresent(found -> availability.put(partition.name(), found)));
+        for (StalledGroup group : StalledGroup.of(history)) {
+            long backlog = checked.backlogOf(group);
+            if (backlog > 0) {
+                unknown.add(new UnknownReason(Kind.GROUP_STALLED, group.describe(backlog)));
                 availability.put(group.name(), group.availability());
             }
         }
@@ -168,16 +176,16 @@ public final class HistoryCheck {
 
     private static List<String> warnings(HistoryIndex history) {
         List<String> warnings = new ArrayList<>(history.summary().warnings());
-        for (Faults.Standstill still : history.faults().standstills()) {
-            warnings.add("nothing was recorded from " + ClusterContext.seconds(still.from()) + " to "
-                    + ClusterContext.seconds(still.to()) + ": " + still.by()
-                    + "; what is missing there is not the cluster's doing");
+        for (Faults.HarnessPause pause : history.faults().harnessPauses()) {
+            warnings.add("nothing was recorded from " + ClusterContext.seconds(pause.from()) + " to "
+                    + ClusterContext.seconds(pause.to()) + ": " + pause.cause()
+                    + "; the cluster is not responsible for this gap");
         }
         Map<String, Integer> unpaired = history.faults().unpaired();
         if (!unpaired.isEmpty()) {
-            warnings.add("rows of the nemesis without id and phase, which neither prove nor excuse anything: "
+            warnings.add("nemesis events without an id and a phase were ignored: "
                     + unpaired.entrySet().stream()
-                            .limit(MOST_NAMED)
+                            .limit(MAX_LISTED)
                             .map(entry -> entry.getValue() + " " + entry.getKey())
                             .collect(Collectors.joining(", ")));
         }

@@ -1,21 +1,21 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.HistoryReader.ReadSummary;
 import io.sunder.histories.history.HistorySource;
-import io.sunder.histories.history.Keys;
+import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.PartitionIds;
 import io.sunder.histories.history.ReplicaLogs;
-import io.sunder.histories.history.ValueNumbers;
+import io.sunder.histories.history.ValueIds;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,14 +23,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Everything that the checkers know of a history, collected in one pass over it: each event goes to whoever keeps something of
- * it. Checking changes nothing of it.
- */
+/** All data that the checkers need, collected in one pass over a history. The checkers do not modify it. */
 public final class HistoryIndex implements HistoryVisitor {
-    private final Keys keys = new Keys();
-    private final ValueNumbers values = new ValueNumbers();
-    private final List<KeyIndex> byKey = new ArrayList<>();
+    private final PartitionIds partitionIds = new PartitionIds();
+    private final ValueIds values = new ValueIds();
+    private final List<PartitionIndex> byPartition = new ArrayList<>();
     private final Long2ObjectOpenHashMap<Reader> readers = new Long2ObjectOpenHashMap<>();
     private final EndOffsets endOffsets = new EndOffsets();
     private final EventTimes times = new EventTimes();
@@ -41,7 +38,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private final OperationTally tally = new OperationTally();
     private Optional<HistoryHeader> header = Optional.empty();
     private final Transactions transactions = new Transactions();
-    private final Groups groups = new Groups(this::key, faults);
+    private final Groups groups = new Groups(this::partition, faults);
     private boolean inGroups;
     private boolean acksClaimed;
     private long acknowledged;
@@ -51,22 +48,34 @@ public final class HistoryIndex implements HistoryVisitor {
 
     private HistoryIndex() {}
 
-    /** Reads a history; throws {@link io.sunder.histories.history.HistoryException} if it can't. */
+    /**
+     * Reads and indexes a history.
+     *
+     * @throws io.sunder.histories.history.HistoryException if the history is missing, unreadable or malformed
+     */
     public static HistoryIndex of(Path file) {
         return of(HistorySource.of(file));
     }
 
-    /** Reads a history; throws {@link io.sunder.histories.history.HistoryException} if it can't. */
+    /**
+     * Reads and indexes a history.
+     *
+     * @throws io.sunder.histories.history.HistoryException if the history is missing, unreadable or malformed
+     */
     public static HistoryIndex of(HistorySource source) {
-        return of(index -> HistoryReader.read(source, index.keys, index.values, index));
+        return of(index -> HistoryReader.read(source, index.partitionIds, index.values, index));
     }
 
-    /** @param reading hands all events to the index that it gets */
+    /**
+     * Builds an index from another source of events.
+     *
+     * @param reading passes all events to the given index
+     */
     static HistoryIndex of(Function<HistoryIndex, ReadSummary> reading) {
         HistoryIndex index = new HistoryIndex();
         index.summary = reading.apply(index);
-        index.leaders.odd().forEach(key -> index.key(index.keys.id(key)));
-        index.byKey.forEach(key -> key.windows().end(index.times.lastTime()));
+        index.leaders.anomalousPartitions().forEach(partition -> index.partition(index.partitionIds.id(partition)));
+        index.byPartition.forEach(partition -> partition.windows().end(index.times.lastTime()));
         return index;
     }
 
@@ -82,15 +91,18 @@ public final class HistoryIndex implements HistoryVisitor {
     public void invoked(Event event, OpenOperation operation) {
         times.add(event.index(), event.time());
         if (event.kind().sends()) {
-            // A send of several records is a transaction: as single sends they would be operations of their own.
+            // Treat a send of several records as a transaction; otherwise each record would be a separate operation.
             boolean txn = event.kind() == OperationKind.TXN || event.sends() > 1;
             int transaction = txn ? transactions.invoked(event.process(), event.index()) : Records.NONE;
             for (int i = 0; i < event.sends(); i++) {
                 invokedSend(event, i, transaction, operation);
             }
         } else if (event.kind() == OperationKind.END_OFFSETS) {
-            for (int i = 0; i < event.keys(); i++) {
-                operation.note(event.key(i), Records.NONE, key(event.key(i)).highestAcked());
+            for (int i = 0; i < event.partitionCount(); i++) {
+                operation.note(
+                        event.partition(i),
+                        Records.NONE,
+                        partition(event.partition(i)).highestAcked());
             }
         } else if (event.kind() == OperationKind.COMMIT) {
             groups.commitInvoked(event, operation);
@@ -98,17 +110,17 @@ public final class HistoryIndex implements HistoryVisitor {
     }
 
     private void invokedSend(Event event, int i, int transaction, OpenOperation operation) {
-        KeyIndex key = key(event.sendKey(i));
-        if (event.sendValue(i) == Event.LEFT_OUT) {
-            operation.note(event.sendKey(i), Records.NONE, Records.NONE);
+        PartitionIndex partition = partition(event.sendPartition(i));
+        if (event.sendValue(i) == Event.OMITTED) {
+            operation.note(event.sendPartition(i), Records.NONE, Records.NONE);
             return;
         }
-        int row = key.invoked(event, i, transaction, !acksClaimed);
+        int row = partition.invoked(event, i, transaction, !acksClaimed);
         if (row == Records.NONE) {
-            throw new MalformedEventException("value " + values.text(event.sendValue(i)) + " was sent to " + key.name()
-                    + " before; values must be unique per key");
+            throw new MalformedEventException("value " + values.text(event.sendValue(i)) + " was sent to "
+                    + partition.name() + " before; values must be unique per partition");
         }
-        operation.note(event.sendKey(i), row, key.highestAcked());
+        operation.note(event.sendPartition(i), row, partition.highestAcked());
     }
 
     @Override
@@ -123,62 +135,65 @@ public final class HistoryIndex implements HistoryVisitor {
                 completedPolls(event, operation, transaction);
             }
             case ASSIGN, SUBSCRIBE -> assigned(event, operation);
-            case END_OFFSETS -> answered(event, operation);
+            case END_OFFSETS -> completedEndOffsets(event, operation);
             case REPLICA_READ -> replicaRead(event, operation);
             case COMMIT -> groups.commitCompleted(event, operation);
             case ACKNOWLEDGE -> groups.acknowledged(event);
             case REBALANCE, CRASH, OTHER -> {}
         }
         if (event.type() == EventType.INFO) {
-            groups.gone(event.process(), event.index()); // another process takes its place
+            groups.terminated(event.process(), event.index()); // a new process replaces it
         }
     }
 
     private void completedSends(Event event, OpenOperation operation) {
         acknowledged += event.type() == EventType.OK ? operation.notes() : 0;
         for (int note = 0; note < operation.notes(); note++) {
-            KeyIndex key = key(operation.key(note));
+            PartitionIndex partition = partition(operation.partition(note));
             int row = operation.row(note);
             if (row == Records.NONE) {
-                continue; // its key has another turn
+                continue; // another pass checks this partition
             }
             if (event.type() == EventType.OK) {
-                long offset = offsetOf(event, note, key.records().value(row), operation.key(note));
-                key.acknowledged(row, offset, operation.mark(note), event);
+                long offset = offsetOf(event, note, partition.records().value(row), operation.partition(note));
+                partition.acknowledged(row, offset, operation.mark(note), event);
             } else {
-                key.notAcknowledged(row, event);
-                claimed(key.records(), row, event, note, operation);
+                partition.notAcknowledged(row, event);
+                claimed(partition.records(), row, event, note, operation);
             }
         }
     }
 
-    /** A transaction that aborted, or of unknown outcome, may yet tell where its records went. */
+    /** Stores the offset that an aborted transaction, or one with an unknown outcome, reports for a record. */
     private static void claimed(Records records, int row, Event event, int note, OpenOperation operation) {
-        boolean told = records.inTransaction(row)
+        boolean hasOffset = records.inTransaction(row)
                 && note < event.sends()
                 && event.sendOffset(note) != Event.UNKNOWN_OFFSET
-                && event.sendKey(note) == operation.key(note)
+                && event.sendPartition(note) == operation.partition(note)
                 && event.sendValue(note) == records.value(row);
-        if (told) {
+        if (hasOffset) {
             records.claim(row, event.sendOffset(note));
         }
     }
 
-    /** Completions list the same sends in the same order; an odd one out is looked for by key and value. */
-    private long offsetOf(Event event, int note, long value, int key) {
-        if (note < event.sends() && event.sendKey(note) == key && event.sendValue(note) == value) {
+    /**
+     * Returns the offset of a send in a completion. Tries the same position first, then searches by partition and
+     * value.
+     */
+    private long offsetOf(Event event, int note, long value, int partition) {
+        if (note < event.sends() && event.sendPartition(note) == partition && event.sendValue(note) == value) {
             return event.sendOffset(note);
         }
         for (int i = 0; i < event.sends(); i++) {
-            if (event.sendKey(i) == key && event.sendValue(i) == value) {
+            if (event.sendPartition(i) == partition && event.sendValue(i) == value) {
                 return event.sendOffset(i);
             }
         }
-        throw new MalformedEventException("the completion does not list value " + values.text(value) + " of key "
-                + keys.name(key) + ", which was sent");
+        throw new MalformedEventException("the completion does not list value " + values.text(value) + " of partition "
+                + partitionIds.name(partition) + ", which was sent");
     }
 
-    /** What a poll hands out is committed data, whatever becomes of the reader's own transaction. */
+    /** Indexes the records that a poll returned. They count as read even if the reader's own transaction aborts. */
     private void completedPolls(Event event, OpenOperation operation, int transaction) {
         if ((groups.any() || event.ranges() > 0) && operation.polls()) {
             groups.polled(event, operation, transaction);
@@ -186,37 +201,37 @@ public final class HistoryIndex implements HistoryVisitor {
         boolean ok = event.type() == EventType.OK;
         if (event.groups() > 0) {
             okPolls++;
-            handedOut(event, ok ? transaction : Records.NONE, ok);
+            indexPolledRecords(event, ok ? transaction : Records.NONE, ok);
         } else if (ok && event.kind() == OperationKind.POLL) {
             okPolls++;
-            reader(event.process()).cameBackEmpty(event.index());
+            reader(event.process()).onEmptyPoll(event.index());
         } else if (!ok && operation.polls() && mayHaveMoved(event, operation)) {
             Reader reader = readers.get(event.process());
             if (reader != null) {
-                reader.lost(event.index());
+                reader.onUnknownPosition(event.index());
             }
         }
     }
 
-    private void handedOut(Event event, int transaction, boolean kept) {
+    private void indexPolledRecords(Event event, int transaction, boolean kept) {
         if (groups.shares(event.process())) {
             readInAnyOrder(event);
             return;
         }
         Reader reader = reader(event.process());
         for (int group = 0; group < event.groups(); group++) {
-            int key = event.groupKey(group);
-            reader.polled(key(key), key, event, group, transactions, transaction, kept);
+            int partition = event.groupPartition(group);
+            reader.polled(partition(partition), partition, event, group, transactions, transaction, kept);
         }
     }
 
-    /** What a member of a share group gets says nothing of order, nor of what it passes over. */
+    /** Indexes the records of a share group member, without order or gap tracking. */
     private void readInAnyOrder(Event event) {
         for (int group = 0; group < event.groups(); group++) {
-            Records records = key(event.groupKey(group)).records();
+            Records records = partition(event.groupPartition(group)).records();
             for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
                 if (event.recordOffset(i) == Event.UNKNOWN_OFFSET) {
-                    records.readSomewhere(event.recordValue(i), event.index());
+                    records.readWithoutOffset(event.recordValue(i), event.index());
                 } else {
                     records.read(event.recordOffset(i), event.recordValue(i), event.index(), 0);
                 }
@@ -225,11 +240,11 @@ public final class HistoryIndex implements HistoryVisitor {
     }
 
     /**
-     * A failed poll read nothing; an aborted transaction that does not tell what it polled may have read on without
-     * anybody having heard of it.
+     * Returns whether an unsuccessful operation may have moved the reader. A failed poll reads nothing, but an aborted
+     * transaction that does not list its polls may have read records.
      */
     private static boolean mayHaveMoved(Event event, OpenOperation operation) {
-        return event.type() == EventType.INFO || (operation.kind() == OperationKind.TXN && !event.pollsTold());
+        return event.type() == EventType.INFO || (operation.kind() == OperationKind.TXN && !event.hasPollResults());
     }
 
     private void assigned(Event event, OpenOperation operation) {
@@ -239,26 +254,28 @@ public final class HistoryIndex implements HistoryVisitor {
             return;
         }
         if (event.type() == EventType.INFO) {
-            reader.lost(event.index());
+            reader.onUnknownPosition(event.index());
             return;
         }
         reader.assigned(event, operation.kind() == OperationKind.SUBSCRIBE);
         if (event.seekToBeginning()) {
-            finalReads.wentToBeginning(event.process(), reader);
+            finalReads.onSeekToBeginning(event.process(), reader);
         }
     }
 
-    private void answered(Event event, OpenOperation operation) {
+    private void completedEndOffsets(Event event, OpenOperation operation) {
         if (event.type() != EventType.OK) {
             return;
         }
-        for (int i = 0; i < event.keys(); i++) {
-            int key = event.key(i);
+        for (int i = 0; i < event.partitionCount(); i++) {
+            int partition = event.partition(i);
             if (event.endOffset(i) == Event.UNKNOWN_OFFSET) {
-                throw new MalformedEventException("answered end offsets must be a map from key to offset");
+                throw new MalformedEventException(
+                        "the end offsets in a response must be a map from partition to offset");
             }
-            endOffsets.answered(key(key), key, event, i, operation);
-            finalReads.answered(event.process(), key, event.endOffset(i), operation.invokeIndex(), event.index());
+            endOffsets.onResponse(partition(partition), partition, event, i, operation);
+            finalReads.onEndOffset(
+                    event.process(), partition, event.endOffset(i), operation.invokeIndex(), event.index());
         }
     }
 
@@ -268,10 +285,10 @@ public final class HistoryIndex implements HistoryVisitor {
             return;
         }
         if (logs.replica() < 0) {
-            throw new MalformedEventException("a replica's logs were read, but the row does not tell which replica's");
+            throw new MalformedEventException("a replica read lists logs but does not identify the replica");
         }
         for (int log = 0; log < logs.logs(); log++) {
-            key(logs.key(log)).replicas().read(event, log, operation.invokeIndex());
+            partition(logs.partition(log)).replicas().read(event, log, operation.invokeIndex());
         }
     }
 
@@ -279,7 +296,7 @@ public final class HistoryIndex implements HistoryVisitor {
     public void crashed(Event event) {
         times.add(event.index(), event.time());
         tally.add(event.kind(), event.f(), EventType.INFO, event.error());
-        groups.gone(event.process(), event.index());
+        groups.terminated(event.process(), event.index());
     }
 
     @Override
@@ -291,7 +308,7 @@ public final class HistoryIndex implements HistoryVisitor {
     @Override
     public void nemesis(Event event) {
         times.add(event.index(), event.time());
-        if (faults.row(event)) {
+        if (faults.onEvent(event)) {
             finalReads.faultChanged(event.index());
         }
     }
@@ -299,8 +316,8 @@ public final class HistoryIndex implements HistoryVisitor {
     @Override
     public void observed(Event event) {
         times.add(event.index(), event.time());
-        leaders.row(event);
-        replicas.row(event);
+        leaders.onEvent(event);
+        replicas.onEvent(event);
     }
 
     @Override
@@ -308,12 +325,12 @@ public final class HistoryIndex implements HistoryVisitor {
         tally.neverCompleted(operation.kind(), operation.f());
     }
 
-    /** What was collected about a key, by its number. */
-    public KeyIndex key(int id) {
-        while (byKey.size() <= id) {
-            byKey.add(new KeyIndex(keys.name(byKey.size())));
+    /** Returns the index of the partition with the given id. */
+    public PartitionIndex partition(int id) {
+        while (byPartition.size() <= id) {
+            byPartition.add(new PartitionIndex(partitionIds.name(byPartition.size())));
         }
-        return byKey.get(id);
+        return byPartition.get(id);
     }
 
     private Reader reader(long process) {
@@ -325,7 +342,7 @@ public final class HistoryIndex implements HistoryVisitor {
         return reader;
     }
 
-    /** How the reading of the file went. */
+    /** Returns the summary of reading the file. */
     public ReadSummary summary() {
         return summary;
     }
@@ -334,22 +351,22 @@ public final class HistoryIndex implements HistoryVisitor {
         return header;
     }
 
-    /** The contract by which the history is judged. */
+    /** Returns the contract against which the history is checked. */
     public Contract contract() {
         return header.map(HistoryHeader::judgedBy).orElseGet(Contract::strictest);
     }
 
-    /** How the keys that came up are numbered; for another pass over the same history. */
-    public Keys keyNumbers() {
-        return keys;
+    /** Returns the mapping from partition names to ids, for use in another pass over the same history. */
+    public PartitionIds partitionIds() {
+        return partitionIds;
     }
 
-    /** Number of keys that came up. */
-    public int keys() {
-        return byKey.size();
+    /** Returns the number of partitions in the history. */
+    public int partitionCount() {
+        return byPartition.size();
     }
 
-    public ValueNumbers values() {
+    public ValueIds values() {
         return values;
     }
 
@@ -369,7 +386,7 @@ public final class HistoryIndex implements HistoryVisitor {
         return leaders;
     }
 
-    /** Readers that went to the beginning and came to an end. */
+    /** Returns the reads that started at the beginning and continued until polls were empty. */
     public List<FinalReads.Reread> rereads() {
         return readers.values().stream()
                 .flatMap(reader -> reader.reread().stream())
@@ -384,26 +401,26 @@ public final class HistoryIndex implements HistoryVisitor {
         return transactions;
     }
 
-    /** The consumer groups and share groups. */
+    /** Returns the consumer groups and share groups. */
     public Groups groups() {
         return groups;
     }
 
-    /** The final read of a key, if there was one. */
-    public Optional<KeyFinalRead> finalRead(int key) {
-        return finalReads.of(key, byKey.get(key), transactions.any());
+    /** Returns the final read of a partition, if there was one. */
+    public Optional<PartitionFinalRead> finalRead(int partition) {
+        return finalReads.of(partition, byPartition.get(partition), transactions.any());
     }
 
     public OperationTally tally() {
         return tally;
     }
 
-    /** Number of acknowledged sends. */
+    /** Returns the number of acknowledged sends. */
     public long acknowledged() {
         return acknowledged;
     }
 
-    /** Number of polls that completed ok. */
+    /** Returns the number of successful polls. */
     public long okPolls() {
         return okPolls;
     }

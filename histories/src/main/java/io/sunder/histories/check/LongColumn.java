@@ -4,12 +4,12 @@ import it.unimi.dsi.fastutil.HashCommon;
 import java.util.Arrays;
 
 /**
- * A growing column of longs. What lies close together in a history is close in value, too: indexes, offsets, values. So it
- * is kept in chunks of ints, each relative to the chunk's first number; a chunk whose numbers lie too far apart becomes one
- * of longs. Growing copies no more than one chunk. The number {@link #ABSENT} stands for no number.
+ * A growable column of longs. Neighbouring indexes, offsets and values in a history are usually close, so the column
+ * stores chunks of ints relative to each chunk's first number. A chunk is widened to longs if its numbers are too far
+ * apart. Growth copies at most one chunk. {@link #ABSENT} represents a missing number.
  */
 final class LongColumn {
-    /** What a row holds before it is set. */
+    /** The value of a row that has not been set. */
     static final long ABSENT = -1;
 
     private static final int BITS = 12;
@@ -25,7 +25,7 @@ final class LongColumn {
     private long[] bases = {};
     private int size;
 
-    /** Adds a row at the end. */
+    /** Appends a row. */
     void add(long number) {
         int row = size++;
         int chunk = row >>> BITS;
@@ -82,7 +82,7 @@ final class LongColumn {
         if (bases[chunk] == ABSENT) {
             bases[chunk] = number;
         }
-        // Wraps around for numbers at both ends of the range, and so does the addition in get.
+        // This may overflow for extreme values; the addition in get() then overflows back.
         long relative = number - bases[chunk];
         if (relative == (int) relative && relative != NOTHING) {
             ints[row & MASK] = (int) relative;
@@ -104,8 +104,8 @@ final class LongColumn {
     }
 
     /**
-     * Finds rows by the number that they have in a column: a hash table of rows alone, which looks the numbers up in the
-     * column. Numbers that follow one another share a cache line, because that is how a history asks for them.
+     * A hash index from a column's numbers to its rows. It stores only rows, and reads the numbers from the column.
+     * Consecutive numbers share a cache line, because lookups are mostly sequential.
      */
     static final class RowTable {
         private static final int FIRST_SLOTS = 16;
@@ -113,7 +113,7 @@ final class LongColumn {
         private static final long NEIGHBOURS = (1 << NEIGHBOUR_BITS) - 1;
 
         private final LongColumn column;
-        /** A row and one; 0 is free. */
+        /** Each slot holds a row plus one, or 0 if it is free. */
         private int[] slots = new int[FIRST_SLOTS];
 
         private int size;
@@ -122,7 +122,7 @@ final class LongColumn {
             this.column = column;
         }
 
-        /** The row with that number, {@link Records#NONE} if there is none. */
+        /** Returns the row with the number, or {@link Records#NONE}. */
         int find(long number) {
             int mask = slots.length - 1;
             for (int slot = slot(number, mask); slots[slot] != 0; slot = (slot + 1) & mask) {
@@ -134,7 +134,7 @@ final class LongColumn {
             return Records.NONE;
         }
 
-        /** Adds a row whose number, already in the column, no other row in the table has. */
+        /** Adds a row. Its number must already be in the column, and must be unique in the table. */
         void add(int row) {
             if (size++ >= slots.length - (slots.length >> 2) - (slots.length >> 3)) {
                 grow();

@@ -1,7 +1,7 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
-import io.sunder.histories.check.KeyFindings.AnomalyEvidence;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.PartitionFindings.AnomalyEvidence;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -10,66 +10,70 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * {@code lost-write}: an acknowledged record that no reader saw although one went past its offset, or the final read was
- * complete without it; {@code legal-loss} where a clause allows it. {@code unseen}: an acknowledged record that nobody
- * read and nobody went past; a violation only if the final read was complete and ended before it.
+ * Detects lost records. {@code lost-write}: an acknowledged record was never read, although a reader passed its offset
+ * or the final read was complete; this is {@code legal-loss} if a clause allows it. {@code unseen}: an acknowledged
+ * record was never read, and no reader passed it; this is a violation only if a complete final read ended before its
+ * offset.
  *
- * <p>A record that is missing from a transaction of which other records were read is no finding here: see {@link
- * TornTransactions}.
+ * <p>If other records of the same transaction were read, {@link TornTransactions} reports the record instead.
  *
- * <p>A reader that joined somewhere in the middle says nothing of what lies before. Only a reader that went to the
- * beginning, or that read on both sides of an offset, went past it; and so did a reader beyond it in a history that
- * records no assignments at all.
+ * <p>A reader that starts in the middle of the log proves nothing about earlier offsets. A reader has passed an offset
+ * only if it started at the beginning, read on both sides of the offset, or read beyond it in a history that records no
+ * assignments.
  */
 final class LostWrites {
-    private final KeyCheck key;
+    private final PartitionCheck partition;
     private final Records records;
     private final Gaps gaps;
-    private final int[] passedIn;
+    private final int[] skippedInGap;
     private final Optional<String> heldBack;
-    private final KeyFindings found;
+    private final PartitionFindings found;
 
-    private LostWrites(KeyCheck key) {
-        this.key = key;
-        this.records = key.records();
-        this.gaps = key.index().gaps();
-        this.passedIn = passed();
-        this.heldBack = key.finalRead()
-                .flatMap(read -> new StableOffsets(key)
-                        .heldBack(read.wanted(), read.askedAt(), read.answeredAt(), Long.MAX_VALUE));
-        this.found = new KeyFindings(key);
+    private LostWrites(PartitionCheck partition) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.gaps = partition.index().gaps();
+        this.skippedInGap = findSkippedRows();
+        this.heldBack = partition
+                .finalRead()
+                .flatMap(read -> new StableOffsets(partition)
+                        .heldBack(read.targetOffset(), read.requestEvent(), read.responseEvent(), Long.MAX_VALUE));
+        this.found = new PartitionFindings(partition);
     }
 
-    static KeyFindings check(KeyCheck key) {
-        LostWrites check = new LostWrites(key);
-        OptionalLong goneSince = key.cluster().goneSince(key.name());
-        if (goneSince.isPresent()) {
-            check.goneWithTopic(goneSince.getAsLong());
+    static PartitionFindings check(PartitionCheck partition) {
+        LostWrites check = new LostWrites(partition);
+        OptionalLong deletedSince = partition.cluster().deletedSince(partition.name());
+        if (deletedSince.isPresent()) {
+            check.lostWithTopic(deletedSince.getAsLong());
         } else {
             check.unread();
         }
         return check.found;
     }
 
-    /** For each row the first gap in which a reader went past it. */
-    private int[] passed() {
-        int[] passed = new int[gaps.size() == 0 ? 0 : records.size()];
-        Arrays.fill(passed, Records.NONE);
+    /** Returns, for each row, the first gap in which a reader skipped it. */
+    private int[] findSkippedRows() {
+        int[] findSkippedRows = new int[gaps.size() == 0 ? 0 : records.size()];
+        Arrays.fill(findSkippedRows, Records.NONE);
         for (int i = 0; i < gaps.size(); i++) {
             int gap = i;
             if (gaps.kind(gap) != Gaps.Kind.BETWEEN_POLLS_OF_GROUP) {
-                key.forEachPassed(gap, row -> passed[row] = passed[row] == Records.NONE ? gap : passed[row]);
+                partition.forEachSkipped(
+                        gap,
+                        row -> findSkippedRows[row] =
+                                findSkippedRows[row] == Records.NONE ? gap : findSkippedRows[row]);
             }
         }
-        return passed;
+        return findSkippedRows;
     }
 
-    /** Nobody ordered that: what was in the topic is lost, whether or not somebody had read it. */
-    private void goneWithTopic(long shown) {
+    /** Reports all records of a topic that disappeared unexpectedly as lost, even those that were read. */
+    private void lostWithTopic(long detectedEvent) {
         for (int row = 0; row < records.size(); row++) {
-            if (records.acked(row) && records.completed(row) < shown) {
-                String how = ", but the topic does not exist any more (" + key.at(shown) + ")";
-                lost(AnomalyKind.LOST_WRITE, row, Optional.empty(), shown, how);
+            if (records.acked(row) && records.completed(row) < detectedEvent) {
+                String detail = ", but the topic no longer exists (" + partition.at(detectedEvent) + ")";
+                lost(AnomalyKind.LOST_WRITE, row, Optional.empty(), detectedEvent, detail);
             }
         }
     }
@@ -82,17 +86,19 @@ final class LostWrites {
         }
     }
 
-    /** What shows that a record is missing: the first of these that holds. */
+    /** Classifies an unread record by the first applicable proof that it is missing. */
     private void unread(int row) {
         long offset = records.offset(row);
-        int there = offset == Event.UNKNOWN_OFFSET ? Records.NONE : records.at(offset);
-        Optional<KeyFinalRead> end =
-                key.finalRead().filter(read -> read.complete() && records.completed(row) < read.askedAt());
-        if (there != Records.NONE && there != row && records.wasReadAt(there, offset)) {
-            replaced(row, there);
-        } else if (there != Records.NONE && passedIn.length > 0 && passedIn[there] != Records.NONE) {
-            passedOver(row, passedIn[there]);
-        } else if (offset != Event.UNKNOWN_OFFSET && offset < key.index().farthestUnplaced()) {
+        int rowAtOffset = offset == Event.UNKNOWN_OFFSET ? Records.NONE : records.at(offset);
+        Optional<PartitionFinalRead> end =
+                partition.finalRead().filter(read -> read.complete() && records.completed(row) < read.requestEvent());
+        if (rowAtOffset != Records.NONE && rowAtOffset != row && records.wasReadAt(rowAtOffset, offset)) {
+            replaced(row, rowAtOffset);
+        } else if (rowAtOffset != Records.NONE
+                && skippedInGap.length > 0
+                && skippedInGap[rowAtOffset] != Records.NONE) {
+            skipped(row, skippedInGap[rowAtOffset]);
+        } else if (offset != Event.UNKNOWN_OFFSET && offset < partition.index().highestUnassignedRead()) {
             beyond(row);
         } else if (offset == Event.UNKNOWN_OFFSET && isPassedInOrder(row)) {
             passedInOrder(row);
@@ -102,100 +108,125 @@ final class LostWrites {
             found.note(
                     AnomalyKind.UNSEEN,
                     Optional.empty(),
-                    () -> evidence(row, ", and nobody read it or went past it", Records.NONE));
+                    () -> evidence(row, ", but no consumer read it or read past it", Records.NONE));
         }
     }
 
     private void replaced(int row, int other) {
-        long shown = records.firstRead(other);
-        String how = ", but readers found value " + key.value(other) + " there (" + key.at(shown) + ")";
-        lost(AnomalyKind.LOST_WRITE, row, Optional.empty(), shown, how);
+        long detectedEvent = records.firstRead(other);
+        String detail = ", but consumers read value " + partition.value(other) + " at that offset ("
+                + partition.at(detectedEvent) + ")";
+        lost(AnomalyKind.LOST_WRITE, row, Optional.empty(), detectedEvent, detail);
     }
 
-    private void passedOver(int row, int gap) {
-        long shown = gaps.completed(gap);
-        Optional<String> deletion = key.compaction().deletion(gaps.kind(gap), row, shown);
-        lost(AnomalyKind.LOST_WRITE, row, deletion, shown, ", but no reader saw it: " + key.howPassed(gap));
+    private void skipped(int row, int gap) {
+        long detectedEvent = gaps.completed(gap);
+        Optional<String> deletion = partition.compaction().deletion(gaps.kind(gap), row, detectedEvent);
+        lost(
+                AnomalyKind.LOST_WRITE,
+                row,
+                deletion,
+                detectedEvent,
+                ", but it was never consumed: " + partition.describeGap(gap));
     }
 
     private void beyond(int row) {
-        long shown = key.index().farthestUnplacedEvent();
-        String how = ", but no reader saw it, and one had gone on to offset "
-                + key.index().farthestUnplaced() + " (" + key.at(shown) + ")";
-        Optional<String> deletion = key.compaction().deletion(Gaps.Kind.FROM_BEGINNING, row, shown);
-        lost(AnomalyKind.LOST_WRITE, row, deletion, shown, how);
+        long detectedEvent = partition.index().highestUnassignedReadEvent();
+        String detail = ", but it was never consumed, although a consumer reached offset "
+                + partition.index().highestUnassignedRead() + " (" + partition.at(detectedEvent) + ")";
+        Optional<String> deletion = partition.compaction().deletion(Gaps.Kind.FROM_BEGINNING, row, detectedEvent);
+        lost(AnomalyKind.LOST_WRITE, row, deletion, detectedEvent, detail);
     }
 
-    /** Without offsets the order of sends tells: a reader got what was sent when this one had been acknowledged. */
+    /**
+     * Returns whether a reader received a record that was sent after this one was acknowledged. Used without offsets.
+     */
     private boolean isPassedInOrder(int row) {
-        int later = key.index().latestSentRead();
+        int later = partition.index().latestSentRead();
         return later != Records.NONE && records.invoked(later) > records.completed(row);
     }
 
     private void passedInOrder(int row) {
-        long shown = key.index().latestSentReadEvent();
-        String how = ", but no reader saw it, and one got value "
-                + key.value(key.index().latestSentRead()) + " (" + key.at(shown) + "), which was sent after that";
-        Optional<String> deletion = key.allowances().deletion(Event.UNKNOWN_OFFSET, Gaps.Kind.FROM_BEGINNING, shown);
-        lost(AnomalyKind.LOST_WRITE, row, deletion, shown, how);
+        long detectedEvent = partition.index().latestSentReadEvent();
+        String detail = ", but it was never consumed, although a consumer received value "
+                + partition.value(partition.index().latestSentRead()) + " (" + partition.at(detectedEvent)
+                + "), which was sent later";
+        Optional<String> deletion =
+                partition.allowances().deletion(Event.UNKNOWN_OFFSET, Gaps.Kind.FROM_BEGINNING, detectedEvent);
+        lost(AnomalyKind.LOST_WRITE, row, deletion, detectedEvent, detail);
     }
 
-    private void missing(int row, KeyFinalRead read) {
-        boolean beyondEnd = records.offset(row) >= read.wanted();
-        Optional<String> waits = heldBack.or(() -> notReplicatedYet(row, read));
-        if (beyondEnd && waits.isPresent()) {
+    private void missing(int row, PartitionFinalRead read) {
+        boolean beyondEnd = records.offset(row) >= read.targetOffset();
+        Optional<String> pending = heldBack.or(() -> notReplicatedYet(row, read));
+        if (beyondEnd && pending.isPresent()) {
             found.note(
                     AnomalyKind.UNSEEN,
-                    waits,
-                    () -> evidence(row, ", and the final read ended before it at " + read.wanted(), read.answeredAt()));
+                    pending,
+                    () -> evidence(
+                            row,
+                            ", and the final read ended before it at " + read.targetOffset(),
+                            read.responseEvent()));
         } else if (beyondEnd) {
-            lost(AnomalyKind.UNSEEN, row, Optional.empty(), read.answeredAt(), notFound(key, read));
+            lost(AnomalyKind.UNSEEN, row, Optional.empty(), read.responseEvent(), notFound(partition, read));
         } else {
-            Optional<String> deletion = key.compaction().deletion(Gaps.Kind.FROM_BEGINNING, row, read.answeredAt());
-            lost(AnomalyKind.LOST_WRITE, row, deletion, read.answeredAt(), notFound(key, read));
+            Optional<String> deletion =
+                    partition.compaction().deletion(Gaps.Kind.FROM_BEGINNING, row, read.responseEvent());
+            lost(AnomalyKind.LOST_WRITE, row, deletion, read.responseEvent(), notFound(partition, read));
         }
     }
 
-    static String notFound(KeyCheck key, KeyFinalRead read) {
+    static String notFound(PartitionCheck partition, PartitionFinalRead read) {
         return ", but the final read of process " + read.process()
-                + " did not find it in the whole log, which ended at " + read.wanted() + " ("
-                + key.at(read.answeredAt()) + ")";
+                + " did not find it in the log, which ended at " + read.targetOffset() + " ("
+                + partition.at(read.responseEvent()) + ")";
     }
 
-    /** The leader alone acknowledged it, and still leads with its disk: then its followers may yet copy it, and readers wait for that. */
-    private Optional<String> notReplicatedYet(int row, KeyFinalRead read) {
-        boolean waits = key.acks(row) == Acks.LEADER
-                && key.cluster()
-                        .succession(key.name(), records.invoked(row), read.answeredAt())
+    /**
+     * Returns the clause for an acks=1 record whose leader is unchanged and has kept its disk: it may still be
+     * replicated.
+     */
+    private Optional<String> notReplicatedYet(int row, PartitionFinalRead read) {
+        boolean pending = partition.acks(row) == Acks.LEADER
+                && partition
+                        .cluster()
+                        .succession(partition.name(), records.invoked(row), read.responseEvent())
                         .isEmpty()
-                && key.cluster()
-                        .leaderLostDisk(key.name(), records.completed(row), read.answeredAt())
+                && partition
+                        .cluster()
+                        .leaderLostDisk(partition.name(), records.completed(row), read.responseEvent())
                         .isEmpty();
-        return waits
-                ? Optional.of("acks=1: the acknowledgement does not wait for the followers, and readers do")
+        return pending
+                ? Optional.of(
+                        "acks=1: a record is acknowledged before it is replicated, but is visible only afterwards")
                 : Optional.empty();
     }
 
-    private void lost(AnomalyKind kind, int row, Optional<String> deletion, long shown, String how) {
-        found.explained().addGone(row, deletion.isPresent());
-        if (standsElsewhere(records.value(row))) {
+    private void lost(AnomalyKind kind, int row, Optional<String> deletion, long detectedEvent, String detail) {
+        found.reportedRecords().addGone(row, deletion.isPresent());
+        if (isInOtherPartition(records.value(row))) {
             return;
         }
         Optional<String> clause =
-                deletion.isPresent() ? deletion : key.allowances().loss(row, shown);
-        if (key.torn().seen(records.operation(row))) {
-            found.missing().add(new TornTransactions.Missing(key, row, clause, shown, how));
+                deletion.isPresent() ? deletion : partition.allowances().loss(row, detectedEvent);
+        if (partition.torn().seen(records.operation(row))) {
+            found.missing().add(new TornTransactions.Missing(partition, row, clause, detectedEvent, detail));
         } else {
-            found.judged(clause.isPresent() ? AnomalyKind.LEGAL_LOSS : kind, clause, () -> evidence(row, how, shown));
+            found.addAnomaly(
+                    clause.isPresent() ? AnomalyKind.LEGAL_LOSS : kind,
+                    clause,
+                    () -> evidence(row, detail, detectedEvent));
         }
     }
 
-    /** Whether a value was read in another partition, though nobody had sent it there: then that is the finding. */
-    private boolean standsElsewhere(long value) {
-        HistoryIndex history = key.history();
-        for (int other = 0; other < history.keys(); other++) {
-            Records candidate = history.key(other).records();
-            boolean possible = other != key.number() && candidate.strangers() > 0;
+    /**
+     * Returns whether the value was read in another partition to which it was not sent. That is reported as a phantom.
+     */
+    private boolean isInOtherPartition(long value) {
+        HistoryIndex history = partition.history();
+        for (int other = 0; other < history.partitionCount(); other++) {
+            Records candidate = history.partition(other).records();
+            boolean possible = other != partition.number() && candidate.unsentValues() > 0;
             int row = possible ? candidate.rowOf(value) : Records.NONE;
             if (row != Records.NONE && candidate.wasRead(row) && !candidate.sent(row)) {
                 return true;
@@ -204,12 +235,13 @@ final class LostWrites {
         return false;
     }
 
-    private AnomalyEvidence evidence(int row, String how, long shown) {
+    private AnomalyEvidence evidence(int row, String detail, long detectedEvent) {
         long offset = records.offset(row);
         String where = offset == Event.UNKNOWN_OFFSET ? "at an unknown offset" : "at offset " + offset;
-        String text = "value " + key.value(row) + " was acknowledged " + where + " of " + key.name() + " ("
-                + key.at(records.completed(row)) + ")" + how;
-        return found.evidence(offset, row, text, records.invoked(row), records.completed(row), shown)
-                .around(records.invoked(row), shown == Records.NONE ? records.completed(row) : shown);
+        String text = "value " + partition.value(row) + " was acknowledged " + where + " of " + partition.name() + " ("
+                + partition.at(records.completed(row)) + ")" + detail;
+        return found.evidence(offset, row, text, records.invoked(row), records.completed(row), detectedEvent)
+                .withContext(
+                        records.invoked(row), detectedEvent == Records.NONE ? records.completed(row) : detectedEvent);
     }
 }

@@ -15,30 +15,30 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Leaders and their changes by key, from the observer's rows: {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3]}}}, at
- * the top or in a {@code partitions} object. A row with an older epoch comes from a broker that is behind and is passed
- * over. No leader (null or -1) is no change; the next one is compared with the last there was. A row may carry a {@code
- * topic-id}: a new one says that the topic was created anew, so that its epochs begin again. {@code {"exists":false}} says that
- * the topic is gone.
+ * Tracks the leader of each partition from observer events: {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3]}}},
+ * either at the top level or in a {@code partitions} object. An entry with an older epoch comes from a stale broker and
+ * is ignored. A missing leader (null or -1) is not a change; the next leader is compared with the previous one. A new
+ * {@code topic-id} means that the topic was recreated and its epochs restart. {@code {"exists":false}} means that the
+ * topic was deleted.
  */
 public final class ObservedLeaders {
     /**
-     * One leader epoch of a partition for which the observer saw two leaders.
+     * A leader epoch for which the observer saw two leaders.
      *
-     * @param leader the leader seen first, in {@code event}
-     * @param otherLeader the other one, seen in {@code otherEvent}
+     * @param leader the leader observed first, in {@code event}
+     * @param otherLeader the leader observed later, in {@code otherEvent}
      */
     public record EpochFork(int epoch, int leader, long event, int otherLeader, long otherEvent) {}
 
     /**
-     * An election as the observer saw it.
+     * An observed election.
      *
-     * @param index the event that showed the new leader
+     * @param index index of the event that reported the new leader
      * @param time nanoseconds since start
-     * @param from the leader before
-     * @param to the leader after; the same as {@code from} where only the epochs tell that another led in between
-     * @param isrBefore the ISR last seen before
-     * @param unclean whether the new leader was not in it
+     * @param from the previous leader
+     * @param to the new leader; equal to {@code from} if only a gap in the epochs indicates another leader in between
+     * @param isrBefore the last ISR observed before the election
+     * @param unclean whether the new leader was neither in that ISR nor an eligible leader replica
      */
     public record LeaderChange(long index, long time, int from, int to, List<Integer> isrBefore, boolean unclean) {
         public LeaderChange {
@@ -46,18 +46,18 @@ public final class ObservedLeaders {
         }
     }
 
-    /** What the observer shows happened up to this long before. */
+    /** Maximum delay of an observation. */
     private static final long OBSERVER_LAG_NANOS = 1_000_000_000L;
 
-    private static final int NOBODY = -1;
+    private static final int NO_LEADER = -1;
 
-    private final Map<String, Partition> partitions = new HashMap<>();
+    private final Map<String, PartitionState> partitions = new HashMap<>();
 
-    private static final class Partition {
-        private int leader = NOBODY;
+    private static final class PartitionState {
+        private int leader = NO_LEADER;
         private int epoch = -1;
 
-        /** Since the last row with a leader: another may have led in it. */
+        /** Whether an epoch was skipped since the last observed leader. Another broker may have led in it. */
         private boolean missedEpoch;
 
         private List<Integer> isr = List.of();
@@ -66,13 +66,13 @@ public final class ObservedLeaders {
         private final Int2ObjectOpenHashMap<Leader> leaders = new Int2ObjectOpenHashMap<>();
         private final List<EpochFork> forks = new ArrayList<>();
         private final List<LeaderChange> changes = new ArrayList<>();
-        private final List<InSync> inSync = new ArrayList<>();
-        private final LongArrayList createdAnew = new LongArrayList(0);
-        private long goneSince = Records.NONE;
+        private final List<IsrObservation> inSync = new ArrayList<>();
+        private final LongArrayList recreated = new LongArrayList(0);
+        private long deletedSince = Records.NONE;
 
-        private void createdAnew(long event) {
-            createdAnew.add(event);
-            leader = NOBODY;
+        private void recreated(long event) {
+            recreated.add(event);
+            leader = NO_LEADER;
             epoch = -1;
             isr = List.of();
             eligible = List.of();
@@ -81,95 +81,98 @@ public final class ObservedLeaders {
     }
 
     /**
-     * Leader and ISR as they were seen first at one time and last at another, nanoseconds since start.
+     * A leader and ISR, with the times of their first and last observation in nanoseconds since start.
      *
-     * @param afterMissedEpoch whether nobody saw the epoch before
+     * @param afterMissedEpoch whether the previous epoch was not observed
      */
-    private record InSync(long since, long lastSeen, int leader, List<Integer> replicas, boolean afterMissedEpoch) {
-        boolean isLike(int otherLeader, List<Integer> others) {
+    private record IsrObservation(
+            long since, long lastSeen, int leader, List<Integer> replicas, boolean afterMissedEpoch) {
+        boolean matches(int otherLeader, List<Integer> others) {
             return leader == otherLeader && replicas.equals(others);
         }
     }
 
-    /** Who led in an epoch, and the event that showed it; {@code forked} once another was seen. */
+    /**
+     * The leader of an epoch and the event that reported it; {@code forked} is set once a second leader is observed.
+     */
     private record Leader(int node, long event, boolean forked) {}
 
-    void row(Event event) {
+    void onEvent(Event event) {
         JsonNode value = event.value().orElse(null);
         if (value == null || !value.isObject()) {
             return;
         }
         JsonNode inner = value.get("partitions");
-        JsonNode rows = inner != null && inner.isObject() ? inner : value;
-        rows.properties().forEach(field -> {
+        JsonNode entries = inner != null && inner.isObject() ? inner : value;
+        entries.properties().forEach(field -> {
             JsonNode exists = field.getValue().path("exists");
             if (exists.isBoolean() && !exists.asBoolean()) {
-                partitions.computeIfAbsent(field.getKey(), k -> new Partition()).goneSince = event.index();
+                partitions.computeIfAbsent(field.getKey(), k -> new PartitionState()).deletedSince = event.index();
             } else if (field.getValue().has("leader")) {
-                partition(field.getKey(), field.getValue(), event);
+                update(field.getKey(), field.getValue(), event);
             }
         });
     }
 
-    private void partition(String key, JsonNode row, Event event) {
-        Partition known = partitions.computeIfAbsent(key, k -> new Partition());
-        String topicId = row.path("topic-id").asString("");
-        if (!topicId.isEmpty() && !topicId.equals(known.topicId)) {
-            if (!known.topicId.isEmpty()) {
-                known.createdAnew(event.index());
+    private void update(String partition, JsonNode entry, Event event) {
+        PartitionState state = partitions.computeIfAbsent(partition, k -> new PartitionState());
+        String topicId = entry.path("topic-id").asString("");
+        if (!topicId.isEmpty() && !topicId.equals(state.topicId)) {
+            if (!state.topicId.isEmpty()) {
+                state.recreated(event.index());
             }
-            known.topicId = topicId;
+            state.topicId = topicId;
         }
-        int epoch = integer(row.path("epoch"), known.epoch);
-        ledBy(known, epoch, integer(row.path("leader"), NOBODY), event.index());
-        if (epoch < known.epoch) {
+        int epoch = integer(entry.path("epoch"), state.epoch);
+        ledBy(state, epoch, integer(entry.path("leader"), NO_LEADER), event.index());
+        if (epoch < state.epoch) {
             return;
         }
-        int leader = integer(row.path("leader"), NOBODY);
-        List<Integer> isr = integers(row.path("isr"));
-        known.missedEpoch |= known.epoch >= 0 && epoch - known.epoch > 1;
-        inSync(known, event.time(), leader, isr);
+        int leader = integer(entry.path("leader"), NO_LEADER);
+        List<Integer> isr = integers(entry.path("isr"));
+        state.missedEpoch |= state.epoch >= 0 && epoch - state.epoch > 1;
+        inSync(state, event.time(), leader, isr);
         if (leader >= 0) {
-            if (known.leader >= 0 && (leader != known.leader || known.missedEpoch)) {
-                known.changes.add(change(known, leader, event));
+            if (state.leader >= 0 && (leader != state.leader || state.missedEpoch)) {
+                state.changes.add(change(state, leader, event));
             }
-            known.leader = leader;
-            known.missedEpoch = false;
+            state.leader = leader;
+            state.missedEpoch = false;
         }
-        known.epoch = epoch;
+        state.epoch = epoch;
         if (!isr.isEmpty()) {
-            known.isr = isr;
+            state.isr = isr;
         }
-        known.goneSince = leader >= 0 ? Records.NONE : known.goneSince;
-        known.eligible = integers(row.path("elr"));
+        state.deletedSince = leader >= 0 ? Records.NONE : state.deletedSince;
+        state.eligible = integers(entry.path("elr"));
     }
 
-    private static void inSync(Partition known, long time, int leader, List<Integer> isr) {
-        int last = known.inSync.size() - 1;
-        if (last >= 0 && known.inSync.get(last).isLike(leader, isr)) {
-            InSync same = known.inSync.get(last);
-            known.inSync.set(last, new InSync(same.since, time, leader, isr, same.afterMissedEpoch));
+    private static void inSync(PartitionState state, long time, int leader, List<Integer> isr) {
+        int last = state.inSync.size() - 1;
+        if (last >= 0 && state.inSync.get(last).matches(leader, isr)) {
+            IsrObservation same = state.inSync.get(last);
+            state.inSync.set(last, new IsrObservation(same.since, time, leader, isr, same.afterMissedEpoch));
         } else {
-            known.inSync.add(new InSync(time, time, leader, isr, known.missedEpoch));
+            state.inSync.add(new IsrObservation(time, time, leader, isr, state.missedEpoch));
         }
     }
 
-    private static void ledBy(Partition known, int epoch, int node, long event) {
+    private static void ledBy(PartitionState state, int epoch, int node, long event) {
         if (epoch < 0 || node < 0) {
             return;
         }
-        Leader leader = known.leaders.get(epoch);
+        Leader leader = state.leaders.get(epoch);
         if (leader == null) {
-            known.leaders.put(epoch, new Leader(node, event, false));
+            state.leaders.put(epoch, new Leader(node, event, false));
         } else if (leader.node != node && !leader.forked) {
-            known.leaders.put(epoch, new Leader(leader.node, leader.event, true));
-            known.forks.add(new EpochFork(epoch, leader.node, leader.event, node, event));
+            state.leaders.put(epoch, new Leader(leader.node, leader.event, true));
+            state.forks.add(new EpochFork(epoch, leader.node, leader.event, node, event));
         }
     }
 
-    private static LeaderChange change(Partition known, int leader, Event event) {
-        boolean unclean = !known.isr.isEmpty() && !known.isr.contains(leader) && !known.eligible.contains(leader);
-        return new LeaderChange(event.index(), event.time(), known.leader, leader, known.isr, unclean);
+    private static LeaderChange change(PartitionState state, int leader, Event event) {
+        boolean unclean = !state.isr.isEmpty() && !state.isr.contains(leader) && !state.eligible.contains(leader);
+        return new LeaderChange(event.index(), event.time(), state.leader, leader, state.isr, unclean);
     }
 
     private static int integer(JsonNode node, int otherwise) {
@@ -188,65 +191,71 @@ public final class ObservedLeaders {
         return integers;
     }
 
-    /** The keys of which one epoch had two leaders, or that are gone: there is something to say of them whatever else came up. */
-    Set<String> odd() {
-        Set<String> odd = new TreeSet<>();
-        partitions.forEach((key, partition) -> {
-            if (!partition.forks.isEmpty() || partition.goneSince != Records.NONE) {
-                odd.add(key);
+    /**
+     * Returns the partitions that were deleted or have a forked epoch. They must be checked even if no client used
+     * them.
+     */
+    Set<String> anomalousPartitions() {
+        Set<String> anomalousPartitions = new TreeSet<>();
+        partitions.forEach((partition, state) -> {
+            if (!state.forks.isEmpty() || state.deletedSince != Records.NONE) {
+                anomalousPartitions.add(partition);
             }
         });
-        return odd;
+        return anomalousPartitions;
     }
 
-    /** The event that told that the key's topic does not exist any more, if none has shown it since. */
-    public OptionalLong goneSince(String key) {
-        Partition partition = partitions.get(key);
-        return partition == null || partition.goneSince == Records.NONE
+    /**
+     * Returns the index of the event that reported the partition's topic as deleted, unless it has reappeared since.
+     */
+    public OptionalLong deletedSince(String partition) {
+        PartitionState state = partitions.get(partition);
+        return state == null || state.deletedSince == Records.NONE
                 ? OptionalLong.empty()
-                : OptionalLong.of(partition.goneSince);
+                : OptionalLong.of(state.deletedSince);
     }
 
-    /** The events that showed that the key's topic had been deleted and created anew. */
-    public LongList createdAnew(String key) {
-        Partition partition = partitions.get(key);
-        return partition == null ? LongList.of() : partition.createdAnew;
+    /** Returns the indexes of the events that reported the partition's topic as recreated. */
+    public LongList recreated(String partition) {
+        PartitionState state = partitions.get(partition);
+        return state == null ? LongList.of() : state.recreated;
     }
 
-    /** The partitions of a topic that the observer showed. */
+    /** Returns the observed partitions of a topic. */
     public List<String> partitionsOf(String topic) {
         return partitions.keySet().stream()
-                .filter(key -> key.startsWith(topic + "-"))
+                .filter(partition -> partition.startsWith(topic + "-"))
                 .sorted()
                 .toList();
     }
 
-    /** Whether the observer ever told who is in sync. */
-    public boolean watched(String key) {
-        return seen(key).stream().anyMatch(seen -> !seen.replicas.isEmpty());
+    /** Returns whether the partition's ISR was ever observed. */
+    public boolean isIsrObserved(String partition) {
+        return observations(partition).stream().anyMatch(observation -> !observation.replicas.isEmpty());
     }
 
-    private List<InSync> seen(String key) {
-        Partition partition = partitions.get(key);
-        return partition == null ? List.of() : partition.inSync;
+    private List<IsrObservation> observations(String partition) {
+        PartitionState state = partitions.get(partition);
+        return state == null ? List.of() : state.inSync;
     }
 
     /**
-     * Whether a node was seen in the ISR at some time from one to another (that one excluded), nanoseconds since start:
-     * then it had all that was committed before.
+     * Returns whether a node was observed in the ISR from {@code from} (inclusive) to {@code to} (exclusive), in
+     * nanoseconds since start. If so, it had all previously committed records.
      */
-    public boolean wasInSync(String key, int node, long from, long to) {
-        return seen(key).stream()
-                .anyMatch(seen -> seen.lastSeen >= from && seen.since < to && seen.replicas.contains(node));
+    public boolean wasInSync(String partition, int node, long from, long to) {
+        return observations(partition).stream()
+                .anyMatch(observation ->
+                        observation.lastSeen >= from && observation.since < to && observation.replicas.contains(node));
     }
 
-    /** The ISRs that were in force at some time from one to another, as far as they were seen; an empty one is none. */
-    public List<List<Integer>> inSyncBetween(String key, long from, long to) {
+    /** Returns the observed non-empty ISRs that were in effect at any point between two times. */
+    public List<List<Integer>> inSyncBetween(String partition, long from, long to) {
         List<List<Integer>> found = new ArrayList<>();
-        List<InSync> all = seen(key);
+        List<IsrObservation> all = observations(partition);
         for (int i = 0; i < all.size(); i++) {
-            boolean over = i + 1 < all.size() && all.get(i + 1).since <= from;
-            if (!over && all.get(i).since <= to && !all.get(i).replicas.isEmpty()) {
+            boolean superseded = i + 1 < all.size() && all.get(i + 1).since <= from;
+            if (!superseded && all.get(i).since <= to && !all.get(i).replicas.isEmpty()) {
                 found.add(all.get(i).replicas);
             }
         }
@@ -254,22 +263,25 @@ public final class ObservedLeaders {
     }
 
     /**
-     * The node to which the ISR that was seen last by a time has shrunk unseen, as it does while no broker hears the controller. It shows
-     * afterwards: that member leads after the ISR was empty, or is alone in it without a leader or after epochs that nobody saw.
+     * Returns the single node to which the last ISR observed by the given time shrank without being observed, as
+     * happens while no broker receives metadata. Later observations reveal that node: it leads after the ISR was empty,
+     * or it is the only ISR member while there is no leader or after unobserved epochs.
      */
-    public OptionalInt lastStandingUnseen(String key, long time) {
+    public OptionalInt inferredLastIsrMember(String partition, long time) {
         List<Integer> before = List.of();
         boolean emptied = false;
-        for (InSync seen : seen(key)) {
-            if (seen.replicas.isEmpty()) {
+        for (IsrObservation observation : observations(partition)) {
+            if (observation.replicas.isEmpty()) {
                 emptied = true;
-            } else if (seen.since <= time || (seen.replicas.equals(before) && !emptied)) {
-                before = seen.replicas;
+            } else if (observation.since <= time || (observation.replicas.equals(before) && !emptied)) {
+                before = observation.replicas;
                 emptied = false;
             } else {
-                boolean alone = seen.replicas.size() == 1;
-                int node = alone ? seen.replicas.get(0) : seen.leader;
-                return before.contains(node) && (emptied || (alone && (seen.afterMissedEpoch || seen.leader == NOBODY)))
+                boolean alone = observation.replicas.size() == 1;
+                int node = alone ? observation.replicas.get(0) : observation.leader;
+                return before.contains(node)
+                                && (emptied
+                                        || (alone && (observation.afterMissedEpoch || observation.leader == NO_LEADER)))
                         ? OptionalInt.of(node)
                         : OptionalInt.empty();
             }
@@ -277,46 +289,46 @@ public final class ObservedLeaders {
         return OptionalInt.empty();
     }
 
-    /** Who led at a time, as the observer had last seen it; -1 if nobody had been seen. */
-    public int leaderAt(String key, long time) {
-        int leader = NOBODY;
-        for (InSync seen : seen(key)) {
-            leader = seen.since <= time && seen.leader >= 0 ? seen.leader : leader;
+    /** Returns the last leader observed by the given time, or -1. */
+    public int leaderAt(String partition, long time) {
+        int leader = NO_LEADER;
+        for (IsrObservation observation : observations(partition)) {
+            leader = observation.since <= time && observation.leader >= 0 ? observation.leader : leader;
         }
         return leader;
     }
 
-    /** The epochs of a key that had two leaders, each once. */
-    public List<EpochFork> forksOf(String key) {
-        Partition partition = partitions.get(key);
-        return partition == null ? List.of() : List.copyOf(partition.forks);
+    /** Returns the epochs of a partition that had two leaders, once each. */
+    public List<EpochFork> forksOf(String partition) {
+        PartitionState state = partitions.get(partition);
+        return state == null ? List.of() : List.copyOf(state.forks);
     }
 
-    /** The changes of a key's leader, in order. */
-    public List<LeaderChange> of(String key) {
-        Partition partition = partitions.get(key);
-        return partition == null ? List.of() : List.copyOf(partition.changes);
+    /** Returns the leader changes of a partition, in order. */
+    public List<LeaderChange> of(String partition) {
+        PartitionState state = partitions.get(partition);
+        return state == null ? List.of() : List.copyOf(state.changes);
     }
 
     /**
-     * When a node was seen in the ISR of a key again, after it had been seen outside it since the given time, or was outside
-     * then: it has fetched whatever it lacked, from the leader, which must be another one. Nanoseconds since start; empty if
-     * nobody saw that.
+     * Returns when a node was observed to rejoin the ISR, after being outside it at or after the given time. The leader
+     * must be another node, from which it has then fetched all missing records. Times are nanoseconds since start.
+     * Returns empty if no rejoin was observed.
      */
-    public OptionalLong refilled(String key, int node, long since) {
+    public OptionalLong rejoinedIsrAt(String partition, int node, long since) {
         boolean outsideBefore = false;
         boolean outsideSince = false;
-        for (InSync seen : seen(key)) {
-            boolean in = seen.replicas.contains(node);
-            if (seen.since < since) {
+        for (IsrObservation observation : observations(partition)) {
+            boolean in = observation.replicas.contains(node);
+            if (observation.since < since) {
                 outsideBefore = !in;
             } else if (!in) {
                 outsideSince = true;
-            } else if (seen.leader != node
-                    && (outsideSince || (outsideBefore && seen.since >= since + OBSERVER_LAG_NANOS))) {
-                return OptionalLong.of(seen.since);
+            } else if (observation.leader != node
+                    && (outsideSince || (outsideBefore && observation.since >= since + OBSERVER_LAG_NANOS))) {
+                return OptionalLong.of(observation.since);
             } else {
-                outsideBefore = false; // it may have come back before that
+                outsideBefore = false; // it may have rejoined before the given time
             }
         }
         return OptionalLong.empty();

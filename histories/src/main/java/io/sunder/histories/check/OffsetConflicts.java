@@ -1,38 +1,40 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.KeyFindings.AnomalyEvidence;
+import io.sunder.histories.check.PartitionFindings.AnomalyEvidence;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Optional;
 
 /**
- * {@code inconsistent-offsets}: two values seen or acknowledged at one offset. One finding per offset, and none where one
- * of the two was lost: that is a lost write or a vanished read, whatever took its place.
+ * Detects {@code inconsistent-offsets}: two values were read or acknowledged at one offset. There is one finding per
+ * offset, unless one of the records was lost; that is reported as a lost write or a vanished read instead.
  *
- * <p>{@code duplicate}: one value at two offsets, or, where nobody tells offsets, handed out twice to one reader. One
- * finding per value, and none where another value was seen at one of its offsets: then it moved, and that is the finding.
+ * <p>Also detects {@code duplicate}: one value is at two offsets or, in a history without offsets, is returned twice to
+ * one reader. There is one finding per value, unless another value was observed at one of its offsets; that is reported
+ * as a conflict instead.
  */
 final class OffsetConflicts {
-    private final KeyCheck key;
+    private final PartitionCheck partition;
     private final Records records;
-    private final KeyFindings found;
+    private final PartitionFindings found;
 
-    private OffsetConflicts(KeyCheck key) {
-        this.key = key;
-        this.records = key.records();
-        this.found = new KeyFindings(key);
+    private OffsetConflicts(PartitionCheck partition) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.found = new PartitionFindings(partition);
     }
 
-    static KeyFindings check(KeyCheck key) {
-        OffsetConflicts check = new OffsetConflicts(key);
+    static PartitionFindings check(PartitionCheck partition) {
+        OffsetConflicts check = new OffsetConflicts(partition);
         for (Records.Conflict conflict : check.records.conflicts()) {
-            if (!key.explained().lost(conflict.row()) && !key.explained().lost(conflict.otherRow())) {
-                check.found.judged(
+            if (!partition.reportedRecords().lost(conflict.row())
+                    && !partition.reportedRecords().lost(conflict.otherRow())) {
+                check.found.addAnomaly(
                         AnomalyKind.INCONSISTENT_OFFSETS, check.clause(conflict), () -> check.evidence(conflict));
             }
         }
-        key.index().readTwice().forEach(check::readTwice);
-        for (Records.Second second : check.records.seconds()) {
+        partition.index().readTwice().forEach(check::readTwice);
+        for (Records.SecondOffset second : check.records.secondOffsets()) {
             if (!check.records.conflicting(second.row())) {
                 check.duplicate(second);
             }
@@ -41,26 +43,28 @@ final class OffsetConflicts {
     }
 
     /**
-     * A record that was only acknowledged may have been lost, and its offset used again, as far as the contract allows
-     * the loss of an acknowledged record. Two records that were both read there were both committed. A copy that was
-     * read elsewhere proves nothing: a retry writes one, and the sender is told of the last.
+     * Returns the clause that allows a conflict. A record that was only acknowledged may be lost and its offset reused
+     * if the contract allows that loss. If both records were read at the offset, both were committed. A copy read at
+     * another offset proves nothing: a retry writes a second copy, and the producer receives the offset of the last.
      */
     private Optional<String> clause(Records.Conflict conflict) {
         int a = conflict.row();
         int b = conflict.otherRow();
         if (records.wasReadAt(a, conflict.offset()) && records.wasReadAt(b, conflict.offset())) {
             int older = records.firstSeen(a) <= records.firstSeen(b) ? a : b;
-            return key.allowances()
+            return partition
+                    .allowances()
                     .lossOfCommitted(records.firstSeen(older), conflict.event())
-                    .or(() -> key.allowances()
-                            .lossHeardOfLate(older, conflict.offset(), records.firstSeen(older), conflict.event()));
+                    .or(() -> partition
+                            .allowances()
+                            .delayedTruncation(older, conflict.offset(), records.firstSeen(older), conflict.event()));
         }
         int unread = records.wasReadAt(a, conflict.offset()) ? b : a;
-        long shown = Math.max(told(a), told(b));
-        return key.allowances().loss(unread, conflict.offset(), records.completed(unread), shown);
+        long detectedEvent = Math.max(confirmedEvent(a), confirmedEvent(b));
+        return partition.allowances().loss(unread, conflict.offset(), records.completed(unread), detectedEvent);
     }
 
-    private long told(int row) {
+    private long confirmedEvent(int row) {
         return records.acked(row) ? records.completed(row) : records.firstRead(row);
     }
 
@@ -74,8 +78,8 @@ final class OffsetConflicts {
         return found.evidence(
                 conflict.offset(),
                 a,
-                "offset " + conflict.offset() + " of " + key.name() + " holds two values: " + seen(a, conflict)
-                        + ", and " + seen(b, conflict),
+                "offset " + conflict.offset() + " of " + partition.name() + " holds two values: "
+                        + describeObservation(a, conflict) + ", and " + describeObservation(b, conflict),
                 acknowledged(a),
                 records.firstRead(a),
                 acknowledged(b),
@@ -83,61 +87,66 @@ final class OffsetConflicts {
                 conflict.event());
     }
 
-    /** A value may have been acknowledged or read at another offset first, and met at this one only later. */
-    private String seen(int row, Records.Conflict conflict) {
+    /** Describes how a value was observed. It may have been acknowledged or read at another offset first. */
+    private String describeObservation(int row, Records.Conflict conflict) {
         String where = records.wasReadAt(row, conflict.offset()) ? "read in " : "read at another offset in ";
-        String read = records.wasRead(row) ? where + key.at(records.firstRead(row)) : "";
-        String acked = records.acked(row) ? "acknowledged in " + key.at(records.completed(row)) : "";
+        String read = records.wasRead(row) ? where + partition.at(records.firstRead(row)) : "";
+        String acked = records.acked(row) ? "acknowledged in " + partition.at(records.completed(row)) : "";
         String elsewhere = records.offset(row) == conflict.offset()
                 ? ""
-                : ", at first at offset " + records.offset(row)
-                        + (row == conflict.otherRow() ? ", and met here in " + key.at(conflict.event()) : "");
-        return "value " + key.value(row) + " was " + acked + (acked.isEmpty() || read.isEmpty() ? "" : " and ") + read
-                + elsewhere;
+                : ", first observed at offset " + records.offset(row)
+                        + (row == conflict.otherRow()
+                                ? ", and at this offset in " + partition.at(conflict.event())
+                                : "");
+        return "value " + partition.value(row) + " was " + acked + (acked.isEmpty() || read.isEmpty() ? "" : " and ")
+                + read + elsewhere;
     }
 
-    private void duplicate(Records.Second second) {
+    private void duplicate(Records.SecondOffset second) {
         int row = second.row();
         long first = records.firstSeen(row);
-        Optional<String> clause = key.allowances()
+        Optional<String> clause = partition
+                .allowances()
                 .duplicate(row, second.event())
-                .or(() -> key.allowances().lossOfCommitted(Math.min(first, second.event()), second.event()));
-        found.judged(
+                .or(() -> partition.allowances().lossOfCommitted(Math.min(first, second.event()), second.event()));
+        found.addAnomaly(
                 AnomalyKind.DUPLICATE,
                 clause,
                 () -> found.evidence(
                                 second.offset(),
                                 row,
-                                "value " + key.value(row) + " is at two offsets of " + key.name() + ": "
-                                        + records.offset(row) + " (" + key.at(first) + ") and " + second.offset() + " ("
-                                        + key.at(second.event()) + ")",
+                                "value " + partition.value(row) + " is at two offsets of " + partition.name() + ": "
+                                        + records.offset(row) + " (" + partition.at(first) + ") and " + second.offset()
+                                        + " ("
+                                        + partition.at(second.event()) + ")",
                                 records.invoked(row),
                                 acknowledged(row),
                                 records.firstRead(row),
                                 second.event())
-                        .around(
+                        .withContext(
                                 records.invoked(row) == Records.NONE ? first : records.invoked(row),
                                 records.completed(row) == Records.NONE ? second.event() : records.completed(row)));
     }
 
-    private void readTwice(KeyIndex.ReadTwice twice) {
+    private void readTwice(PartitionIndex.ReadTwice twice) {
         if (twice.ofGroup()) {
             found.note(
                     AnomalyKind.REDELIVERY,
-                    Optional.of("a group may hand out a record again after a rebalance"),
+                    Optional.of("a group may redeliver a record after a rebalance"),
                     () -> evidence(twice));
         } else {
-            found.judged(
+            found.addAnomaly(
                     AnomalyKind.DUPLICATE,
-                    key.allowances().duplicate(twice.row(), twice.event()),
+                    partition.allowances().duplicate(twice.row(), twice.event()),
                     () -> evidence(twice));
         }
     }
 
-    private AnomalyEvidence evidence(KeyIndex.ReadTwice twice) {
+    private AnomalyEvidence evidence(PartitionIndex.ReadTwice twice) {
         long first = records.firstRead(twice.row());
-        String text = "value " + key.value(twice.row()) + " of " + key.name() + " came to process " + twice.process()
-                + " twice (first " + key.at(first) + ", then " + key.at(twice.event()) + "), and nobody tells offsets";
+        String text = "value " + partition.value(twice.row()) + " of " + partition.name() + " was delivered to process "
+                + twice.process() + " twice (first " + partition.at(first) + ", then " + partition.at(twice.event())
+                + "); the history has no offsets";
         return found.evidence(Event.UNKNOWN_OFFSET, twice.row(), text, first, twice.event());
     }
 }

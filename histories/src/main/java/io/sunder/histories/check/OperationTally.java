@@ -12,50 +12,50 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Counts completions by operation, with the reasons that they give; what never completed counts as info. */
+/** Counts completions by operation and error message. An operation that never completed counts as {@code info}. */
 public final class OperationTally {
     private static final String NEVER_COMPLETED = "never completed";
 
-    private static final class Cell {
+    private static final class Counts {
         private long ok;
         private long fail;
         private long info;
-        private final Reasons whyFail = new Reasons();
-        private final Reasons whyInfo = new Reasons();
+        private final Reasons failReasons = new Reasons();
+        private final Reasons infoReasons = new Reasons();
 
         private void add(EventType type, Optional<String> reason) {
             switch (type) {
                 case OK -> ok++;
                 case FAIL -> {
                     fail++;
-                    reason.ifPresent(whyFail::add);
+                    reason.ifPresent(failReasons::add);
                 }
                 case INFO -> {
                     info++;
-                    reason.ifPresent(whyInfo::add);
+                    reason.ifPresent(infoReasons::add);
                 }
-                case INVOKE -> throw new IllegalArgumentException("an invocation completes nothing");
+                case INVOKE -> throw new IllegalArgumentException("an invocation is not a completion");
             }
         }
 
         private CompletionCounts counts() {
-            return new CompletionCounts(ok, fail, info, whyFail.counts(), whyInfo.counts());
+            return new CompletionCounts(ok, fail, info, failReasons.counts(), infoReasons.counts());
         }
     }
 
-    /** How often which reason was given. Reasons that differ in numbers alone are one. */
+    /** Counts error messages. Messages that differ only in numbers are counted together. */
     private static final class Reasons {
-        private static final int MOST = 50;
-        private static final int LONGEST = 160;
+        private static final int MAX_REASONS = 50;
+        private static final int MAX_REASON_LENGTH = 160;
         private static final String OTHERS = "other reasons";
 
         private final Map<String, Long> counts = new HashMap<>(0);
 
         private void add(String text) {
             String first = text.lines().findFirst().orElse("");
-            String reason =
-                    (first.length() > LONGEST ? first.substring(0, LONGEST) + "..." : first).replaceAll("\\d+", "N");
-            boolean room = counts.size() < MOST || counts.containsKey(reason);
+            String reason = (first.length() > MAX_REASON_LENGTH ? first.substring(0, MAX_REASON_LENGTH) + "..." : first)
+                    .replaceAll("\\d+", "N");
+            boolean room = counts.size() < MAX_REASONS || counts.containsKey(reason);
             counts.merge(room ? reason : OTHERS, 1L, Long::sum);
         }
 
@@ -69,10 +69,10 @@ public final class OperationTally {
         }
     }
 
-    private final Map<OperationKind, Cell> known = new EnumMap<>(OperationKind.class);
-    private final Map<String, Cell> others = new TreeMap<>();
+    private final Map<OperationKind, Counts> known = new EnumMap<>(OperationKind.class);
+    private final Map<String, Counts> others = new TreeMap<>();
 
-    /** An operation completed; {@code reason} is what the row gives for a failure or an unknown outcome. */
+    /** Counts a completion; {@code reason} is the event's error message for a failure or an unknown outcome. */
     void add(OperationKind kind, String f, EventType type, Optional<String> reason) {
         cell(kind, f).add(type, reason);
     }
@@ -81,13 +81,13 @@ public final class OperationTally {
         add(kind, f, EventType.INFO, Optional.of(NEVER_COMPLETED));
     }
 
-    private Cell cell(OperationKind kind, String f) {
+    private Counts cell(OperationKind kind, String f) {
         return kind == OperationKind.OTHER
-                ? others.computeIfAbsent(f, k -> new Cell())
-                : known.computeIfAbsent(kind, k -> new Cell());
+                ? others.computeIfAbsent(f, k -> new Counts())
+                : known.computeIfAbsent(kind, k -> new Counts());
     }
 
-    /** Each {@code f} that no checker knows, sorted. */
+    /** Returns the {@code f} values that no checker supports, sorted. */
     List<String> unknownOperations() {
         return List.copyOf(others.keySet());
     }

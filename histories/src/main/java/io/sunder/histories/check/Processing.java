@@ -1,6 +1,6 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.GroupProgress.Consumption;
 import io.sunder.histories.check.GroupProgress.Move;
 import io.sunder.histories.history.Contract;
@@ -16,11 +16,12 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Exactly-once processing: each record of a source is consumed by one committed transaction of a group. {@code
- * twice-processed}: by two. {@code lost-processing}: by none, though the group's transactions went past it.
+ * Checks exactly-once processing: each input record is consumed by exactly one committed transaction of a group.
+ * {@code twice-processed}: two transactions consumed it. {@code lost-processing}: none did, although the group's
+ * transactions moved past it.
  */
 final class Processing {
-    /** How a transaction ended, as far as anybody can tell. */
+    /** The reported or inferred outcome of a transaction. */
     private enum Outcome {
         COMMITTED,
         ABORTED,
@@ -28,60 +29,63 @@ final class Processing {
     }
 
     private final HistoryIndex history;
-    /** Of transactions of unknown outcome, by what became of their output. */
+    /** The outcomes inferred from their output, for transactions whose outcome was not reported. */
     private final Int2ObjectOpenHashMap<Outcome> outcomes = new Int2ObjectOpenHashMap<>();
 
     private Processing(HistoryIndex history) {
         this.history = history;
     }
 
-    static void check(HistoryIndex history, IntFunction<KeyFindings> keys) {
+    static void check(HistoryIndex history, IntFunction<PartitionFindings> partitions) {
         Processing processing = new Processing(history);
         processing.collectOutputs();
-        for (int key = 0; key < history.keys(); key++) {
-            for (GroupProgress progress : history.key(key).groups()) {
+        for (int partition = 0; partition < history.partitionCount(); partition++) {
+            for (GroupProgress progress : history.partition(partition).groups()) {
                 if (!progress.consumptions().isEmpty()) {
-                    KeyFindings found = keys.apply(key);
-                    processing.twice(found, progress);
+                    PartitionFindings found = partitions.apply(partition);
+                    processing.checkTwiceProcessed(found, progress);
                     processing.lost(found, progress);
                 }
             }
         }
     }
 
-    /** Whether what a member read from a start on was processed again; then that is the finding, and not where it started. */
-    static boolean twiceFrom(Transactions transactions, GroupProgress progress, Move start) {
+    /** Returns whether the records from a member's start offset were processed twice. If so, only that is reported. */
+    static boolean processedTwiceFrom(Transactions transactions, GroupProgress progress, Move start) {
         boolean before = false;
         boolean after = false;
         for (Consumption consumption : progress.consumptions()) {
-            boolean there = consumption.from() <= start.to()
+            boolean containsStart = consumption.from() <= start.to()
                     && start.to() < consumption.to()
                     && transactions.committed(consumption.transaction());
             boolean later = transactions.completed(consumption.transaction()) >= start.event();
-            before |= there && !later;
-            after |= there && later;
+            before |= containsStart && !later;
+            after |= containsStart && later;
         }
         return before && after;
     }
 
-    /** Whether committed transactions say that they consumed what lies before an offset and what lies behind, and not that. */
-    static boolean passed(Transactions transactions, GroupProgress progress, long offset) {
+    /** Returns whether committed transactions declared ranges both before and after an offset as consumed. */
+    static boolean skipped(Transactions transactions, GroupProgress progress, long offset) {
         boolean before = false;
-        boolean behind = false;
+        boolean following = false;
         for (Consumption consumption : progress.consumptions()) {
-            boolean told = consumption.told() && transactions.committed(consumption.transaction());
-            before |= told && consumption.to() <= offset;
-            behind |= told && consumption.from() > offset;
+            boolean declared = consumption.declared() && transactions.committed(consumption.transaction());
+            before |= declared && consumption.to() <= offset;
+            following |= declared && consumption.from() > offset;
         }
-        return before && behind && offset >= progress.plainlyCommitted();
+        return before && following && offset >= progress.maxNonTransactionalCommit();
     }
 
-    /** One output that was read proves the commit; none of it in a log that shows later records disproves it. */
+    /**
+     * Infers outcomes. One output record that was read proves a commit; no output, despite later records, proves an
+     * abort.
+     */
     private void collectOutputs() {
-        for (int key = 0; key < history.keys(); key++) {
-            Records records = history.key(key).records();
+        for (int partition = 0; partition < history.partitionCount(); partition++) {
+            Records records = history.partition(partition).records();
             if (records.hasOperations()) {
-                collectOutputs(records, latestSentRead(key));
+                collectOutputs(records, latestSentRead(partition));
             }
         }
     }
@@ -92,103 +96,110 @@ final class Processing {
             int transaction = records.operation(row);
             if (transaction != Records.NONE && transactions.unknown(transaction)) {
                 long ended = transactions.completed(transaction);
-                boolean passed = ended != Records.NONE && ended < latestSentRead;
-                Outcome shown = records.wasRead(row) ? Outcome.COMMITTED : passed ? Outcome.ABORTED : Outcome.UNKNOWN;
-                outcomes.merge(transaction, shown, Processing::together);
+                boolean readPast = ended != Records.NONE && ended < latestSentRead;
+                Outcome inferred =
+                        records.wasRead(row) ? Outcome.COMMITTED : readPast ? Outcome.ABORTED : Outcome.UNKNOWN;
+                outcomes.merge(transaction, inferred, Processing::combine);
             }
         }
     }
 
     /**
-     * When the latest record was sent that a complete final read found: markers of what had ended before it are in the log, else nobody
-     * would have got so far. Where records are deleted, one that is missing says nothing.
+     * Returns the invocation index of the most recently sent record that a complete final read found. All transactions
+     * that ended before it have their markers in the log, or the read could not have reached it. Returns
+     * {@link Records#NONE} if records may be deleted, because a missing record then proves nothing.
      */
-    private long latestSentRead(int key) {
+    private long latestSentRead(int partition) {
         Contract contract = history.contract();
-        boolean whole = history.finalRead(key).filter(KeyFinalRead::complete).isPresent()
+        boolean conclusive = history.finalRead(partition)
+                        .filter(PartitionFinalRead::complete)
+                        .isPresent()
                 && contract.cleanupPolicy() == CleanupPolicy.DELETE
                 && contract.retention() == RecordRetention.UNLIMITED;
-        return whole ? history.key(key).records().latestSentRead(Long.MAX_VALUE) : Records.NONE;
+        return conclusive ? history.partition(partition).records().latestSentRead(Long.MAX_VALUE) : Records.NONE;
     }
 
-    private static Outcome together(Outcome one, Outcome other) {
+    private static Outcome combine(Outcome one, Outcome other) {
         if (one == Outcome.COMMITTED || other == Outcome.COMMITTED) {
             return Outcome.COMMITTED;
         }
         return one == other ? one : Outcome.UNKNOWN;
     }
 
-    private Outcome outcome(KeyCheck key, Consumption consumption) {
+    private Outcome outcome(PartitionCheck partition, Consumption consumption) {
         Transactions transactions = history.transactions();
         int transaction = consumption.transaction();
         if (!transactions.unknown(transaction)) {
             return transactions.committed(transaction) ? Outcome.COMMITTED : Outcome.ABORTED;
         }
-        return key.contract().isolation() == Isolation.READ_COMMITTED
+        return partition.contract().isolation() == Isolation.READ_COMMITTED
                 ? outcomes.getOrDefault(transaction, Outcome.UNKNOWN)
                 : Outcome.UNKNOWN;
     }
 
-    private List<Consumption> sorted(KeyCheck key, GroupProgress progress, Outcome outcome) {
+    private List<Consumption> sorted(PartitionCheck partition, GroupProgress progress, Outcome outcome) {
         return progress.consumptions().stream()
-                .filter(consumption -> outcome(key, consumption) == outcome)
+                .filter(consumption -> outcome(partition, consumption) == outcome)
                 .sorted(Comparator.comparingLong(Consumption::from))
                 .toList();
     }
 
-    private void twice(KeyFindings found, GroupProgress progress) {
-        KeyCheck key = found.key();
+    private void checkTwiceProcessed(PartitionFindings found, GroupProgress progress) {
+        PartitionCheck partition = found.partition();
         Consumption farthest = null;
-        for (Consumption consumption : sorted(key, progress, Outcome.COMMITTED)) {
+        for (Consumption consumption : sorted(partition, progress, Outcome.COMMITTED)) {
             if (farthest != null && consumption.from() < farthest.to()) {
-                long to = Math.min(Math.min(consumption.to(), farthest.to()), progress.leastPlainlyCommitted());
-                int row = key.firstBetween(consumption.from(), to, key.records()::wasRead);
+                long to = Math.min(Math.min(consumption.to(), farthest.to()), progress.minNonTransactionalCommit());
+                int row = partition.firstBetween(consumption.from(), to, partition.records()::wasRead);
                 if (row != Records.NONE) {
-                    twice(found, progress, farthest, consumption, row);
+                    checkTwiceProcessed(found, progress, farthest, consumption, row);
                 }
             }
             farthest = farthest == null || consumption.to() > farthest.to() ? consumption : farthest;
         }
     }
 
-    private void twice(KeyFindings found, GroupProgress progress, Consumption one, Consumption other, int row) {
-        KeyCheck key = found.key();
+    private void checkTwiceProcessed(
+            PartitionFindings found, GroupProgress progress, Consumption one, Consumption other, int row) {
+        PartitionCheck partition = found.partition();
         Transactions transactions = history.transactions();
         long first = Math.min(transactions.completed(one.transaction()), transactions.completed(other.transaction()));
         long second = Math.max(transactions.completed(one.transaction()), transactions.completed(other.transaction()));
-        found.judged(
+        found.addAnomaly(
                 AnomalyKind.TWICE_PROCESSED,
-                key.allowances().lossOfCommitted(first, second),
+                partition.allowances().lossOfCommitted(first, second),
                 () -> found.evidence(
-                        key.records().offset(row),
+                        partition.records().offset(row),
                         row,
-                        "value " + key.value(row) + " at offset "
-                                + key.records().offset(row) + " of " + key.name()
+                        "value " + partition.value(row) + " at offset "
+                                + partition.records().offset(row) + " of " + partition.name()
                                 + " was consumed by two committed transactions of "
-                                + progress.group().words() + ", of process " + transactions.process(one.transaction())
-                                + " and of process " + transactions.process(other.transaction()) + " (" + key.at(first)
-                                + " and " + key.at(second) + ")",
+                                + progress.group().describe() + ", of process "
+                                + transactions.process(one.transaction())
+                                + " and of process " + transactions.process(other.transaction()) + " ("
+                                + partition.at(first)
+                                + " and " + partition.at(second) + ")",
                         first,
                         second));
     }
 
-    /** Only transactions that say what they consumed say where the group went on; polls alone don't. */
-    private void lost(KeyFindings found, GroupProgress progress) {
-        KeyCheck key = found.key();
-        Records records = key.records();
-        List<Consumption> perhaps = sorted(key, progress, Outcome.UNKNOWN);
-        List<Consumption> committed = sorted(key, progress, Outcome.COMMITTED);
-        long reached = committed.isEmpty() ? Event.UNKNOWN_OFFSET : start(key, progress, committed.get(0));
+    /** Detects lost processing. Only declared ranges show where the group continued; polls alone do not. */
+    private void lost(PartitionFindings found, GroupProgress progress) {
+        PartitionCheck partition = found.partition();
+        Records records = partition.records();
+        List<Consumption> uncertain = sorted(partition, progress, Outcome.UNKNOWN);
+        List<Consumption> committed = sorted(partition, progress, Outcome.COMMITTED);
+        long reached = committed.isEmpty() ? Event.UNKNOWN_OFFSET : start(partition, progress, committed.get(0));
         for (Consumption consumption : committed) {
-            if (consumption.told()) {
+            if (consumption.declared()) {
                 if (reached != Event.UNKNOWN_OFFSET && consumption.from() > reached) {
-                    int row = key.firstBetween(
+                    int row = partition.firstBetween(
                             reached,
                             consumption.from(),
-                            r -> key.sound(r)
-                                    && records.offset(r) >= progress.plainlyCommitted()
-                                    && !key.explained().passed(progress, records.offset(r))
-                                    && !consumedBy(perhaps, records.offset(r)));
+                            r -> partition.isConsistent(r)
+                                    && records.offset(r) >= progress.maxNonTransactionalCommit()
+                                    && !partition.reportedRecords().skipped(progress, records.offset(r))
+                                    && !consumedBy(uncertain, records.offset(r)));
                     if (row != Records.NONE) {
                         lost(found, progress, consumption, row);
                     }
@@ -203,40 +214,45 @@ final class Processing {
     }
 
     /**
-     * Where the group began, if a transaction that aborted tells: with nothing committed it begins there again, unless the log
-     * ended where the next one went on, since then the latest offset may have been asked for.
+     * Returns the group's start offset, if an aborted transaction reveals it. Without a committed offset the group
+     * restarts there, unless the next transaction may have started at the log end offset after a reset to the latest
+     * offset.
      */
-    private long start(KeyCheck key, GroupProgress progress, Consumption next) {
-        Optional<Consumption> first = sorted(key, progress, Outcome.ABORTED).stream()
-                .filter(Consumption::told)
+    private long start(PartitionCheck partition, GroupProgress progress, Consumption next) {
+        Optional<Consumption> first = sorted(partition, progress, Outcome.ABORTED).stream()
+                .filter(Consumption::declared)
                 .findFirst();
         if (first.isEmpty()) {
             return Event.UNKNOWN_OFFSET;
         }
-        int row = key.firstAckedAtOrBeyond(next.from());
-        boolean wentOn = row != Records.NONE
-                && key.records().completed(row)
+        int row = partition.firstAckedAtOrBeyond(next.from());
+        boolean logContinued = row != Records.NONE
+                && partition.records().completed(row)
                         < history.transactions().completed(first.get().transaction());
-        return wentOn ? Math.min(first.get().from(), next.from()) : Event.UNKNOWN_OFFSET;
+        return logContinued ? Math.min(first.get().from(), next.from()) : Event.UNKNOWN_OFFSET;
     }
 
-    private void lost(KeyFindings found, GroupProgress progress, Consumption behind, int row) {
-        KeyCheck key = found.key();
-        long shown = history.transactions().completed(behind.transaction());
-        long read = key.records().firstRead(row);
-        Optional<String> clause = key.compaction()
-                .deletion(Gaps.Kind.BETWEEN_POLLS, row, shown)
-                .or(() -> key.allowances().lossOfCommitted(read, shown));
-        found.judged(
+    private void lost(PartitionFindings found, GroupProgress progress, Consumption following, int row) {
+        PartitionCheck partition = found.partition();
+        long detectedEvent = history.transactions().completed(following.transaction());
+        long read = partition.records().firstRead(row);
+        Optional<String> clause = partition
+                .compaction()
+                .deletion(Gaps.Kind.BETWEEN_POLLS, row, detectedEvent)
+                .or(() -> partition.allowances().lossOfCommitted(read, detectedEvent));
+        found.addAnomaly(
                 AnomalyKind.LOST_PROCESSING,
                 clause,
                 () -> found.evidence(
-                        key.records().offset(row),
+                        partition.records().offset(row),
                         row,
-                        "the transactions of " + progress.group().words() + " went on to offset " + behind.to() + " of "
-                                + key.name() + " (" + key.at(shown) + "), but none that committed consumed value "
-                                + key.value(row) + " at offset " + key.records().offset(row),
+                        "the transactions of " + progress.group().describe() + " advanced to offset " + following.to()
+                                + " of "
+                                + partition.name() + " (" + partition.at(detectedEvent)
+                                + "), but no committed transaction consumed value "
+                                + partition.value(row) + " at offset "
+                                + partition.records().offset(row),
                         read,
-                        shown));
+                        detectedEvent));
     }
 }

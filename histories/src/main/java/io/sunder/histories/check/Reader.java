@@ -7,46 +7,46 @@ import java.util.Optional;
 import java.util.function.IntToLongFunction;
 
 /**
- * One process as a reader: where it stands in each key since its last assignment. A seek or a subscription starts it
- * anew, and so does an operation after which nobody knows where it stands. An assignment without a seek keeps the
- * position of a key that stays assigned (javadoc of {@code KafkaConsumer.assign}). A poll that belonged to an aborted
- * transaction may have been taken back.
+ * Tracks the position of one reading process in each partition since its last assignment. A seek, a subscription, or an
+ * operation that leaves the position unknown resets it. An assignment without a seek keeps the position of partitions
+ * that stay assigned (Javadoc of {@code KafkaConsumer.assign}). The client may rewind the polls of an aborted
+ * transaction.
  */
 final class Reader {
-    /** Where a reader starts a key from. */
+    /** The position from which a reader starts a partition. */
     private enum Start {
         /** No assignment is recorded. */
-        UNPLACED,
-        /** It went to the beginning. */
+        UNASSIGNED,
+        /** The reader moved to the beginning. */
         BEGINNING,
-        /** Wherever its group or its reset policy put it. */
+        /** The group's committed offset or the reset policy determines the position. */
         ANYWHERE
     }
 
     private final long process;
     private Int2ObjectOpenHashMap<Position> positions = new Int2ObjectOpenHashMap<>();
-    private Start start = Start.UNPLACED;
+    private Start start = Start.UNASSIGNED;
     private boolean inGroup;
     private long startedAt = Records.NONE;
-    private int lastKey = Records.NONE;
-    private Position lastPosition = new Position(Start.UNPLACED, Records.NONE);
+    private int lastPartition = Records.NONE;
+    private Position lastPosition = new Position(Start.UNASSIGNED, Records.NONE);
     private long emptySince = Records.NONE;
-    /** Of keys whose records come without offsets: which came already. */
+    /** The rows already received, for partitions whose records have no offsets. */
     private final Int2ObjectOpenHashMap<IntOpenHashSet> withoutOffsets = new Int2ObjectOpenHashMap<>(0);
 
-    /** Where the reader stands in one key. */
+    /** The reader's position in one partition. */
     private static final class Position {
-        private static final long NOWHERE = -1;
-        private long last = NOWHERE;
-        private long farthest = NOWHERE;
-        private long farthestInPoll = NOWHERE;
+        private static final long NO_OFFSET = -1;
+        private long last = NO_OFFSET;
+        private long highestOffset = NO_OFFSET;
+        private long highestInPoll = NO_OFFSET;
         private long event = Records.NONE;
         private int row = Records.NONE;
-        /** Whoever reads on beyond this offset has not gone back: the polls since then may have been taken back. */
-        private long takenBackTo = Long.MAX_VALUE;
+        /** The offset to which the client may have rewound. Rereading offsets above it is not a regression. */
+        private long rewindOffset = Long.MAX_VALUE;
 
         private final Start start;
-        /** The assignment that put the reader here, {@link Records#NONE} if none is recorded. */
+        /** Index of the assignment that set this position, or {@link Records#NONE}. */
         private final long startedAt;
 
         private Position(Start start, long startedAt) {
@@ -65,135 +65,141 @@ final class Reader {
         inGroup = group;
         startedAt = event.index();
         Int2ObjectOpenHashMap<Position> before = positions;
-        forget();
-        for (int i = 0; i < event.keys() && !group; i++) {
-            Position kept = event.seekToBeginning() ? null : before.get(event.key(i));
-            positions.put(event.key(i), kept == null ? new Position(start, startedAt) : kept);
+        reset();
+        for (int i = 0; i < event.partitionCount() && !group; i++) {
+            Position kept = event.seekToBeginning() ? null : before.get(event.partition(i));
+            positions.put(event.partition(i), kept == null ? new Position(start, startedAt) : kept);
         }
     }
 
-    /** Nobody knows where the reader stands now. */
-    void lost(long event) {
+    /** Marks the reader's position as unknown. */
+    void onUnknownPosition(long event) {
         start = Start.ANYWHERE;
         startedAt = event;
-        forget();
+        reset();
     }
 
-    private void forget() {
-        positions = new Int2ObjectOpenHashMap<>(); // the old ones remain as how far a final read got
-        lastKey = Records.NONE;
+    private void reset() {
+        positions = new Int2ObjectOpenHashMap<>(); // a final read may still refer to the old map
+        lastPartition = Records.NONE;
         emptySince = Records.NONE;
         withoutOffsets.clear();
     }
 
-    /** A poll brought nothing: there was nothing more to read. */
-    void cameBackEmpty(long event) {
+    /** Records a poll that returned no records. */
+    void onEmptyPoll(long event) {
         emptySince = emptySince == Records.NONE ? event : emptySince;
     }
 
-    /** A reader that went to the beginning and came to an end, as its polls brought nothing any more. */
+    /** Returns the current read if it started at the beginning and its latest polls were empty. */
     Optional<FinalReads.Reread> reread() {
         return start == Start.BEGINNING && emptySince != Records.NONE
-                ? Optional.of(new FinalReads.Reread(process, startedAt, emptySince, farthest()))
+                ? Optional.of(new FinalReads.Reread(process, startedAt, emptySince, highestOffset()))
                 : Optional.empty();
     }
 
     /**
-     * The highest offset by key that is read in the assignment of now, -1 if none. It follows the reader until the next
-     * assignment, and then stays as it is.
+     * Returns a view of the highest offset read in the current assignment, by partition; -1 if none. The view is
+     * updated until the next assignment, and is constant afterwards.
      */
-    IntToLongFunction farthest() {
+    IntToLongFunction highestOffset() {
         Int2ObjectOpenHashMap<Position> ofThisAssignment = positions;
-        return key -> {
-            Position position = ofThisAssignment.get(key);
-            return position == null ? Position.NOWHERE : position.farthest;
+        return partition -> {
+            Position position = ofThisAssignment.get(partition);
+            return position == null ? Position.NO_OFFSET : position.highestOffset;
         };
     }
 
     /**
-     * One group of records came out of a poll.
+     * Processes the records that a poll returned for one partition.
      *
-     * @param transaction where the poll belongs to a transaction that committed, that one in {@code transactions}, else {@link
-     *     Records#NONE}
-     * @param kept whether the reader goes on behind what it got; else it may have been taken back
+     * @param transaction the id of the committed transaction that contains the poll, or {@link Records#NONE}
+     * @param kept true if the reader continues after these records, false if it may rewind
      */
     void polled(
-            KeyIndex index, int key, Event event, int group, Transactions transactions, int transaction, boolean kept) {
+            PartitionIndex index,
+            int partition,
+            Event event,
+            int group,
+            Transactions transactions,
+            int transaction,
+            boolean kept) {
         emptySince = Records.NONE;
-        Position position = position(key);
-        long before = Math.min(position.takenBackTo, position.last);
+        Position position = position(partition);
+        long before = Math.min(position.rewindOffset, position.last);
         int first = event.groupStart(group);
         int end = event.groupEnd(group);
-        position.farthestInPoll = Position.NOWHERE;
+        position.highestInPoll = Position.NO_OFFSET;
         for (int i = first; i < end; i++) {
             long offset = event.recordOffset(i);
             if (offset == Event.UNKNOWN_OFFSET) {
-                withoutOffset(index, key, event, i);
+                withoutOffset(index, partition, event, i);
                 continue;
             }
             int row = index.records().read(offset, event.recordValue(i), event.index(), position.row + 1);
-            if (i > first && offset < position.farthest) {
-                index.gaps().filled(process, event.index(), offset);
+            if (i > first && offset < position.highestOffset) {
+                index.gaps().split(process, event.index(), offset);
             }
             if (offset != position.last + 1 || i == first) {
                 step(index, position, offset, row, event, i > first);
             }
             if (transaction != Records.NONE) {
-                transactions.read(transaction, key, index.records(), row);
+                transactions.read(transaction, partition, index.records(), row);
             }
             position.row = row;
             position.last = offset;
-            position.farthest = Math.max(position.farthest, offset);
-            position.farthestInPoll = Math.max(position.farthestInPoll, offset);
+            position.highestOffset = Math.max(position.highestOffset, offset);
+            position.highestInPoll = Math.max(position.highestInPoll, offset);
             position.event = event.index();
         }
-        position.takenBackTo = kept ? Long.MAX_VALUE : before;
-        if (position.start == Start.UNPLACED && !inGroup) {
-            index.readUnplaced(position.farthest, event.index());
+        position.rewindOffset = kept ? Long.MAX_VALUE : before;
+        if (position.start == Start.UNASSIGNED && !inGroup) {
+            index.readUnassigned(position.highestOffset, event.index());
         }
     }
 
-    /** Nobody knows where it lies, but it lies behind whatever was acknowledged before it was sent. */
-    private void withoutOffset(KeyIndex index, int key, Event event, int i) {
-        int row = index.records().readSomewhere(event.recordValue(i), event.index());
-        IntOpenHashSet seen = withoutOffsets.computeIfAbsent(key, k -> new IntOpenHashSet());
+    /** Processes a record without an offset. It must follow all records that were acknowledged before it was sent. */
+    private void withoutOffset(PartitionIndex index, int partition, Event event, int i) {
+        int row = index.records().readWithoutOffset(event.recordValue(i), event.index());
+        IntOpenHashSet seen = withoutOffsets.computeIfAbsent(partition, k -> new IntOpenHashSet());
         if (!seen.add(row)) {
-            index.readTwice().add(new KeyIndex.ReadTwice(process, row, event.index(), inGroup));
+            index.readTwice().add(new PartitionIndex.ReadTwice(process, row, event.index(), inGroup));
         }
         if (start != Start.ANYWHERE && !inGroup) {
             index.readWithoutOffset(row, event.index());
         }
     }
 
-    private Position position(int key) {
-        if (key != lastKey) {
-            lastPosition = positions.computeIfAbsent(key, k -> new Position(start, startedAt));
-            lastKey = key;
+    private Position position(int partition) {
+        if (partition != lastPartition) {
+            lastPosition = positions.computeIfAbsent(partition, k -> new Position(start, startedAt));
+            lastPartition = partition;
         }
         return lastPosition;
     }
 
-    private void step(KeyIndex index, Position at, long offset, int row, Event event, boolean withinPoll) {
-        boolean fresh = at.last == Position.NOWHERE;
-        long farthest = inGroup && withinPoll ? at.farthestInPoll : at.farthest; // a rebalance may have moved it back
+    private void step(PartitionIndex index, Position at, long offset, int row, Event event, boolean withinPoll) {
+        boolean fresh = at.last == Position.NO_OFFSET;
+        // a rebalance may have rewound the member
+        long highestOffset = inGroup && withinPoll ? at.highestInPoll : at.highestOffset;
         boolean fromBeginning = at.start == Start.BEGINNING;
         if (fresh && fromBeginning) {
-            index.began(at.startedAt, offset);
+            index.logStartObserved(at.startedAt, offset);
         }
         if (!fresh && offset <= at.last) {
-            if (offset > at.takenBackTo && !withinPoll) {
+            if (offset > at.rewindOffset && !withinPoll) {
                 return;
             }
-            index.stepsBack()
-                    .add(new KeyIndex.StepBack(
+            index.pollRegressions()
+                    .add(new PartitionIndex.PollRegression(
                             process, at.last, at.event, offset, event.index(), row, withinPoll, inGroup));
-        } else if (offset > farthest + 1 && (!fresh || fromBeginning)) {
+        } else if (offset > highestOffset + 1 && (!fresh || fromBeginning)) {
             long before = fresh ? at.startedAt : at.event;
             index.gaps()
                     .add(
                             gapKind(fresh, withinPoll),
                             process,
-                            farthest,
+                            highestOffset,
                             offset,
                             before,
                             fromBeginning ? at.startedAt : Records.NONE,

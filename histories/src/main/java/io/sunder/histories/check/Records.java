@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The records of one key: a row for every value that was sent or read, in the order in which they came up, held in
- * columns. Rows are found by value and by offset through sparse maps, so an offset may be as large as it likes.
+ * A column-oriented table of the records of one partition. Each value that was sent or read has one row, in order of
+ * first appearance. Lookups by value and by offset use hash tables, so offsets may be arbitrarily large.
  */
 public final class Records {
-    /** No row, and no event index. */
+    /** Represents a missing row or event index. */
     public static final int NONE = -1;
 
     private static final int SENT = 1;
@@ -35,7 +35,7 @@ public final class Records {
     private static final int OWN_READ = 512;
     private static final int STATED_ACKS_LEADER = 4096;
     private static final int STATED_ACKS_ALL = 8192;
-    private static final int OFFSET_TOLD = 16_384;
+    private static final int ACKED_WITH_OFFSET = 16_384;
 
     private final LongColumn values = new LongColumn();
     private final LongColumn offsets = new LongColumn();
@@ -46,36 +46,36 @@ public final class Records {
     private final LongColumn lastRead = new LongColumn();
     private final RowTable byValue = new RowTable(values);
     private final RowTable byOffset = new RowTable(offsets);
-    /** Offsets whose row has another offset of its own, or took the place of the row that came first. */
-    private final Long2IntOpenHashMap byOddOffset = new Long2IntOpenHashMap(0);
+    /** Rows by offset, for a row's second offset and for a row that replaced an earlier one at its offset. */
+    private final Long2IntOpenHashMap byAmbiguousOffset = new Long2IntOpenHashMap(0);
 
     private final LongOpenHashSet conflictOffsets = new LongOpenHashSet();
-    /** Where rows were read that have another offset too, or share one; the others were read at their own. */
-    private final Set<Place> oddReads = new HashSet<>();
+    /** The offsets at which duplicated or conflicting rows were read. All other rows were read at their own offset. */
+    private final Set<RowAtOffset> ambiguousReads = new HashSet<>();
 
     private final List<Conflict> conflicts = new ArrayList<>();
-    private final List<Second> seconds = new ArrayList<>();
+    private final List<SecondOffset> secondOffsets = new ArrayList<>();
     private int size;
-    private int strangers;
+    private int unsentValues;
     private short[] flags = new short[16];
     private int[] operations = {};
     private final Int2LongOpenHashMap claimed = new Int2LongOpenHashMap(0);
 
-    /** Two values at one offset; {@code event} is the one that showed it. */
+    /** Two values at one offset; {@code event} is the index of the event that revealed the conflict. */
     public record Conflict(long offset, int row, int otherRow, long event) {}
 
-    private record Place(int row, long offset) {}
+    private record RowAtOffset(int row, long offset) {}
 
-    /** A value's second offset; {@code event} is the one that showed it. */
-    public record Second(int row, long offset, long event) {}
+    /** A second offset of a value; {@code event} is the index of the event that revealed it. */
+    public record SecondOffset(int row, long offset, long event) {}
 
     Records() {
-        byOddOffset.defaultReturnValue(NONE);
+        byAmbiguousOffset.defaultReturnValue(NONE);
         claimed.defaultReturnValue(Event.UNKNOWN_OFFSET);
     }
 
     /**
-     * A send was invoked.
+     * Records the invocation of a send.
      *
      * @return the new row, or {@link #NONE} if the value was sent before
      */
@@ -87,7 +87,7 @@ public final class Records {
             return NONE;
         } else {
             set(row, READ_TOO_EARLY);
-            strangers--;
+            unsentValues--;
         }
         set(row, txn ? SENT | TXN : SENT);
         processes.set(row, process);
@@ -100,8 +100,8 @@ public final class Records {
         if (type == EventType.OK) {
             set(row, ACKED);
             if (offset != Event.UNKNOWN_OFFSET) {
-                set(row, OFFSET_TOLD);
-                sighted(row, offset, event, false);
+                set(row, ACKED_WITH_OFFSET);
+                observedAt(row, offset, event, false);
             }
         } else if (type == EventType.FAIL) {
             set(row, FAILED);
@@ -109,13 +109,13 @@ public final class Records {
     }
 
     /**
-     * A record was read; returns its row.
+     * Records a read, and returns the record's row.
      *
-     * @param guess a row that it may be: readers mostly read in the order in which values were sent, and a look at the
-     *     next row is far cheaper than one into a large map
+     * @param guess the likely row; values are mostly read in send order, and checking the next row is much cheaper than
+     *     a hash lookup
      */
     int read(long offset, long value, long event, int guess) {
-        if (guess < size && offsets.get(guess) == offset && values.get(guess) == value && !isOdd(guess)) {
+        if (guess < size && offsets.get(guess) == offset && values.get(guess) == value && !isAmbiguous(guess)) {
             markRead(guess, event);
             return guess;
         }
@@ -125,17 +125,17 @@ public final class Records {
             if (row == NONE) {
                 row = add(value);
             }
-            sighted(row, offset, event, true);
+            observedAt(row, offset, event, true);
         }
         markRead(row, event);
-        if (isOdd(row)) {
-            oddReads.add(new Place(row, offset));
+        if (isAmbiguous(row)) {
+            ambiguousReads.add(new RowAtOffset(row, offset));
         }
         return row;
     }
 
-    /** A record was read, and nobody knows where it lies; returns its row. */
-    int readSomewhere(long value, long event) {
+    /** Records a read without an offset, and returns the record's row. */
+    int readWithoutOffset(long value, long event) {
         int row = byValue.find(value);
         if (row == NONE) {
             row = add(value);
@@ -144,8 +144,8 @@ public final class Records {
         return row;
     }
 
-    /** A send's own row says what its producer waits for. */
-    void stateAcks(int row, Acks acks) {
+    /** Stores the acks setting that a send's event specifies. */
+    void setAcks(int row, Acks acks) {
         switch (acks) {
             case NONE -> set(row, STATED_ACKS_LEADER | STATED_ACKS_ALL);
             case LEADER -> set(row, STATED_ACKS_LEADER);
@@ -154,9 +154,9 @@ public final class Records {
     }
 
     /**
-     * What the producer of a record waited for.
+     * Returns the acks setting of a record's send.
      *
-     * @param contract what is true of sends whose rows don't tell
+     * @param contract the default for sends whose events do not specify one
      */
     public Acks acks(int row, Acks contract) {
         boolean leader = has(row, STATED_ACKS_LEADER);
@@ -167,7 +167,10 @@ public final class Records {
         return leader ? Acks.LEADER : all ? Acks.ALL : contract;
     }
 
-    /** Puts a record down to an operation of {@link Transactions}. Histories without transactions have no such column. */
+    /**
+     * Associates a record with an operation of {@link Transactions}. The column is allocated only if there are
+     * transactions.
+     */
     void setOperation(int row, int operation) {
         if (row >= operations.length) {
             int known = operations.length;
@@ -177,7 +180,7 @@ public final class Records {
         operations[row] = operation;
     }
 
-    /** A transaction of unknown outcome was told this offset for a record. */
+    /** Stores the offset that the broker returned for a record whose transaction was not acknowledged. */
     void claim(int row, long offset) {
         claimed.put(row, offset);
     }
@@ -189,29 +192,31 @@ public final class Records {
     private void markRead(int row, long event) {
         if (!has(row, READ)) {
             set(row, READ);
-            strangers += has(row, SENT) ? 0 : 1;
+            unsentValues += has(row, SENT) ? 0 : 1;
             firstRead.set(row, event);
         }
         lastRead.set(row, event);
     }
 
-    private boolean isOdd(int row) {
+    private boolean isAmbiguous(int row) {
         return has(row, DUPLICATED | CONFLICTING);
     }
 
-    private void markOdd(int row, int flag) {
-        if (!isOdd(row) && has(row, READ)) {
-            oddReads.add(new Place(row, offsets.get(row)));
+    private void markAmbiguous(int row, int flag) {
+        if (!isAmbiguous(row) && has(row, READ)) {
+            ambiguousReads.add(new RowAtOffset(row, offsets.get(row)));
         }
         set(row, flag);
     }
 
-    /** Whether it was read at an offset. */
+    /** Returns whether the record was read at the offset. */
     public boolean wasReadAt(int row, long offset) {
-        return isOdd(row) ? oddReads.contains(new Place(row, offset)) : has(row, READ) && offsets.get(row) == offset;
+        return isAmbiguous(row)
+                ? ambiguousReads.contains(new RowAtOffset(row, offset))
+                : has(row, READ) && offsets.get(row) == offset;
     }
 
-    private void sighted(int row, long offset, long event, boolean read) {
+    private void observedAt(int row, long offset, long event, boolean read) {
         int other = at(offset);
         if (offsets.get(row) == Event.UNKNOWN_OFFSET) {
             offsets.set(row, offset);
@@ -220,11 +225,11 @@ public final class Records {
             }
         } else if (offsets.get(row) != offset) {
             if (!has(row, DUPLICATED)) {
-                markOdd(row, DUPLICATED);
-                seconds.add(new Second(row, offset, event));
+                markAmbiguous(row, DUPLICATED);
+                secondOffsets.add(new SecondOffset(row, offset, event));
             }
             if (other == NONE) {
-                byOddOffset.put(offset, row);
+                byAmbiguousOffset.put(offset, row);
             }
         }
         if (other != NONE && other != row) {
@@ -232,15 +237,18 @@ public final class Records {
         }
     }
 
-    /** Counted once per offset; the map then keeps the value that was read, for that is what readers meet again. */
+    /**
+     * Records a conflict, once per offset. The offset then maps to the value that was read, because later reads will
+     * find it.
+     */
     private void conflict(Conflict found, boolean read) {
         if (conflictOffsets.add(found.offset)) {
             conflicts.add(found);
         }
-        markOdd(found.row, CONFLICTING);
-        markOdd(found.otherRow, CONFLICTING);
+        markAmbiguous(found.row, CONFLICTING);
+        markAmbiguous(found.otherRow, CONFLICTING);
         if (read && !wasReadAt(found.row, found.offset)) {
-            byOddOffset.put(found.offset, found.otherRow);
+            byAmbiguousOffset.put(found.offset, found.otherRow);
         }
     }
 
@@ -259,12 +267,12 @@ public final class Records {
         return size++;
     }
 
-    /** Number of values that were read and never sent. */
-    public int strangers() {
-        return strangers;
+    /** Returns the number of values that were read but never sent. */
+    public int unsentValues() {
+        return unsentValues;
     }
 
-    /** Number of rows. */
+    /** Returns the number of rows. */
     public int size() {
         return size;
     }
@@ -273,37 +281,37 @@ public final class Records {
         return values.get(row);
     }
 
-    /** The first offset at which the value was acknowledged or read, or {@link Event#UNKNOWN_OFFSET}. */
+    /** Returns the first offset at which the value was acknowledged or read, or {@link Event#UNKNOWN_OFFSET}. */
     public long offset(int row) {
         return offsets.get(row);
     }
 
-    /** The process that sent it, or {@link #NONE}. */
+    /** Returns the process that sent the record, or {@link #NONE}. */
     public long process(int row) {
         return processes.get(row);
     }
 
-    /** Index of the invocation of its send, or {@link #NONE}. */
+    /** Returns the index of the send's invocation, or {@link #NONE}. */
     public long invoked(int row) {
         return invoked.get(row);
     }
 
-    /** Index of the completion of its send, or {@link #NONE}. */
+    /** Returns the index of the send's completion, or {@link #NONE}. */
     public long completed(int row) {
         return completed.get(row);
     }
 
-    /** Index of the first event that read it, or {@link #NONE}. */
+    /** Returns the index of the first event that read the record, or {@link #NONE}. */
     public long firstRead(int row) {
         return firstRead.get(row);
     }
 
-    /** Index of the last event that read it, or {@link #NONE}. */
+    /** Returns the index of the last event that read the record, or {@link #NONE}. */
     public long lastRead(int row) {
         return lastRead.get(row);
     }
 
-    /** A record may be read before its sender is told of it, or is told of another copy of it. */
+    /** Returns the index of the acknowledgement or the first read, whichever came first. */
     long firstSeen(int row) {
         if (!has(row, ACKED)) {
             return firstRead.get(row);
@@ -311,11 +319,13 @@ public final class Records {
         return has(row, READ) ? Math.min(completed.get(row), firstRead.get(row)) : completed.get(row);
     }
 
-    /** When the latest of the records was sent that readers found below an offset, {@link #NONE} if there are none. */
+    /**
+     * Returns the invocation index of the most recently sent record that was read below an offset, or {@link #NONE}.
+     */
     long latestSentRead(long below) {
         long latest = NONE;
         for (int row = 0; row < size; row++) {
-            if (has(row, READ) && !isOdd(row) && offsets.get(row) < below) {
+            if (has(row, READ) && !isAmbiguous(row) && offsets.get(row) < below) {
                 latest = Math.max(latest, invoked.get(row));
             }
         }
@@ -330,12 +340,12 @@ public final class Records {
         return has(row, ACKED);
     }
 
-    /** Whether it was acknowledged with an offset. */
+    /** Returns whether the acknowledgement included an offset. */
     public boolean ackedWithOffset(int row) {
-        return has(row, OFFSET_TOLD);
+        return has(row, ACKED_WITH_OFFSET);
     }
 
-    /** Whether its send failed for certain or its transaction aborted. */
+    /** Returns whether the send certainly failed or its transaction aborted. */
     public boolean failed(int row) {
         return has(row, FAILED);
     }
@@ -348,37 +358,43 @@ public final class Records {
         return has(row, READ);
     }
 
-    /** The operation of {@link Transactions} that sent it, {@link #NONE} if no transaction sent or read it. */
+    /**
+     * Returns the {@link Transactions} operation that sent the record, or {@link #NONE} if no transaction sent or read
+     * it.
+     */
     public int operation(int row) {
         return row < operations.length ? operations[row] : NONE;
     }
 
-    /** Whether any transaction sent or read a record here. */
+    /** Returns whether any transaction sent or read a record of this partition. */
     public boolean hasOperations() {
         return operations.length > 0;
     }
 
-    /** Where the broker said it put a record of a transaction of unknown outcome; {@link Event#UNKNOWN_OFFSET} else. */
+    /**
+     * Returns the offset that the broker returned for a record of an unacknowledged transaction, or
+     * {@link Event#UNKNOWN_OFFSET}.
+     */
     public long claimedOffset(int row) {
         return claimed.get(row);
     }
 
-    /** Whether the transaction that sent it read it. */
+    /** Returns whether the record was read by the transaction that sent it. */
     public boolean readByItself(int row) {
         return has(row, OWN_READ);
     }
 
-    /** Whether it was read before its send was invoked. */
+    /** Returns whether the record was read before its send was invoked. */
     public boolean readTooEarly(int row) {
         return has(row, READ_TOO_EARLY);
     }
 
-    /** Whether it was seen at two offsets. */
+    /** Returns whether the record was observed at two offsets. */
     public boolean duplicated(int row) {
         return has(row, DUPLICATED);
     }
 
-    /** Whether another value was seen at one of its offsets. */
+    /** Returns whether another value was observed at one of the record's offsets. */
     public boolean conflicting(int row) {
         return has(row, CONFLICTING);
     }
@@ -387,27 +403,27 @@ public final class Records {
         return conflicts;
     }
 
-    public List<Second> seconds() {
-        return seconds;
+    public List<SecondOffset> secondOffsets() {
+        return secondOffsets;
     }
 
-    /** The row of a value, {@link #NONE} if it was neither sent nor read. */
+    /** Returns the row of a value, or {@link #NONE} if it was neither sent nor read. */
     public int rowOf(long value) {
         return byValue.find(value);
     }
 
-    /** The row at an offset, or {@link #NONE}. */
+    /** Returns the row at an offset, or {@link #NONE}. */
     public int at(long offset) {
-        if (!byOddOffset.isEmpty()) {
-            int odd = byOddOffset.get(offset);
-            if (odd != NONE) {
-                return odd;
+        if (!byAmbiguousOffset.isEmpty()) {
+            int ambiguousRow = byAmbiguousOffset.get(offset);
+            if (ambiguousRow != NONE) {
+                return ambiguousRow;
             }
         }
         return byOffset.find(offset);
     }
 
-    /** The offsets at which something was acknowledged or read, ascending. */
+    /** Returns the offsets at which a record was acknowledged or read, ascending. */
     public long[] sortedOffsets() {
         LongArrayList known = new LongArrayList(size);
         for (int row = 0; row < size; row++) {
@@ -415,7 +431,7 @@ public final class Records {
                 known.add(offsets.get(row));
             }
         }
-        known.addAll(byOddOffset.keySet());
+        known.addAll(byAmbiguousOffset.keySet());
         long[] sorted = known.toLongArray();
         LongArrays.radixSort(sorted);
         int distinct = 0;
@@ -427,7 +443,7 @@ public final class Records {
         return LongArrays.trim(sorted, distinct);
     }
 
-    /** The rows that were acknowledged or read at an offset, in the order in which they came up. */
+    /** Returns the rows that were acknowledged or read at an offset, in order of first appearance. */
     public IntLinkedOpenHashSet rowsAt(long offset) {
         IntLinkedOpenHashSet rows = new IntLinkedOpenHashSet();
         for (int row = 0; row < size; row++) {
@@ -435,7 +451,7 @@ public final class Records {
                 rows.add(row);
             }
         }
-        for (Second second : seconds) {
+        for (SecondOffset second : secondOffsets) {
             if (second.offset == offset) {
                 rows.add(second.row);
             }
@@ -449,13 +465,13 @@ public final class Records {
         return rows;
     }
 
-    /** The offsets at which a row was acknowledged or read. */
+    /** Returns the offsets at which a row was acknowledged or read. */
     public LongOpenHashSet offsetsOf(int row) {
         LongOpenHashSet found = new LongOpenHashSet();
         if (offsets.get(row) != Event.UNKNOWN_OFFSET) {
             found.add(offsets.get(row));
         }
-        for (Second second : seconds) {
+        for (SecondOffset second : secondOffsets) {
             if (second.row == row) {
                 found.add(second.offset);
             }

@@ -13,60 +13,61 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * {@code replica-divergence}: two replicas differ at an offset below both high watermarks; and {@code epoch-fork} where they
- * say of one leader epoch that it starts at two offsets. Only reads that began after the last fault had ended are compared.
- * A replica that agrees with one of the others is not compared with the rest: one odd replica makes one finding.
+ * Detects {@code replica-divergence}, where two replicas differ at an offset below both high watermarks, and
+ * {@code epoch-fork}, where they report different start offsets for one leader epoch. Only reads that started after the
+ * last heal are compared. A replica that agrees with another is not compared with the rest, so one divergent replica
+ * produces one finding.
  */
 final class ReplicaAgreement {
-    private final KeyCheck key;
+    private final PartitionCheck partition;
     private final boolean compacts;
     private final boolean deletes;
 
-    private final KeyFindings found;
+    private final PartitionFindings found;
 
-    private ReplicaAgreement(KeyFindings found) {
+    private ReplicaAgreement(PartitionFindings found) {
         this.found = found;
-        this.key = found.key();
-        Contract contract = key.contract();
+        this.partition = found.partition();
+        Contract contract = partition.contract();
         this.compacts = contract.cleanupPolicy() == CleanupPolicy.COMPACT;
         this.deletes = compacts || contract.retention() == RecordRetention.LIMITED;
     }
 
-    static KeyFindings check(KeyCheck key) {
-        KeyFindings found = new KeyFindings(key);
-        OptionalLong settled = key.cluster().settledSince();
+    static PartitionFindings check(PartitionCheck partition) {
+        PartitionFindings found = new PartitionFindings(partition);
+        OptionalLong settled = partition.cluster().settledSince();
         if (settled.isEmpty()) {
             return found;
         }
         ReplicaAgreement agreement = new ReplicaAgreement(found);
-        List<ObservedLog> voices = new ArrayList<>();
-        key.index().replicas().logs().stream()
+        List<ObservedLog> distinctLogs = new ArrayList<>();
+        partition.index().replicas().logs().stream()
                 .filter(log -> log.invoked() > settled.getAsLong())
                 .sorted(Comparator.comparingLong(ObservedLog::highWatermark).reversed())
-                .forEach(log -> agreement.hear(log, voices));
+                .forEach(log -> agreement.compare(log, distinctLogs));
         return found;
     }
 
-    private void hear(ObservedLog log, List<ObservedLog> voices) {
+    private void compare(ObservedLog log, List<ObservedLog> distinctLogs) {
         List<Difference> differences = new ArrayList<>();
-        for (ObservedLog voice : voices) {
-            Optional<Difference> difference = fork(voice, log).or(() -> divergence(voice, log));
+        for (ObservedLog distinctLog : distinctLogs) {
+            Optional<Difference> difference = fork(distinctLog, log).or(() -> divergence(distinctLog, log));
             if (difference.isEmpty()) {
                 return;
             }
             differences.add(difference.get());
         }
-        voices.add(log);
+        distinctLogs.add(log);
         if (!differences.isEmpty() && !truncated(differences.get(0))) {
             report(differences.get(0));
         }
     }
 
     /**
-     * Where two logs first differ.
+     * The first difference between two logs.
      *
-     * @param value what the first of them has there, if it has anything
-     * @param text what both have
+     * @param value the value at the offset in the first log that has one
+     * @param text a description of the difference
      */
     private record Difference(
             AnomalyKind kind, ObservedLog a, ObservedLog b, long offset, OptionalLong value, String text) {}
@@ -83,7 +84,7 @@ final class ReplicaAgreement {
             if (at >= to) {
                 return Optional.empty();
             }
-            boolean differs = atA == atB ? a.value(i) != b.value(j) : !deletes || stays(at);
+            boolean differs = atA == atB ? a.value(i) != b.value(j) : !deletes || survivesCompaction(at);
             if (differs) {
                 return Optional.of(difference(a, atA == at ? i : Records.NONE, b, atB == at ? j : Records.NONE, at));
             }
@@ -92,28 +93,32 @@ final class ReplicaAgreement {
         }
     }
 
-    /** Whether the record at an offset is the newest of its record key, which compaction keeps. */
-    private boolean stays(long offset) {
-        int row = key.records().at(offset);
+    /** Returns whether the record at an offset is the newest for its key, and therefore survives compaction. */
+    private boolean survivesCompaction(long offset) {
+        int row = partition.records().at(offset);
         return compacts
-                && key.contract().retention() == RecordRetention.UNLIMITED
+                && partition.contract().retention() == RecordRetention.UNLIMITED
                 && row != Records.NONE
-                && !key.compaction().mayTake(row);
+                && !partition.compaction().mayRemove(row);
     }
 
     private Difference difference(ObservedLog a, int i, ObservedLog b, int j, long offset) {
-        String text = "offset " + offset + " of " + key.name() + " holds " + held(a, i) + " and " + held(b, j)
-                + ", below both high watermarks (" + a.highWatermark() + " and " + b.highWatermark() + ")";
+        String text = "offset " + offset + " of " + partition.name() + " holds " + describeContent(a, i) + " and "
+                + describeContent(b, j) + ", below both high watermarks (" + a.highWatermark() + " and "
+                + b.highWatermark() + ")";
         long value = i == Records.NONE ? b.value(j) : a.value(i);
         return new Difference(AnomalyKind.REPLICA_DIVERGENCE, a, b, offset, OptionalLong.of(value), text);
     }
 
-    private String held(ObservedLog log, int position) {
-        String what = position == Records.NONE ? "nothing" : "value " + key.text(log.value(position));
-        return what + " on replica " + log.replica() + " (" + key.at(log.event()) + ")";
+    private String describeContent(ObservedLog log, int position) {
+        String what = position == Records.NONE ? "nothing" : "value " + partition.text(log.value(position));
+        return what + " on replica " + log.replica() + " (" + partition.at(log.event()) + ")";
     }
 
-    /** Deletion moves the start of a log's first epoch, and compaction that of any. */
+    /**
+     * Compares epoch start offsets. Retention can move the start of a log's first epoch, and compaction that of any
+     * epoch.
+     */
     private Optional<Difference> fork(ObservedLog a, ObservedLog b) {
         long to = Math.min(a.highWatermark(), b.highWatermark());
         int j = 0;
@@ -127,12 +132,12 @@ final class ReplicaAgreement {
             boolean differs = a.epoch(i) == b.epoch(j)
                     && a.epochStart(i) != b.epochStart(j)
                     && Math.min(a.epochStart(i), b.epochStart(j)) < to
-                    && whole(a, i)
-                    && whole(b, j);
+                    && hasEpochStart(a, i)
+                    && hasEpochStart(b, j);
             if (differs) {
-                String text = "leader epoch " + a.epoch(i) + " of " + key.name() + " starts at offset "
-                        + a.epochStart(i) + " on replica " + a.replica() + " (" + key.at(a.event()) + ") and at "
-                        + b.epochStart(j) + " on replica " + b.replica() + " (" + key.at(b.event())
+                String text = "leader epoch " + a.epoch(i) + " of " + partition.name() + " starts at offset "
+                        + a.epochStart(i) + " on replica " + a.replica() + " (" + partition.at(a.event()) + ") and at "
+                        + b.epochStart(j) + " on replica " + b.replica() + " (" + partition.at(b.event())
                         + "), below both high watermarks (" + a.highWatermark() + " and " + b.highWatermark() + ")";
                 long offset = Math.min(a.epochStart(i), b.epochStart(j));
                 return Optional.of(new Difference(AnomalyKind.EPOCH_FORK, a, b, offset, OptionalLong.empty(), text));
@@ -141,18 +146,18 @@ final class ReplicaAgreement {
         return Optional.empty();
     }
 
-    private static boolean whole(ObservedLog log, int epoch) {
+    private static boolean hasEpochStart(ObservedLog log, int epoch) {
         return log.start() == 0 || log.epochStart(epoch) > log.start();
     }
 
-    /** Whether a truncation that the contract does not allow tells the same already. */
+    /** Returns whether a truncation that is reported as a violation already explains the difference. */
     private boolean truncated(Difference difference) {
-        for (Truncation truncation : key.index().replicas().truncations()) {
+        for (Truncation truncation : partition.index().replicas().truncations()) {
             boolean one =
                     truncation.replica() == difference.a.replica() || truncation.replica() == difference.b.replica();
             if (one
                     && truncation.offset() <= difference.offset
-                    && ReplicaRegressions.allowed(key, truncation).isEmpty()) {
+                    && ReplicaRegressions.allowed(partition, truncation).isEmpty()) {
                 return true;
             }
         }
@@ -160,19 +165,22 @@ final class ReplicaAgreement {
     }
 
     private void report(Difference one) {
-        long shown = Math.max(one.a.event(), one.b.event());
-        found.judged(
+        long detectedEvent = Math.max(one.a.event(), one.b.event());
+        found.addAnomaly(
                 one.kind,
                 one.kind == AnomalyKind.EPOCH_FORK
                         ? Optional.empty()
-                        : key.allowances().lossOfCommitted(sent(one), shown),
+                        : partition.allowances().lossOfCommitted(sent(one), detectedEvent),
                 () -> found.evidence(one.offset, Records.NONE, one.text, one.a.event(), one.b.event())
                         .ofValue(one.value));
     }
 
-    /** When the record came into the log, as far as is known: what happened afterwards may explain the difference. */
+    /**
+     * Returns the index of the send of the record at the offset, or 0 if it is unknown. Only later faults can explain
+     * the difference.
+     */
     private long sent(Difference one) {
-        int row = key.records().at(one.offset);
-        return row == Records.NONE ? 0 : Math.max(0, key.records().invoked(row));
+        int row = partition.records().at(one.offset);
+        return row == Records.NONE ? 0 : Math.max(0, partition.records().invoked(row));
     }
 }

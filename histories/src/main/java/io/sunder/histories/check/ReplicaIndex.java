@@ -13,109 +13,115 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the replicas of one key showed, and what of it went back from one read to the next. Of two reads of a replica that
- * overlap nobody knows which saw the later state, so one that began before the last one ended is left out.
+ * The direct reads of one partition's replicas, and the regressions between consecutive reads. Two overlapping reads of
+ * a replica have no known order, so a read that started before the previous one completed is ignored.
  */
 public final class ReplicaIndex {
     private final Int2ObjectRBTreeMap<ObservedLog> logs = new Int2ObjectRBTreeMap<>();
     private final List<HighWatermarkDrop> highWatermarkDrops = new ArrayList<>();
     private final List<Truncation> truncations = new ArrayList<>();
     private final List<EpochDrop> epochDrops = new ArrayList<>();
-    private final Set<Place> droppedAt = new HashSet<>();
+    private final Set<EpochStart> droppedAt = new HashSet<>();
     private final RisingOffsets highWatermarks = new RisingOffsets();
 
-    /** Where an epoch starts in a replica's log. */
-    private record Place(int replica, long start) {}
+    /** The start offset of an epoch in a replica's log. */
+    private record EpochStart(int replica, long start) {}
 
-    /** A replica showed a smaller high watermark than before. */
+    /** A replica reported a smaller high watermark than before. */
     public record HighWatermarkDrop(int replica, long previous, long previousEvent, long highWatermark, long event) {}
 
     /**
-     * A replica no longer has what it had shown below a high watermark.
+     * A replica no longer has records that were below its high watermark.
      *
-     * @param offset the first such record's offset
-     * @param value its value
-     * @param shownBy the event that showed it
-     * @param committed the high watermark that the replica had shown
-     * @param event the read that does not have it
-     * @param replaced whether any of the offsets now holds another value; else records are only missing
-     * @param offsets where all such records were, ascending
-     * @param values what they were
+     * @param offset the offset of the first such record
+     * @param value the value of that record
+     * @param observedAt index of the read that contained that record
+     * @param committed the highest high watermark that the replica had reported
+     * @param event index of the read that lacks the records
+     * @param replaced true if any of the offsets now holds another value, false if the records are only missing
+     * @param offsets the offsets of all such records, ascending
+     * @param values the values of all such records
      */
     public record Truncation(
             int replica,
             long offset,
             long value,
-            long shownBy,
+            long observedAt,
             long committed,
             long event,
             boolean replaced,
             LongList offsets,
             LongList values) {
-        /** Number of such records. */
+        /** Returns the number of affected records. */
         public long count() {
             return offsets.size();
         }
     }
 
-    /** A log's leader epochs, or the offsets where they start, go back. */
+    /** The leader epochs in a log, or their start offsets, decrease. */
     public record EpochDrop(int replica, long previousEpoch, long previousStart, long epoch, long start, long event) {}
 
     void read(Event event, int log, long invoked) {
         int replica = event.replicaLogs().replica();
         highWatermarks.add(event.replicaLogs().highWatermark(log), event.index());
-        ObservedLog known = logs.get(replica);
-        if (known == null) {
-            known = new ObservedLog(replica);
-            logs.put(replica, known);
+        ObservedLog previousLog = logs.get(replica);
+        if (previousLog == null) {
+            previousLog = new ObservedLog(replica);
+            logs.put(replica, previousLog);
         }
-        if (invoked < known.event()) {
+        if (invoked < previousLog.event()) {
             return;
         }
-        if (known.event() != Records.NONE) {
-            wentBack(known, event, log);
+        if (previousLog.event() != Records.NONE) {
+            findRegressions(previousLog, event, log);
         }
         epochs(event, log);
-        known.replace(event, log, invoked);
+        previousLog.replace(event, log, invoked);
     }
 
-    private void wentBack(ObservedLog known, Event event, int log) {
+    private void findRegressions(ObservedLog previousLog, Event event, int log) {
         long highWatermark = event.replicaLogs().highWatermark(log);
-        if (highWatermark < known.highWatermark()) {
+        if (highWatermark < previousLog.highWatermark()) {
             highWatermarkDrops.add(new HighWatermarkDrop(
-                    known.replica(), known.highWatermark(), known.event(), highWatermark, event.index()));
+                    previousLog.replica(),
+                    previousLog.highWatermark(),
+                    previousLog.event(),
+                    highWatermark,
+                    event.index()));
         }
-        truncation(known, event, log);
+        truncation(previousLog, event, log);
     }
 
-    /** Both logs rise, so one walk along both finds what the new one lacks of the old. */
-    private void truncation(ObservedLog known, Event event, int log) {
+    /** Finds the records of the previous read that the new read lacks, in one merge pass over both. */
+    private void truncation(ObservedLog previousLog, Event event, int log) {
         ReplicaLogs read = event.replicaLogs();
-        long limit = Math.min(known.committed(), read.end(log));
+        long limit = Math.min(previousLog.committed(), read.end(log));
         int next = read.recordStart(log);
         int first = Records.NONE;
         LongArrayList offsets = new LongArrayList(0);
         LongArrayList values = new LongArrayList(0);
         boolean replaced = false;
-        for (int i = known.atOrBeyond(read.start(log)); i < known.size() && known.offset(i) < limit; i++) {
-            while (next < read.recordEnd(log) && event.recordOffset(next) < known.offset(i)) {
+        for (int i = previousLog.atOrBeyond(read.start(log));
+                i < previousLog.size() && previousLog.offset(i) < limit;
+                i++) {
+            while (next < read.recordEnd(log) && event.recordOffset(next) < previousLog.offset(i)) {
                 next++;
             }
-            boolean there = next < read.recordEnd(log) && event.recordOffset(next) == known.offset(i);
-            if (!there || event.recordValue(next) != known.value(i)) {
+            boolean present = next < read.recordEnd(log) && event.recordOffset(next) == previousLog.offset(i);
+            if (!present || event.recordValue(next) != previousLog.value(i)) {
                 first = first == Records.NONE ? i : first;
-                offsets.add(known.offset(i));
-                values.add(known.value(i));
-                replaced |= there;
+                offsets.add(previousLog.offset(i));
+                values.add(previousLog.value(i));
+                replaced |= present;
             }
         }
         if (first != Records.NONE) {
             truncations.add(new Truncation(
-                    known.replica(),
-                    known.offset(first),
-                    known.value(first),
-                    known.shownBy(first),
-                    known.committed(),
+                    previousLog.replica(),
+                    previousLog.offset(first),
+                    previousLog.value(first),
+                    previousLog.observedAt(first),
+                    previousLog.committed(),
                     event.index(),
                     replaced,
                     offsets,
@@ -123,12 +129,12 @@ public final class ReplicaIndex {
         }
     }
 
-    /** A log that is read again tells the same again, so each place counts once. */
+    /** Finds epoch regressions. Each is counted once, although repeated reads report it again. */
     private void epochs(Event event, int log) {
         ReplicaLogs read = event.replicaLogs();
         for (int i = read.epochFirst(log) + 1; i < read.epochEnd(log); i++) {
             boolean back = read.epoch(i) < read.epoch(i - 1) || read.epochStart(i) < read.epochStart(i - 1);
-            if (back && droppedAt.add(new Place(read.replica(), read.epochStart(i)))) {
+            if (back && droppedAt.add(new EpochStart(read.replica(), read.epochStart(i)))) {
                 epochDrops.add(new EpochDrop(
                         read.replica(),
                         read.epoch(i - 1),
@@ -140,12 +146,12 @@ public final class ReplicaIndex {
         }
     }
 
-    /** The replicas' logs, by the nodes' ids. */
+    /** Returns the replicas' logs, ordered by node id. */
     public List<ObservedLog> logs() {
         return List.copyOf(logs.values());
     }
 
-    /** Index of the first event that showed a replica's high watermark beyond an offset; {@link Long#MAX_VALUE} if none did. */
+    /** Returns the index of the first read with a high watermark above the offset, or {@link Long#MAX_VALUE}. */
     public long highWatermarkBeyond(long offset) {
         return highWatermarks.firstBeyond(offset);
     }
@@ -163,14 +169,14 @@ public final class ReplicaIndex {
     }
 
     /**
-     * One replica's log of one key, as its reads showed it: the records of the latest read, and behind them those of earlier
-     * reads that the latest did not cover. Memory grows with the log, not with the number of reads.
+     * One replica's log of a partition: the records of the latest read, followed by those of earlier reads beyond its
+     * range. Memory grows with the size of the log, not with the number of reads.
      */
     public static final class ObservedLog {
         private final int replica;
         private long[] offsets = {};
         private long[] values = {};
-        private long[] shownBy = {};
+        private long[] observedAt = {};
         private int size;
         private long[] epochs = {};
         private long[] epochStarts = {};
@@ -184,7 +190,7 @@ public final class ReplicaIndex {
             this.replica = replica;
         }
 
-        /** Takes over what a read shows; what it does not cover at the end stays as it was. */
+        /** Replaces the contents with those of a read, and keeps the records beyond the read's range. */
         void replace(Event read, int log, long invokedAt) {
             ReplicaLogs logs = read.replicaLogs();
             int first = logs.recordStart(log);
@@ -193,18 +199,18 @@ public final class ReplicaIndex {
             int kept = size - tail;
             long[] newOffsets = new long[count + kept];
             long[] newValues = new long[count + kept];
-            long[] newShownBy = new long[count + kept];
+            long[] newObservedAt = new long[count + kept];
             for (int i = 0; i < count; i++) {
                 newOffsets[i] = read.recordOffset(first + i);
                 newValues[i] = read.recordValue(first + i);
             }
-            Arrays.fill(newShownBy, 0, count, read.index());
+            Arrays.fill(newObservedAt, 0, count, read.index());
             System.arraycopy(offsets, tail, newOffsets, count, kept);
             System.arraycopy(values, tail, newValues, count, kept);
-            System.arraycopy(shownBy, tail, newShownBy, count, kept);
+            System.arraycopy(observedAt, tail, newObservedAt, count, kept);
             offsets = newOffsets;
             values = newValues;
-            shownBy = newShownBy;
+            observedAt = newObservedAt;
             size = count + kept;
             replaceEpochs(logs, log);
             start = logs.start(log);
@@ -225,13 +231,13 @@ public final class ReplicaIndex {
             }
         }
 
-        /** Position of the first record at an offset or beyond. */
+        /** Returns the position of the first record at or beyond an offset. */
         public int atOrBeyond(long offset) {
             int found = Arrays.binarySearch(offsets, 0, size, offset);
             return found >= 0 ? found : -found - 1;
         }
 
-        /** Id of the node that holds it. */
+        /** Returns the replica's node id. */
         public int replica() {
             return replica;
         }
@@ -248,12 +254,12 @@ public final class ReplicaIndex {
             return values[position];
         }
 
-        /** The latest event that showed the record. */
-        public long shownBy(int position) {
-            return shownBy[position];
+        /** Returns the index of the latest read that contained the record. */
+        public long observedAt(int position) {
+            return observedAt[position];
         }
 
-        /** Number of leader epochs that the latest read told. */
+        /** Returns the number of leader epochs in the latest read. */
         public int epochs() {
             return epochs.length;
         }
@@ -266,7 +272,7 @@ public final class ReplicaIndex {
             return epochStarts[position];
         }
 
-        /** The log's first offset. */
+        /** Returns the log start offset. */
         public long start() {
             return start;
         }
@@ -275,17 +281,17 @@ public final class ReplicaIndex {
             return highWatermark;
         }
 
-        /** The highest high watermark that it ever showed: everything below was committed. */
+        /** Returns the highest high watermark that the replica ever reported. All offsets below it were committed. */
         long committed() {
             return committed;
         }
 
-        /** When the latest read was invoked, {@link Records#NONE} before the first. */
+        /** Returns the index of the latest read's invocation, or {@link Records#NONE}. */
         public long invoked() {
             return invoked;
         }
 
-        /** The event that completed the latest read, {@link Records#NONE} before the first. */
+        /** Returns the index of the latest read's completion, or {@link Records#NONE}. */
         public long event() {
             return event;
         }

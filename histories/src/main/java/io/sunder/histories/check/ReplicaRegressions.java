@@ -10,81 +10,90 @@ import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What must never go back in a replica's log, from one look at it to the next: its high watermark, what was committed, its epochs. */
+/**
+ * Detects regressions between consecutive reads of a replica: in its high watermark, its committed records and its
+ * epochs.
+ */
 final class ReplicaRegressions {
     private ReplicaRegressions() {}
 
     /**
-     * {@code high-watermark-regression}: a replica's high watermark goes back. A node that was started again comes up with the
-     * one it wrote down last, so that is no finding. A follower takes over its leader's, and a new leader's may lag for a
-     * moment, so a change of the leader makes it a note.
+     * Detects {@code high-watermark-regression}. A restarted node starts from its last checkpoint, so that is not a
+     * finding. A follower adopts its leader's high watermark, and a new leader's may lag briefly, so a regression near
+     * a leader change is only a note.
      */
-    static KeyFindings highWatermarks(KeyCheck key) {
-        KeyFindings found = new KeyFindings(key);
-        for (HighWatermarkDrop drop : key.index().replicas().highWatermarkDrops()) {
-            if (!key.cluster().restarted(key.name(), drop.replica(), drop.previousEvent(), drop.event())) {
-                wentBack(found, drop);
+    static PartitionFindings highWatermarks(PartitionCheck partition) {
+        PartitionFindings found = new PartitionFindings(partition);
+        for (HighWatermarkDrop drop : partition.index().replicas().highWatermarkDrops()) {
+            if (!partition.cluster().restarted(partition.name(), drop.replica(), drop.previousEvent(), drop.event())) {
+                reportDrop(found, drop);
             }
         }
         return found;
     }
 
-    private static void wentBack(KeyFindings found, HighWatermarkDrop drop) {
-        KeyCheck key = found.key();
-        Optional<String> clause =
-                key.allowances().stepBack(drop.previous(), drop.previousEvent(), drop.highWatermark(), drop.event());
-        Optional<String> lag = key.cluster()
-                .leaderChange(key.name(), drop.previousEvent(), drop.event())
-                .map(change -> "a follower takes over a new leader's high watermark, which may lag: " + change);
+    private static void reportDrop(PartitionFindings found, HighWatermarkDrop drop) {
+        PartitionCheck partition = found.partition();
+        Optional<String> clause = partition
+                .allowances()
+                .positionRegression(drop.previous(), drop.previousEvent(), drop.highWatermark(), drop.event());
+        Optional<String> lag = partition
+                .cluster()
+                .leaderChange(partition.name(), drop.previousEvent(), drop.event())
+                .map(change -> "a follower adopts the new leader's high watermark, which may lag: " + change);
         AnomalyKind kind = AnomalyKind.HIGH_WATERMARK_REGRESSION;
         if (clause.isEmpty() && lag.isPresent()) {
             found.note(kind, lag, () -> evidence(found, drop));
         } else {
-            found.judged(kind, clause, () -> evidence(found, drop));
+            found.addAnomaly(kind, clause, () -> evidence(found, drop));
         }
     }
 
-    private static KeyFindings.AnomalyEvidence evidence(KeyFindings found, HighWatermarkDrop drop) {
-        KeyCheck key = found.key();
+    private static PartitionFindings.AnomalyEvidence evidence(PartitionFindings found, HighWatermarkDrop drop) {
+        PartitionCheck partition = found.partition();
         return found.evidence(
                         drop.highWatermark(),
                         Records.NONE,
-                        "replica " + drop.replica() + " of " + key.name() + " showed high watermark " + drop.previous()
+                        "replica " + drop.replica() + " of " + partition.name() + " reported high watermark "
+                                + drop.previous()
                                 + " ("
-                                + key.at(drop.previousEvent()) + ") and then " + drop.highWatermark() + " ("
-                                + key.at(drop.event()) + ") without having been restarted",
+                                + partition.at(drop.previousEvent()) + ") and then " + drop.highWatermark() + " ("
+                                + partition.at(drop.event()) + ") without having been restarted",
                         drop.previousEvent(),
                         drop.event())
                 .upTo(drop.previous() - 1);
     }
 
     /**
-     * {@code committed-truncation}: a replica no longer has, or has changed, what it had shown below a high watermark. One
-     * finding per replica and read. Compaction takes records away and changes none; a node whose disk was damaged lacks what
-     * was on it until it has copied it again.
+     * Detects {@code committed-truncation}: a replica lost or changed records that were below its high watermark. There
+     * is one finding per replica and read. Compaction removes records but never changes them. A node with a disk fault
+     * lacks its data until it has replicated it again.
      */
-    static KeyFindings truncations(KeyCheck key) {
-        KeyFindings found = new KeyFindings(key);
-        for (Truncation truncation : key.index().replicas().truncations()) {
-            int first = truncation.replaced() ? 0 : firstUncompacted(key, truncation);
+    static PartitionFindings truncations(PartitionCheck partition) {
+        PartitionFindings found = new PartitionFindings(partition);
+        for (Truncation truncation : partition.index().replicas().truncations()) {
+            int first = truncation.replaced() ? 0 : firstUncompacted(partition, truncation);
             if (first < truncation.count()) {
-                found.judged(
+                found.addAnomaly(
                         AnomalyKind.COMMITTED_TRUNCATION,
-                        allowed(key, truncation),
+                        allowed(partition, truncation),
                         () -> evidence(found, truncation, first));
             }
         }
         return found;
     }
 
-    /** The first of the missing records that compaction can't have taken; their number if it may have taken all. */
-    private static int firstUncompacted(KeyCheck key, Truncation truncation) {
+    /**
+     * Returns the position of the first missing record that compaction cannot have removed, or their count if there is
+     * none.
+     */
+    private static int firstUncompacted(PartitionCheck partition, Truncation truncation) {
         int first = 0;
-        while (key.contract().cleanupPolicy() == CleanupPolicy.COMPACT && first < truncation.count()) {
-            int row = key.records().at(truncation.offsets().getLong(first));
+        while (partition.contract().cleanupPolicy() == CleanupPolicy.COMPACT && first < truncation.count()) {
+            int row = partition.records().at(truncation.offsets().getLong(first));
             boolean known = row != Records.NONE
-                    && key.records().value(row) == truncation.values().getLong(first);
-            if (known && !key.compaction().mayTake(row)) {
+                    && partition.records().value(row) == truncation.values().getLong(first);
+            if (known && !partition.compaction().mayRemove(row)) {
                 break;
             }
             first++;
@@ -92,78 +101,84 @@ final class ReplicaRegressions {
         return first;
     }
 
-    /** What allows a truncation. */
-    static Optional<String> allowed(KeyCheck key, Truncation truncation) {
-        Optional<String> loss = key.allowances()
-                .lossOfCommitted(truncation.shownBy(), truncation.event())
-                .or(() -> heardOfLate(key, truncation));
+    /** Returns the clause that allows a truncation. */
+    static Optional<String> allowed(PartitionCheck partition, Truncation truncation) {
+        Optional<String> loss = partition
+                .allowances()
+                .lossOfCommitted(truncation.observedAt(), truncation.event())
+                .or(() -> delayedTruncation(partition, truncation));
         if (loss.isPresent() || truncation.replaced()) {
             return loss;
         }
-        return key.cluster()
-                .tookDisk(truncation.replica(), truncation.shownBy(), truncation.event())
+        return partition
+                .cluster()
+                .dataLossFault(truncation.replica(), truncation.observedAt(), truncation.event())
                 .map(fault -> "fault " + fault.id() + " (" + fault.kind()
-                        + ") took it from the replica's disk, and the others have it");
+                        + ") destroyed it on this replica's disk, and the other replicas have it");
     }
 
-    /** Only if that holds for each of its records. */
-    private static Optional<String> heardOfLate(KeyCheck key, Truncation truncation) {
+    /** Returns the clause for a delayed truncation, if it applies to every truncated record. */
+    private static Optional<String> delayedTruncation(PartitionCheck partition, Truncation truncation) {
         Optional<String> clause = Optional.empty();
         for (int i = 0; i < truncation.count() && (i == 0 || clause.isPresent()); i++) {
-            int row = key.records().rowOf(truncation.values().getLong(i));
+            int row = partition.records().rowOf(truncation.values().getLong(i));
             clause = row == Records.NONE
                     ? Optional.empty()
-                    : key.allowances()
-                            .lossHeardOfLate(
-                                    row, truncation.offsets().getLong(i), truncation.shownBy(), truncation.event());
+                    : partition
+                            .allowances()
+                            .delayedTruncation(
+                                    row, truncation.offsets().getLong(i), truncation.observedAt(), truncation.event());
         }
         return clause;
     }
 
-    private static KeyFindings.AnomalyEvidence evidence(KeyFindings found, Truncation truncation, int first) {
-        KeyCheck key = found.key();
+    private static PartitionFindings.AnomalyEvidence evidence(
+            PartitionFindings found, Truncation truncation, int first) {
+        PartitionCheck partition = found.partition();
         long others = truncation.count() - 1 - first;
         long offset = truncation.offsets().getLong(first);
         long value = truncation.values().getLong(first);
-        String text = "replica " + truncation.replica() + " of " + key.name() + " had value " + key.text(value)
-                + " at offset " + offset + (others == 0 ? "" : " and " + others + " more") + " ("
-                + key.at(truncation.shownBy()) + "), below the high watermark " + truncation.committed()
-                + " that it had shown, and later " + (truncation.replaced() ? "something else" : "nothing") + " there ("
-                + key.at(truncation.event()) + ")";
-        return found.evidence(offset, Records.NONE, text, truncation.shownBy(), truncation.event())
+        String text =
+                "replica " + truncation.replica() + " of " + partition.name() + " had value " + partition.text(value)
+                        + " at offset " + offset + (others == 0 ? "" : " and " + others + " more") + " ("
+                        + partition.at(truncation.observedAt()) + "), below its reported high watermark "
+                        + truncation.committed()
+                        + ", and later had " + (truncation.replaced() ? "a different value" : "nothing") + " there ("
+                        + partition.at(truncation.event()) + ")";
+        return found.evidence(offset, Records.NONE, text, truncation.observedAt(), truncation.event())
                 .ofValue(OptionalLong.of(value))
                 .upTo(truncation.offsets().getLong(truncation.offsets().size() - 1));
     }
 
     /**
-     * {@code epoch-regression}: the leader epochs in a replica's log go back; {@code epoch-fork}: the observer saw two leaders
-     * in one epoch. Epochs are given out by the controller, and no clause of a contract allows either.
+     * Detects {@code epoch-regression}, where the leader epochs in a replica's log decrease, and {@code epoch-fork},
+     * where the observer saw two leaders in one epoch. The controller assigns epochs, so no contract allows either.
      */
-    static KeyFindings epochs(KeyCheck key) {
-        KeyFindings found = new KeyFindings(key);
-        for (EpochDrop drop : key.index().replicas().epochDrops()) {
-            found.judged(
+    static PartitionFindings epochs(PartitionCheck partition) {
+        PartitionFindings found = new PartitionFindings(partition);
+        for (EpochDrop drop : partition.index().replicas().epochDrops()) {
+            found.addAnomaly(
                     AnomalyKind.EPOCH_REGRESSION,
                     Optional.empty(),
                     () -> found.evidence(
                             drop.start(),
                             Records.NONE,
-                            "in the log of replica " + drop.replica() + " of " + key.name() + ", leader epoch "
+                            "in the log of replica " + drop.replica() + " of " + partition.name() + ", leader epoch "
                                     + drop.epoch() + " from offset " + drop.start() + " follows epoch "
                                     + drop.previousEpoch() + " from offset " + drop.previousStart() + " ("
-                                    + key.at(drop.event()) + ")",
+                                    + partition.at(drop.event()) + ")",
                             drop.event()));
         }
-        for (EpochFork fork : key.cluster().forks(key.name())) {
-            found.judged(
+        for (EpochFork fork : partition.cluster().forks(partition.name())) {
+            found.addAnomaly(
                     AnomalyKind.EPOCH_FORK,
                     Optional.empty(),
                     () -> found.evidence(
                             Event.UNKNOWN_OFFSET,
                             Records.NONE,
-                            "epoch " + fork.epoch() + " of " + key.name() + " was led by " + fork.leader() + " ("
-                                    + key.at(fork.event()) + ") and by " + fork.otherLeader() + " ("
-                                    + key.at(fork.otherEvent()) + ")",
+                            "epoch " + fork.epoch() + " of " + partition.name() + " was led by " + fork.leader() + " ("
+                                    + partition.at(fork.event()) + ") and by " + fork.otherLeader() + " ("
+                                    + partition.at(fork.otherEvent()) + ")",
                             fork.event(),
                             fork.otherEvent()));
         }

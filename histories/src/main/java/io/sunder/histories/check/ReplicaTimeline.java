@@ -15,28 +15,29 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What became of each replica's log over time, from the observer's {@code replica} rows. They explain findings and never decide one.
+ * The state of each replica's log over time, from the observer's {@code replica} events. It is used to explain
+ * findings, never to decide one.
  *
  * <pre>
- * {"orders-0":{"replica":3,"leo":64,"hw":60}}                                          asked just now; no offsets: no answer
- * {"orders-0":{"replica":3,"at":9500000000,"role":"follower","epoch":1,"leo":64,"hw":0}}   from its server log
- * {"orders-0":{"replica":3,"at":9500000000,"truncated-to":0,"leo":64}}                     the same; leo is optional
+ * {"orders-0":{"replica":3,"leo":64,"hw":60}}                                  polled; no offsets if there was no response
+ * {"orders-0":{"replica":3,"at":9500000000,"role":"follower","epoch":1,"leo":64,"hw":0}}   from the server log
+ * {"orders-0":{"replica":3,"at":9500000000,"truncated-to":0,"leo":64}}                     likewise; leo is optional
  * </pre>
  *
- * <p>Times are nanoseconds since start; {@code at} says when it happened if that was before the row was written.
+ * <p>Times are nanoseconds since start. {@code at} is the time of the change, if it precedes the event.
  */
 public final class ReplicaTimeline {
-    /** An offset or an epoch that the row does not tell. */
-    public static final long UNTOLD = -1;
+    /** Represents an offset or epoch that the event does not contain. */
+    public static final long ABSENT = -1;
 
-    /** A truncation this soon after a new role is part of taking it. */
-    private static final long TAKING_A_ROLE_NANOS = 2_000_000_000L;
+    /** A truncation within this time after a role change is attributed to that change. */
+    private static final long ROLE_CHANGE_NANOS = 2_000_000_000L;
 
     /**
-     * One row.
+     * One observation of a replica.
      *
-     * @param role {@code leader} or {@code follower} if it took that role then; else empty
-     * @param logEnd before a truncation, if this is one
+     * @param role {@code leader} or {@code follower} for a role change, otherwise empty
+     * @param logEnd the log end offset; for a truncation, the offset before it
      */
     public record ReplicaReport(
             long event,
@@ -53,59 +54,60 @@ public final class ReplicaTimeline {
     }
 
     /**
-     * A log that got shorter.
+     * A truncation of a log.
      *
-     * @param from its end before, as the broker told it or as it was last seen; may be {@link #UNTOLD}
-     * @param to its end after
-     * @param exact whether the broker told {@code from}; a log may have grown since it was last seen
+     * @param from the previous log end offset, as reported or last observed; may be {@link #ABSENT}
+     * @param to the new log end offset
+     * @param exact whether the broker reported {@code from}; otherwise the log may have grown since it was last
+     *     observed
      */
-    public record LogCut(long event, long from, long to, boolean exact, Cause cause) {
-        /** Whether it took any of these offsets, both included. */
-        public boolean takes(long first, long last) {
+    public record LogTruncation(long event, long from, long to, boolean exact, Cause cause) {
+        /** Returns whether the truncation removed any offset from {@code first} to {@code last}, both inclusive. */
+        public boolean removes(long first, long last) {
             return to <= last && (!exact || first < from);
         }
     }
 
     private final Map<String, List<ReplicaReport>> reports = new HashMap<>();
 
-    void row(Event event) {
+    void onEvent(Event event) {
         for (Map.Entry<String, JsonNode> field : event.partitions().properties()) {
-            JsonNode row = field.getValue();
-            if (row.path("replica").canConvertToInt()) {
-                reports.computeIfAbsent(field.getKey(), key -> new ArrayList<>())
+            JsonNode entry = field.getValue();
+            if (entry.path("replica").canConvertToInt()) {
+                reports.computeIfAbsent(field.getKey(), partition -> new ArrayList<>())
                         .add(new ReplicaReport(
                                 event.index(),
-                                row.path("at").asLong(event.time()),
-                                row.path("replica").asInt(),
-                                row.path("role").asString(""),
-                                told(row, "epoch"),
-                                told(row, "leo"),
-                                told(row, "hw"),
-                                told(row, "truncated-to")));
+                                entry.path("at").asLong(event.time()),
+                                entry.path("replica").asInt(),
+                                entry.path("role").asString(""),
+                                longField(entry, "epoch"),
+                                longField(entry, "leo"),
+                                longField(entry, "hw"),
+                                longField(entry, "truncated-to")));
             }
         }
     }
 
-    private static long told(JsonNode row, String field) {
-        return row.path(field).isIntegralNumber() ? row.path(field).asLong(UNTOLD) : UNTOLD;
+    private static long longField(JsonNode entry, String field) {
+        return entry.path(field).isIntegralNumber() ? entry.path(field).asLong(ABSENT) : ABSENT;
     }
 
-    /** All rows of a partition, by time. */
-    public List<ReplicaReport> of(String key) {
-        return reports.getOrDefault(key, List.of()).stream()
+    /** Returns all observations of a partition, by time. */
+    public List<ReplicaReport> of(String partition) {
+        return reports.getOrDefault(partition, List.of()).stream()
                 .sorted(Comparator.comparingLong(ReplicaReport::time))
                 .toList();
     }
 
-    /** The rows in which a broker took a role, by time. */
-    public List<ReplicaReport> roles(String key) {
-        return of(key).stream().filter(report -> !report.role.isEmpty()).toList();
+    /** Returns the role changes of a partition, by time. */
+    public List<ReplicaReport> roles(String partition) {
+        return of(partition).stream().filter(report -> !report.role.isEmpty()).toList();
     }
 
-    /** Those in which one became leader of a new epoch. A broker that starts again may first go through its old roles once more. */
-    public List<ReplicaReport> elections(String key) {
+    /** Returns the role changes that start a new leader epoch. A restarted broker may first replay its old roles. */
+    public List<ReplicaReport> elections(String partition) {
         List<ReplicaReport> elections = new ArrayList<>();
-        for (ReplicaReport role : roles(key)) {
+        for (ReplicaReport role : roles(partition)) {
             if (role.leads()
                     && role.logEnd >= 0
                     && (elections.isEmpty() || role.epoch > elections.get(elections.size() - 1).epoch)) {
@@ -115,32 +117,36 @@ public final class ReplicaTimeline {
         return elections;
     }
 
-    /** The truncations of a partition by time, and the logs that came back shorter without a word: their disk had lost it. */
-    public List<LogCut> cuts(String key) {
-        List<LogCut> cuts = new ArrayList<>();
+    /**
+     * Returns the truncations of a partition by time, including logs that were shorter after an outage because of data
+     * loss.
+     */
+    public List<LogTruncation> truncations(String partition) {
+        List<LogTruncation> truncations = new ArrayList<>();
         Map<Integer, Long> ends = new HashMap<>();
         Map<Integer, ReplicaReport> roles = new HashMap<>();
-        Set<Integer> away = new HashSet<>();
-        for (ReplicaReport report : of(key)) {
-            long before = ends.getOrDefault(report.broker, UNTOLD);
-            if (report.truncatedTo != UNTOLD) {
-                long from = report.logEnd == UNTOLD ? before : report.logEnd;
-                cuts.add(truncation(key, report, from > report.truncatedTo ? from : UNTOLD, roles.get(report.broker)));
+        Set<Integer> unreachable = new HashSet<>();
+        for (ReplicaReport report : of(partition)) {
+            long before = ends.getOrDefault(report.broker, ABSENT);
+            if (report.truncatedTo != ABSENT) {
+                long from = report.logEnd == ABSENT ? before : report.logEnd;
+                truncations.add(truncation(
+                        partition, report, from > report.truncatedTo ? from : ABSENT, roles.get(report.broker)));
                 ends.put(report.broker, report.truncatedTo);
-            } else if (report.logEnd == UNTOLD) {
-                away.add(report.broker);
+            } else if (report.logEnd == ABSENT) {
+                unreachable.add(report.broker);
             } else {
-                if (away.remove(report.broker) && report.logEnd < before) {
-                    cuts.add(cut(
+                if (unreachable.remove(report.broker) && report.logEnd < before) {
+                    truncations.add(newTruncation(
                             report,
                             before,
                             report.logEnd,
                             false,
-                            "came back at " + seconds(report.time) + " with " + key + " cut from " + before + " to "
-                                    + report.logEnd));
+                            "was reachable again at " + seconds(report.time) + " with " + partition + " shortened from "
+                                    + before + " to " + report.logEnd));
                     ends.remove(report.broker);
                 }
-                // An answer can show a truncation a moment before the log tells of it.
+                // A response can reveal a truncation shortly before the server log reports it.
                 ends.merge(
                         report.broker,
                         report.logEnd,
@@ -150,36 +156,43 @@ public final class ReplicaTimeline {
                 roles.put(report.broker, report);
             }
         }
-        return cuts;
+        return truncations;
     }
 
-    private static LogCut truncation(String key, ReplicaReport report, long from, @Nullable ReplicaReport role) {
-        String words = "truncated " + key + (from == UNTOLD ? "" : " from " + from) + " to " + report.truncatedTo
-                + " at " + seconds(report.time);
+    private static LogTruncation truncation(
+            String partition, ReplicaReport report, long from, @Nullable ReplicaReport role) {
+        String description = "truncated " + partition + (from == ABSENT ? "" : " from " + from) + " to "
+                + report.truncatedTo + " at " + seconds(report.time);
         if (role != null) {
-            words += (report.time - role.time <= TAKING_A_ROLE_NANOS ? ", when it became " : ", as ") + role.role
+            description += (report.time - role.time <= ROLE_CHANGE_NANOS ? ", when it became " : ", as ") + role.role
                     + " in epoch " + role.epoch;
         }
-        boolean justTold = role != null && role.logEnd == from && report.time - role.time <= TAKING_A_ROLE_NANOS;
-        return cut(report, from, report.truncatedTo, from != UNTOLD && (report.logEnd != UNTOLD || justTold), words);
+        boolean recentlyReported = role != null && role.logEnd == from && report.time - role.time <= ROLE_CHANGE_NANOS;
+        return newTruncation(
+                report,
+                from,
+                report.truncatedTo,
+                from != ABSENT && (report.logEnd != ABSENT || recentlyReported),
+                description);
     }
 
-    private static LogCut cut(ReplicaReport report, long from, long to, boolean exact, String words) {
-        return new LogCut(
+    private static LogTruncation newTruncation(
+            ReplicaReport report, long from, long to, boolean exact, String description) {
+        return new LogTruncation(
                 report.event,
                 from,
                 to,
                 exact,
-                new Cause(false, report.broker, report.time, "broker " + report.broker + " " + words));
+                new Cause(false, report.broker, report.time, "broker " + report.broker + " " + description));
     }
 
-    /** A row in which a broker became leader, in words. */
-    public static Cause election(String key, ReplicaReport start) {
+    /** Describes a role change in which a broker became leader. */
+    public static Cause election(String partition, ReplicaReport start) {
         return new Cause(
                 true,
                 start.broker,
                 start.time,
-                "broker " + start.broker + " became leader of " + key + " in epoch " + start.epoch + " at "
+                "broker " + start.broker + " became leader of " + partition + " in epoch " + start.epoch + " at "
                         + seconds(start.time) + ", with log end offset " + start.logEnd);
     }
 }

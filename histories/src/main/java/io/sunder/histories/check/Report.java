@@ -1,7 +1,7 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.histories.check.KeyFindings.AnomalyEvidence;
+import io.sunder.histories.check.PartitionFindings.AnomalyEvidence;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
@@ -17,101 +17,107 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Counts findings and keeps the first examples of each kind and class; further ones are not even worded, unless somebody
- * looks out for certain findings.
+ * Counts findings, and keeps the first examples of each kind and class. The text of further findings is built only for
+ * the context sample, or if a filter needs it.
  */
 final class Report {
-    /** Of more findings of one kind nobody needs to know each one's circumstances, and wording them takes time. */
-    private static final int MOST_LOOKED_AT = 1_000;
+    /** Maximum number of findings of one kind and class whose context is sampled. Building their text is expensive. */
+    private static final int MAX_CONTEXT_SAMPLE = 1_000;
 
     private static final class Cell {
         private long count;
-        private long lookedAt;
-        private final Map<String, Long> byKey = new HashMap<>();
-        private final Map<String, Long> around = new HashMap<>();
+        private long contextSampleSize;
+        private final Map<String, Long> byPartition = new HashMap<>();
+        private final Map<String, Long> context = new HashMap<>();
         private final List<AnomalyExample> examples = new ArrayList<>();
-        private final Map<String, AnomalyPlaces> places = new TreeMap<>();
+        private final Map<String, AnomalyLocations> locations = new TreeMap<>();
     }
 
     private final Map<AnomalyKind, Map<AnomalyClass, Cell>> cells = new EnumMap<>(AnomalyKind.class);
-    private final List<Finding> wanted = new ArrayList<>();
-    private final int mostExamples;
-    private final boolean looking;
-    private final Predicate<Finding> lookout;
+    private final List<Finding> matches = new ArrayList<>();
+    private final int maxExamples;
+    private final boolean filtering;
+    private final Predicate<Finding> filter;
 
-    /** @param mostExamples how many examples of each kind and class are kept */
-    Report(int mostExamples) {
-        this.mostExamples = mostExamples;
-        looking = false;
-        lookout = finding -> false;
+    /**
+     * Creates a report without a filter.
+     *
+     * @param maxExamples the maximum number of examples of each kind and class
+     */
+    Report(int maxExamples) {
+        this.maxExamples = maxExamples;
+        filtering = false;
+        filter = finding -> false;
     }
 
-    /** Also keeps what the predicate wants, up to {@link CheckedHistory#MOST_WANTED} findings. */
-    Report(Predicate<Finding> lookout) {
-        mostExamples = Findings.DEFAULT_EXAMPLES;
-        looking = true;
-        this.lookout = lookout;
+    /** Creates a report that also keeps up to {@link CheckedHistory#MAX_MATCHES} findings that match the filter. */
+    Report(Predicate<Finding> filter) {
+        maxExamples = Findings.DEFAULT_EXAMPLES;
+        filtering = true;
+        this.filter = filter;
     }
 
-    /** Takes a finding in a key. */
-    void add(AnomalyKind kind, AnomalyClass anomalyClass, String key, Supplier<AnomalyExample> example) {
+    /** Adds a finding in a partition. */
+    void add(AnomalyKind kind, AnomalyClass anomalyClass, String partition, Supplier<AnomalyExample> example) {
         Cell cell = cell(kind, anomalyClass);
         cell.count++;
-        cell.byKey.merge(key, 1L, Long::sum);
-        boolean room = cell.examples.size() < mostExamples;
-        if (room || looking || cell.lookedAt < MOST_LOOKED_AT) {
-            AnomalyExample worded = example.get();
-            cell.lookedAt++;
-            worded.around().forEach(what -> cell.around.merge(what, 1L, Long::sum));
+        cell.byPartition.merge(partition, 1L, Long::sum);
+        boolean room = cell.examples.size() < maxExamples;
+        if (room || filtering || cell.contextSampleSize < MAX_CONTEXT_SAMPLE) {
+            AnomalyExample built = example.get();
+            cell.contextSampleSize++;
+            built.context().forEach(description -> cell.context.merge(description, 1L, Long::sum));
             if (room) {
-                cell.examples.add(worded);
+                cell.examples.add(built);
             }
-            want(new Finding(kind, anomalyClass, worded));
+            keepIfMatching(new Finding(kind, anomalyClass, built));
         }
     }
 
-    /** Notes where a finding is that was added, and is more than a note. */
-    void place(AnomalyKind kind, AnomalyClass anomalyClass, String key, Supplier<AnomalyEvidence> evidence) {
+    /** Records the location of an added finding, unless it is a note. */
+    void addLocation(
+            AnomalyKind kind, AnomalyClass anomalyClass, String partition, Supplier<AnomalyEvidence> evidence) {
         if (anomalyClass != AnomalyClass.NOTE) {
             cell(kind, anomalyClass)
-                    .places
-                    .computeIfAbsent(key, name -> new AnomalyPlaces(kind, anomalyClass, name))
+                    .locations
+                    .computeIfAbsent(partition, name -> new AnomalyLocations(kind, anomalyClass, name))
                     .add(evidence.get());
         }
     }
 
-    List<AnomalyPlaces> places() {
+    List<AnomalyLocations> locations() {
         return cells.values().stream()
                 .flatMap(classes -> classes.values().stream())
-                .flatMap(cell -> cell.places.values().stream())
+                .flatMap(cell -> cell.locations.values().stream())
                 .toList();
     }
 
-    private void want(Finding finding) {
-        if (wanted.size() < CheckedHistory.MOST_WANTED && lookout.test(finding)) {
-            wanted.add(finding);
+    private void keepIfMatching(Finding finding) {
+        if (matches.size() < CheckedHistory.MAX_MATCHES && filter.test(finding)) {
+            matches.add(finding);
         }
     }
 
-    /** What was looked out for and found. */
-    List<Finding> wanted() {
-        return wanted;
+    /** Returns the findings that matched the filter. */
+    List<Finding> matches() {
+        return matches;
     }
 
-    /** Adds another report's findings after this one's. */
+    /** Appends the findings of another report. */
     void addAll(Report other) {
         other.cells.forEach((kind, classes) -> classes.forEach((anomalyClass, found) -> {
             Cell cell = cell(kind, anomalyClass);
             cell.count += found.count;
-            cell.lookedAt += found.lookedAt;
-            found.byKey.forEach((key, count) -> cell.byKey.merge(key, count, Long::sum));
-            found.around.forEach((what, count) -> cell.around.merge(what, count, Long::sum));
-            found.places.forEach((key, more) -> cell.places.merge(key, more, AnomalyPlaces::and));
-            int room = mostExamples - cell.examples.size();
+            cell.contextSampleSize += found.contextSampleSize;
+            found.byPartition.forEach((partition, count) -> cell.byPartition.merge(partition, count, Long::sum));
+            found.context.forEach((description, count) -> cell.context.merge(description, count, Long::sum));
+            found.locations.forEach(
+                    (partition, more) -> cell.locations.merge(partition, more, AnomalyLocations::merge));
+            int room = maxExamples - cell.examples.size();
             cell.examples.addAll(found.examples.subList(0, Math.min(room, found.examples.size())));
         }));
-        int room = CheckedHistory.MOST_WANTED - wanted.size();
-        wanted.addAll(other.wanted.subList(0, Math.min(room, other.wanted.size())));
+        int room = CheckedHistory.MAX_MATCHES - matches.size();
+        matches.addAll(other.matches.subList(0, Math.min(room, other.matches.size())));
     }
 
     private Cell cell(AnomalyKind kind, AnomalyClass anomalyClass) {
@@ -119,7 +125,7 @@ final class Report {
                 .computeIfAbsent(anomalyClass, c -> new Cell());
     }
 
-    /** By kind, the gravest class first. */
+    /** Returns the findings by kind, with the most severe class first. */
     List<Findings> findings(HistoryIndex history) {
         List<Findings> findings = new ArrayList<>();
         cells.forEach((kind, classes) -> {
@@ -131,12 +137,12 @@ final class Report {
                         kind,
                         anomalyClass,
                         cell.count,
-                        cell.byKey,
-                        cell.around,
-                        cell.lookedAt,
+                        cell.byPartition,
+                        cell.context,
+                        cell.contextSampleSize,
                         cell.examples,
-                        cell.places.values().stream()
-                                .flatMap(places -> places.extents(history).stream())
+                        cell.locations.values().stream()
+                                .flatMap(locations -> locations.extents(history).stream())
                                 .toList()));
             }
         });

@@ -5,17 +5,25 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 
-/** Some records of a key in the order of their offsets, each offset once. */
+/** A selection of a partition's records, sorted by offset. */
 final class RowsByOffset {
     private final IntToLongFunction offset;
     private final int[] rows;
 
-    /** @param wanted which rows; their offsets are known */
+    /**
+     * Selects records at their own offsets.
+     *
+     * @param wanted selects the rows, which must have known offsets
+     */
     RowsByOffset(Records records, IntPredicate wanted) {
         this(records, wanted, records::offset);
     }
 
-    /** @param offset where a row is taken to be */
+    /**
+     * Selects records at the given offsets.
+     *
+     * @param offset returns the offset of a row
+     */
     RowsByOffset(Records records, IntPredicate wanted, IntToLongFunction offset) {
         this.offset = offset;
         int[] found = new int[records.size()];
@@ -41,7 +49,7 @@ final class RowsByOffset {
         return rows[position];
     }
 
-    /** Position of the first row at an offset or beyond; {@link #size} if there is none. */
+    /** Returns the position of the first row at or beyond an offset, or {@link #size} if there is none. */
     int firstAtOrBeyond(long wanted) {
         int low = 0;
         int high = rows.length;

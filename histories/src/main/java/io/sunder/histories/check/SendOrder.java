@@ -6,42 +6,42 @@ import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import java.util.Optional;
 
 /**
- * Whether offsets follow the order in which records were sent. One finding per fall, and each record is blamed once, by the
- * first of these that holds. Records that were lost, or that share an offset, are left out: their offsets were used again, and
- * that has its finding.
+ * Checks that offsets follow the send order. There is one finding per decrease, and each record is reported once, by
+ * the first rule that applies. Lost records and records that share an offset are skipped, because offset reuse has its
+ * own finding.
  *
  * <ul>
- *   <li>{@code nonmonotonic-send}: the acknowledged offsets of one process go back. It sends one after the other, so no retry
- *       explains that: reordering takes two sends in flight.
- *   <li>{@code realtime-reorder}: a send got a smaller offset than another process's, which had been acknowledged before it was
- *       invoked.
- *   <li>{@code int-nonmonotonic-send}: the offsets of records go back that one operation sent to one key. {@code int-send-skip}:
- *       another operation's record lies between two of one transaction, one finding per transaction; a note, for Kafka lets
- *       transactions write at the same time.
- *   <li>{@code nonmonotonic-send} of one producer that has several sends under way, maybe for several processes: its records come
- *       into a log in the order in which it was given them, which is that of the invocations.
+ * <li>{@code nonmonotonic-send}: the acknowledged offsets of one process decrease. A process sends sequentially, so a
+ *     retry cannot explain this: reordering requires two sends in flight.
+ * <li>{@code realtime-reorder}: a send received a smaller offset than another process's send that was acknowledged
+ *     before its invocation.
+ * <li>{@code int-nonmonotonic-send}: the offsets of the records that one operation sent to one partition decrease.
+ *     {@code int-send-skip}: another operation's record lies between two records of one transaction. This is one note
+ *     per transaction, because Kafka allows transactions to write concurrently.
+ * <li>{@code nonmonotonic-send} for a producer with several sends in flight, possibly from several processes: its
+ *     records must reach the log in invocation order.
  * </ul>
  */
 final class SendOrder {
-    private final KeyCheck key;
+    private final PartitionCheck partition;
     private final Records records;
-    private final KeyFindings found;
+    private final PartitionFindings found;
 
-    private SendOrder(KeyCheck key) {
-        this.key = key;
-        this.records = key.records();
-        this.found = new KeyFindings(key);
+    private SendOrder(PartitionCheck partition) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.found = new PartitionFindings(partition);
     }
 
-    static KeyFindings check(KeyCheck key) {
-        SendOrder check = new SendOrder(key);
-        if (key.index().sendsOutOfOrder()) {
+    static PartitionFindings check(PartitionCheck partition) {
+        SendOrder check = new SendOrder(partition);
+        if (partition.index().sendsOutOfOrder()) {
             check.acrossOperations();
         }
-        if (key.index().sendsSeveralAtOnce()) {
+        if (partition.index().sendsSeveralAtOnce()) {
             check.withinOperations();
         }
-        if (key.index().notes().hasProducers()) {
+        if (partition.index().sendAttributes().hasProducers()) {
             check.withinProducers();
         }
         return check.found;
@@ -53,15 +53,15 @@ final class SendOrder {
         return rows;
     }
 
-    private boolean toBlame(int row) {
-        return key.ordered(row) && !found.explained().misplaced(row);
+    private boolean isReportable(int row) {
+        return partition.ordered(row) && !found.reportedRecords().misplaced(row);
     }
 
     private void acrossOperations() {
         Long2IntOpenHashMap last = rows();
         Long2IntOpenHashMap highest = rows();
         for (int row = 0; row < records.size(); row++) {
-            if (key.ordered(row)) {
+            if (partition.ordered(row)) {
                 int before = last.put(records.process(row), row);
                 int top = highest.get(records.process(row));
                 if (top == Records.NONE || records.offset(row) > records.offset(top)) {
@@ -69,33 +69,35 @@ final class SendOrder {
                     acrossProcesses(row);
                 } else if (records.offset(row) < records.offset(before)
                         && records.invoked(before) != records.invoked(row)) {
-                    String who = "process " + records.process(row) + " had ";
-                    reordered(AnomalyKind.NONMONOTONIC_SEND, before, row, who);
+                    String subject = "process " + records.process(row) + " had ";
+                    reordered(AnomalyKind.NONMONOTONIC_SEND, before, row, subject);
                 }
             }
         }
     }
 
     private void acrossProcesses(int row) {
-        int before = key.firstAckedAtOrBeyond(records.offset(row) + 1);
+        int before = partition.firstAckedAtOrBeyond(records.offset(row) + 1);
         if (before != Records.NONE && records.completed(before) < records.invoked(row)) {
             reordered(AnomalyKind.REALTIME_REORDER, before, row, "");
         }
     }
 
-    private void reordered(AnomalyKind kind, int before, int row, String who) {
-        found.explained().addMisplaced(row);
-        found.judged(
+    private void reordered(AnomalyKind kind, int before, int row, String subject) {
+        found.reportedRecords().addMisplaced(row);
+        found.addAnomaly(
                 kind,
-                key.allowances().offsetReuse(before, row),
+                partition.allowances().offsetReuse(before, row),
                 () -> found.evidence(
                         records.offset(row),
                         row,
-                        who + "value " + key.value(before) + " acknowledged at offset " + records.offset(before)
+                        subject + "value " + partition.value(before) + " acknowledged at offset "
+                                + records.offset(before)
                                 + " of "
-                                + key.name() + " (" + key.at(records.completed(before)) + "), and value "
-                                + key.value(row)
-                                + ", sent after that (" + key.at(records.invoked(row)) + "), got the smaller offset "
+                                + partition.name() + " (" + partition.at(records.completed(before)) + "), and value "
+                                + partition.value(row)
+                                + ", sent after that (" + partition.at(records.invoked(row))
+                                + "), received the smaller offset "
                                 + records.offset(row),
                         records.completed(before),
                         records.invoked(row),
@@ -106,12 +108,12 @@ final class SendOrder {
         int before = Records.NONE;
         long skipped = Records.NONE;
         for (int row = 0; row < records.size(); row++) {
-            if (!toBlame(row)) {
+            if (!isReportable(row)) {
                 continue;
             }
             if (before != Records.NONE && records.invoked(before) == records.invoked(row)) {
                 if (records.offset(row) < records.offset(before)) {
-                    wentBack(before, row);
+                    reportDecrease(before, row);
                 } else if (records.inTransaction(row) && skipped != records.invoked(row)) {
                     int between = between(before, row);
                     if (between != Records.NONE) {
@@ -124,31 +126,33 @@ final class SendOrder {
         }
     }
 
-    /** A record between two others that another operation certainly put there. */
+    /** Returns a record between two others that another operation certainly wrote. */
     private int between(int before, int row) {
-        return key.firstBetween(
+        return partition.firstBetween(
                 records.offset(before) + 1,
                 records.offset(row),
                 other -> records.sent(other)
                         && !records.failed(other)
-                        && !key.explained().gone(other)
-                        && !found.explained().misplaced(other)
+                        && !partition.reportedRecords().gone(other)
+                        && !found.reportedRecords().misplaced(other)
                         && !records.conflicting(other)
                         && !records.duplicated(other)
                         && records.invoked(other) != records.invoked(row));
     }
 
-    private void wentBack(int before, int row) {
-        found.explained().addMisplaced(row);
-        found.judged(
+    private void reportDecrease(int before, int row) {
+        found.reportedRecords().addMisplaced(row);
+        found.addAnomaly(
                 AnomalyKind.INT_NONMONOTONIC_SEND,
-                key.allowances().offsetReuse(before, row),
+                partition.allowances().offsetReuse(before, row),
                 () -> found.evidence(
                         records.offset(row),
                         row,
-                        operation(row) + " sent value " + key.value(before) + " and then value " + key.value(row)
+                        operation(row) + " sent value " + partition.value(before) + " and then value "
+                                + partition.value(row)
                                 + " to "
-                                + key.name() + ", which got the offsets " + records.offset(before) + " and, smaller, "
+                                + partition.name() + ", and they received the decreasing offsets "
+                                + records.offset(before) + " and "
                                 + records.offset(row),
                         records.invoked(row),
                         records.completed(row)));
@@ -157,14 +161,15 @@ final class SendOrder {
     private void skipped(int before, int between, int row) {
         found.note(
                 AnomalyKind.INT_SEND_SKIP,
-                Optional.of("transactions are not isolated in writing: their records may alternate in a log"),
+                Optional.of("writes of transactions are not isolated: their records may interleave in a log"),
                 () -> found.evidence(
                         records.offset(between),
                         between,
-                        "between value " + key.value(before) + " at offset " + records.offset(before) + " and value "
-                                + key.value(row) + " at offset " + records.offset(row) + " of " + key.name()
+                        "between value " + partition.value(before) + " at offset " + records.offset(before)
+                                + " and value "
+                                + partition.value(row) + " at offset " + records.offset(row) + " of " + partition.name()
                                 + ", which "
-                                + operation(row) + " sent, lies value " + key.value(between) + " of process "
+                                + operation(row) + " sent, lies value " + partition.value(between) + " of process "
                                 + records.process(between) + " at offset " + records.offset(between),
                         records.invoked(row),
                         records.completed(row),
@@ -173,40 +178,43 @@ final class SendOrder {
 
     private String operation(int row) {
         return (records.inTransaction(row) ? "the transaction of process " : "process ") + records.process(row) + " ("
-                + key.at(records.invoked(row)) + ")";
+                + partition.at(records.invoked(row)) + ")";
     }
 
     private void withinProducers() {
         Long2IntOpenHashMap last = rows();
         for (int row = 0; row < records.size(); row++) {
-            long producer = key.index().notes().producer(row);
-            if (producer != Event.UNKNOWN_PRODUCER && toBlame(row)) {
+            long producer = partition.index().sendAttributes().producer(row);
+            if (producer != Event.UNKNOWN_PRODUCER && isReportable(row)) {
                 int before = last.put(producer, row);
-                boolean falls = before != Records.NONE
+                boolean decreases = before != Records.NONE
                         && records.offset(row) < records.offset(before)
                         && records.invoked(before) != records.invoked(row);
-                if (falls) {
-                    overtaken(producer, before, row);
+                if (decreases) {
+                    reportProducerReorder(producer, before, row);
                 }
             }
         }
     }
 
-    private void overtaken(long producer, int before, int row) {
-        found.explained().addMisplaced(row);
-        Optional<String> clause = key.allowances()
+    private void reportProducerReorder(long producer, int before, int row) {
+        found.reportedRecords().addMisplaced(row);
+        Optional<String> clause = partition
+                .allowances()
                 .orderOfSendsInFlight()
-                .or(() -> key.allowances().offsetReuse(before, row));
-        found.judged(
+                .or(() -> partition.allowances().offsetReuse(before, row));
+        found.addAnomaly(
                 AnomalyKind.NONMONOTONIC_SEND,
                 clause,
                 () -> found.evidence(
                         records.offset(row),
                         row,
-                        "producer " + producer + " was given value " + key.value(before) + " ("
-                                + key.at(records.invoked(before)) + ") and then value " + key.value(row) + " ("
-                                + key.at(records.invoked(row)) + ") for " + key.name() + ", which got the offsets "
-                                + records.offset(before) + " and, smaller, " + records.offset(row),
+                        "producer " + producer + " sent value " + partition.value(before) + " ("
+                                + partition.at(records.invoked(before)) + ") and then value " + partition.value(row)
+                                + " ("
+                                + partition.at(records.invoked(row)) + ") to " + partition.name()
+                                + ", and they received the decreasing offsets "
+                                + records.offset(before) + " and " + records.offset(row),
                         records.invoked(before),
                         records.invoked(row),
                         records.completed(before),

@@ -8,35 +8,38 @@ import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import java.util.Optional;
 
 /**
- * Tells whether a transaction may have held back an end offset. Under read_committed the end offset is the last stable
- * offset: the place of the first record of the oldest transaction that is still open there (javadoc of
- * {@code KafkaConsumer.endOffsets}). A transaction stays open in a partition until its marker is written there, and
- * that has no deadline: the coordinator acknowledges a commit before it sends the markers, and an abort that never
- * reached it holds until {@code transaction.timeout.ms} and longer. So what counts is whether the transaction can still
- * be open: it cannot once anything beyond its first record was read or was below an end offset.
+ * Decides whether an open transaction may have held back an end offset. Under read_committed, the end offset is the
+ * last stable offset: the first offset of the oldest open transaction in the partition (Javadoc of
+ * {@code KafkaConsumer.endOffsets}). A transaction stays open until its marker is written, and there is no deadline for
+ * that: the coordinator acknowledges a commit before it sends the markers, and an abort that never reached the
+ * coordinator takes {@code transaction.timeout.ms} or longer. A transaction is known to be closed only once an offset
+ * beyond its first record was read or was below an end offset.
  */
 final class StableOffsets {
-    /** How many markers may lie between a record and the one before it. */
-    private static final int MOST_MARKERS = 8;
+    /** Maximum number of markers assumed between two consecutive records. */
+    private static final int MAX_MARKERS = 8;
 
-    private final KeyCheck key;
+    private final PartitionCheck partition;
     private final Records records;
     private final Transactions transactions;
-    /** Records of transactions at unknown offsets, in the order in which they were sent. */
-    private final IntArrayList unplaced = new IntArrayList();
-    /** For each of them the one that was open longest, among it and those before it. */
+    /** Transactional records with unknown offsets, in send order. */
+    private final IntArrayList withoutOffset = new IntArrayList();
+    /** For each position in {@link #withoutOffset}, the record up to that position whose transaction ended last. */
     private final IntArrayList openLongest = new IntArrayList();
-    /** Records by their offset, be it one that only an aborted transaction or one of unknown outcome was told. */
-    private final Long2IntOpenHashMap told = new Long2IntOpenHashMap();
+    /**
+     * Transactional records by offset, including offsets returned to transactions that aborted or have an unknown
+     * outcome.
+     */
+    private final Long2IntOpenHashMap rowByOffset = new Long2IntOpenHashMap();
 
-    /** By transaction the smallest offset of its records here. */
+    /** The smallest offset of each transaction in this partition. */
     private final Int2LongOpenHashMap firstOffsets = new Int2LongOpenHashMap(0);
 
-    StableOffsets(KeyCheck key) {
-        this.key = key;
-        this.records = key.records();
-        this.transactions = key.transactions();
-        told.defaultReturnValue(Records.NONE);
+    StableOffsets(PartitionCheck partition) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.transactions = partition.transactions();
+        rowByOffset.defaultReturnValue(Records.NONE);
         firstOffsets.defaultReturnValue(Event.UNKNOWN_OFFSET);
         for (int row = 0; records.hasOperations() && row < records.size(); row++) {
             if (records.inTransaction(row)) {
@@ -48,14 +51,14 @@ final class StableOffsets {
 
     private void place(int row, long offset) {
         if (offset != Event.UNKNOWN_OFFSET) {
-            told.put(offset, row);
+            rowByOffset.put(offset, row);
             long first = firstOffsets.get(records.operation(row));
             if (first == Event.UNKNOWN_OFFSET || offset < first) {
                 firstOffsets.put(records.operation(row), offset);
             }
             return;
         }
-        unplaced.add(row);
+        withoutOffset.add(row);
         int before = openLongest.isEmpty() ? row : openLongest.getInt(openLongest.size() - 1);
         openLongest.add(end(row) > end(before) ? row : before);
     }
@@ -66,38 +69,42 @@ final class StableOffsets {
     }
 
     /**
-     * The clause by which an end offset may fall short.
+     * Returns the clause that allows an end offset to be held back.
      *
-     * @param asked index of the question
-     * @param answered index of the answer
-     * @param beyond index of an event at which something lay beyond the end offset, {@link Long#MAX_VALUE} if that is not known
+     * @param requestEvent index of the request
+     * @param responseEvent index of the response
+     * @param beyond index of an event at which a record existed beyond the end offset, or {@link Long#MAX_VALUE} if
+     *     unknown
      */
-    Optional<String> heldBack(long endOffset, long asked, long answered, long beyond) {
+    Optional<String> heldBack(long endOffset, long requestEvent, long responseEvent, long beyond) {
         boolean none = !records.hasOperations()
-                || key.contract().isolation() == Isolation.READ_UNCOMMITTED
-                || key.log().committedAt(endOffset) < asked;
+                || partition.contract().isolation() == Isolation.READ_UNCOMMITTED
+                || partition.log().committedAt(endOffset) < requestEvent;
         if (none) {
             return Optional.empty();
         }
-        int there = records.at(endOffset) == Records.NONE ? told.get(endOffset) : records.at(endOffset);
-        if (there != Records.NONE) {
-            return firstOffsets.get(records.operation(there)) == endOffset
-                            && records.invoked(there) <= Math.min(answered, beyond)
-                    ? Optional.of(clause(there))
+        int rowAtEnd = records.at(endOffset) == Records.NONE ? rowByOffset.get(endOffset) : records.at(endOffset);
+        if (rowAtEnd != Records.NONE) {
+            return firstOffsets.get(records.operation(rowAtEnd)) == endOffset
+                            && records.invoked(rowAtEnd) <= Math.min(responseEvent, beyond)
+                    ? Optional.of(clause(rowAtEnd))
                     : Optional.empty();
         }
-        if (!key.expected().whole()) {
+        if (!partition.expected().complete()) {
             return Optional.of(
-                    "isolation=read_committed: a transaction that the slice leaves out may have held the end offset back");
+                    "isolation=read_committed: a transaction omitted from the slice may have held back the end offset");
         }
-        int sent = sentBy(Math.min(answered, beyond));
+        int sent = sentBy(Math.min(responseEvent, beyond));
         int candidate = sent == 0 ? Records.NONE : openLongest.getInt(sent - 1);
         return sent > 0 && end(candidate) > sentBefore(endOffset) ? Optional.of(clause(candidate)) : Optional.empty();
     }
 
-    /** When the record below an offset was sent at the earliest: a transaction that was over by then wrote nothing behind it. */
+    /**
+     * Returns the invocation index of the last record below an offset. A transaction that ended earlier wrote nothing
+     * after it.
+     */
     private long sentBefore(long endOffset) {
-        for (long offset = endOffset - 1; offset >= 0 && offset >= endOffset - MOST_MARKERS; offset--) {
+        for (long offset = endOffset - 1; offset >= 0 && offset >= endOffset - MAX_MARKERS; offset--) {
             int below = records.at(offset);
             if (below != Records.NONE) {
                 return records.invoked(below);
@@ -106,13 +113,13 @@ final class StableOffsets {
         return Records.NONE;
     }
 
-    /** How many of the unplaced were sent before an event. */
+    /** Returns the number of records with unknown offsets that were sent by the given event. */
     private int sentBy(long event) {
         int low = 0;
-        int high = unplaced.size();
+        int high = withoutOffset.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (records.invoked(unplaced.getInt(middle)) <= event) {
+            if (records.invoked(withoutOffset.getInt(middle)) <= event) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -122,7 +129,7 @@ final class StableOffsets {
     }
 
     private String clause(int row) {
-        return "isolation=read_committed: the transaction of value " + key.value(row) + " of process "
-                + records.process(row) + " may have held the end offset back";
+        return "isolation=read_committed: the transaction of value " + partition.value(row) + " of process "
+                + records.process(row) + " may have held back the end offset";
     }
 }

@@ -7,10 +7,10 @@ import static io.sunder.histories.check.Graph.EdgeKind.WR;
 import static io.sunder.histories.check.Graph.EdgeKind.WW;
 
 import io.sunder.histories.check.CycleFinder.CycleStep;
-import io.sunder.histories.check.Dependencies.Place;
+import io.sunder.histories.check.Dependencies.RecordRef;
 import io.sunder.histories.check.Graph.Components;
 import io.sunder.histories.check.Graph.EdgeKind;
-import io.sunder.histories.check.KeyFindings.AnomalyEvidence;
+import io.sunder.histories.check.PartitionFindings.AnomalyEvidence;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
@@ -24,19 +24,19 @@ import java.util.OptionalLong;
 import java.util.TreeSet;
 
 /**
- * {@code G0}, {@code G1c}, {@code G-single} and {@code G2}, each also {@code -process} and {@code -realtime}: transactions
- * that came before one another in a cycle (Adya, "Weak consistency", 1999; the edges are those of {@link Dependencies}).
- * One finding per strongly connected component, with a short cycle of it as evidence.
+ * Detects dependency cycles among transactions: {@code G0}, {@code G1c}, {@code G-single} and {@code G2}, each also as
+ * {@code -process} and {@code -realtime} (Adya, "Weak consistency", 1999; {@link Dependencies} defines the edges).
+ * There is one finding per strongly connected component, with a short cycle as evidence.
  *
- * <p>First all edges are taken together: without a component then, there is none at all. Else one set of edges after the
- * other is searched, the gravest first: reads alone, with the order of processes, with real time; then writes, then both,
- * then with missed writes, and the same with processes and with time. A component in which something was found is not
- * reported again when a larger set of edges makes it larger.
+ * <p>The search first uses all edges; if that graph has no component, there is no cycle. Otherwise it tries one edge
+ * set after another, most severe first: wr alone, with process edges, and with real-time edges; then ww, ww and wr, and
+ * those with rw; then the last three with process edges, and with real-time edges. A reported component is not reported
+ * again when a larger edge set extends it.
  */
 final class TransactionCycles {
-    private static final int EVERYTHING = EdgeKind.set(WW, WR, PROCESS, REALTIME, RW);
+    private static final int ALL_EDGES = EdgeKind.set(WW, WR, PROCESS, REALTIME, RW);
 
-    private static final List<Integer> SETS = List.of(
+    private static final List<Integer> EDGE_SETS = List.of(
             EdgeKind.set(WR),
             EdgeKind.set(WR, PROCESS),
             EdgeKind.set(WR, PROCESS, REALTIME),
@@ -48,10 +48,10 @@ final class TransactionCycles {
             EdgeKind.set(WW, WR, RW, PROCESS),
             EdgeKind.set(WW, PROCESS, REALTIME),
             EdgeKind.set(WW, WR, PROCESS, REALTIME),
-            EVERYTHING);
+            ALL_EDGES);
 
-    /** More steps than this are counted only. */
-    private static final int MOST_TOLD = 8;
+    /** Maximum number of cycle steps to describe. Further steps are only counted. */
+    private static final int MAX_DESCRIBED_STEPS = 8;
 
     private final HistoryIndex history;
     private final ClusterContext cluster;
@@ -61,7 +61,7 @@ final class TransactionCycles {
     private final Report report;
     private final BitSet reported = new BitSet();
 
-    private TransactionCycles(KeyCheck.Scope scope, Dependencies dependencies, Report report) {
+    private TransactionCycles(PartitionCheck.Scope scope, Dependencies dependencies, Report report) {
         this.history = scope.history();
         this.cluster = scope.cluster();
         this.transactions = history.transactions();
@@ -70,16 +70,20 @@ final class TransactionCycles {
         this.report = report;
     }
 
-    /** @param explained for each key which records have a finding already */
-    static void check(KeyCheck.Scope scope, List<Explained> explained, Report report) {
-        new TransactionCycles(scope, new Dependencies(scope.history(), explained), report).check();
+    /**
+     * Finds and reports all cycles.
+     *
+     * @param reportedRecords the records of each partition that already have a finding
+     */
+    static void check(PartitionCheck.Scope scope, List<ReportedRecords> reportedRecords, Report report) {
+        new TransactionCycles(scope, new Dependencies(scope.history(), reportedRecords), report).check();
     }
 
     private void check() {
         BitSet all = new BitSet(graph.nodes());
         all.set(0, graph.nodes());
         BitSet cyclic = new BitSet(graph.nodes());
-        for (int[] component : Components.of(graph, EVERYTHING, all)) {
+        for (int[] component : Components.of(graph, ALL_EDGES, all)) {
             for (int node : component) {
                 cyclic.set(node);
             }
@@ -88,7 +92,7 @@ final class TransactionCycles {
             return;
         }
         CycleFinder finder = new CycleFinder(graph);
-        for (int kinds : SETS) {
+        for (int kinds : EDGE_SETS) {
             for (int[] component : Components.of(graph, kinds, cyclic)) {
                 component(component, kinds, finder);
             }
@@ -96,14 +100,14 @@ final class TransactionCycles {
     }
 
     private void component(int[] component, int kinds, CycleFinder finder) {
-        boolean known = false;
+        boolean alreadyReported = false;
         for (int node : component) {
-            known |= reported.get(node);
+            alreadyReported |= reported.get(node);
         }
         for (int node : component) {
             reported.set(node);
         }
-        if (!known) {
+        if (!alreadyReported) {
             found(cycle(component, kinds, finder));
         }
     }
@@ -117,27 +121,28 @@ final class TransactionCycles {
     }
 
     /**
-     * Kafka isolates the reading of a transaction's records and nothing else: a transaction writes while others do, and what it
-     * reads is no snapshot. So only a cycle of reads of committed records is wrong, since each of them says that one commit came
-     * before another.
+     * Classifies and reports a cycle. Kafka guarantees only that uncommitted records are invisible: transactions write
+     * concurrently, and their reads are not a snapshot. Only a cycle without ww and rw edges is therefore a violation,
+     * because each read of a committed record implies that one commit preceded another.
      */
     private void found(List<CycleStep> cycle) {
         long misses = cycle.stream().filter(step -> step.kind() == RW).count();
-        Optional<String> innocent = misses > 0
-                ? Optional.of("a transaction's reads are no snapshot: a poll hands out some prefix of each log")
+        Optional<String> noteReason = misses > 0
+                ? Optional.of(
+                        "a transaction does not read from a snapshot: a poll returns an arbitrary prefix of each log")
                 : has(cycle, WW)
-                        ? Optional.of("transactions are not isolated in writing: their records may alternate in a log")
+                        ? Optional.of("writes of transactions are not isolated: their records may interleave in a log")
                         : Optional.empty();
-        Optional<String> clause = innocent.or(() -> Allowances.precommittedRead(history.contract()));
-        AnomalyClass anomalyClass = innocent.isPresent()
+        Optional<String> clause = noteReason.or(() -> Allowances.precommittedRead(history.contract()));
+        AnomalyClass anomalyClass = noteReason.isPresent()
                 ? AnomalyClass.NOTE
                 : clause.isPresent() ? AnomalyClass.ALLOWED : AnomalyClass.VIOLATION;
         AnomalyExample example = example(cycle, clause);
-        report.add(kind(cycle, misses), anomalyClass, example.key(), () -> example);
-        report.place(
+        report.add(kind(cycle, misses), anomalyClass, example.partition(), () -> example);
+        report.addLocation(
                 kind(cycle, misses),
                 anomalyClass,
-                example.key(),
+                example.partition(),
                 () -> new AnomalyEvidence(
                         example.offset().orElse(Event.UNKNOWN_OFFSET),
                         OptionalLong.empty(),
@@ -176,56 +181,57 @@ final class TransactionCycles {
         return realtime ? ofRealtime : process ? ofProcess : plain;
     }
 
-    /** The example stands at the first record that the cycle names. */
+    /** Builds the example for a cycle, located at the first record in it. */
     AnomalyExample example(List<CycleStep> cycle, Optional<String> clause) {
-        Place place = cycle.stream()
+        RecordRef place = cycle.stream()
                 .filter(step -> step.kind() != EdgeKind.PROCESS && step.kind() != EdgeKind.REALTIME)
                 .findFirst()
                 .map(this::place)
-                .orElseThrow(() -> new IllegalStateException("a cycle of order in time alone: " + cycle));
-        KeyIndex key = history.key(place.key());
-        long offset = key.records().offset(place.row());
+                .orElseThrow(
+                        () -> new IllegalStateException("the cycle has only process and real-time edges: " + cycle));
+        PartitionIndex partition = history.partition(place.partition());
+        long offset = partition.records().offset(place.row());
         List<Long> events = events(cycle);
         return new AnomalyExample(
-                key.name(),
+                partition.name(),
                 offset == Event.UNKNOWN_OFFSET ? OptionalLong.empty() : OptionalLong.of(offset),
                 Optional.of(value(place)),
                 events,
-                sentence(cycle),
+                describeCycle(cycle),
                 clause,
-                cluster.around(key.name(), events.get(0), events.get(events.size() - 1)));
+                cluster.context(partition.name(), events.get(0), events.get(events.size() - 1)));
     }
 
-    private Place place(CycleStep step) {
+    private RecordRef place(CycleStep step) {
         return step.kind() == EdgeKind.WW ? dependencies.version(step.label()) : dependencies.read(step.label());
     }
 
     private List<Long> events(List<CycleStep> cycle) {
         TreeSet<Long> events = new TreeSet<>();
-        for (CycleStep step : cycle.subList(0, Math.min(cycle.size(), MOST_TOLD))) {
+        for (CycleStep step : cycle.subList(0, Math.min(cycle.size(), MAX_DESCRIBED_STEPS))) {
             events.add(transactions.invoked(step.from()));
             if (transactions.completed(step.from()) != Records.NONE) {
                 events.add(transactions.completed(step.from()));
             }
             if (step.kind() == EdgeKind.REALTIME) {
-                events.add(dependencies.over(step.from()));
+                events.add(dependencies.finishedAt(step.from()));
             }
         }
         return List.copyOf(events);
     }
 
-    private String sentence(List<CycleStep> cycle) {
-        List<String> told = new ArrayList<>();
-        for (CycleStep step : cycle.subList(0, Math.min(cycle.size(), MOST_TOLD))) {
-            told.add(words(step));
+    private String describeCycle(List<CycleStep> cycle) {
+        List<String> descriptions = new ArrayList<>();
+        for (CycleStep step : cycle.subList(0, Math.min(cycle.size(), MAX_DESCRIBED_STEPS))) {
+            descriptions.add(describe(step));
         }
-        if (cycle.size() > MOST_TOLD) {
-            told.add("and so on, " + (cycle.size() - MOST_TOLD) + " steps more");
+        if (cycle.size() > MAX_DESCRIBED_STEPS) {
+            descriptions.add("and " + (cycle.size() - MAX_DESCRIBED_STEPS) + " more steps");
         }
-        return cycle.size() + " operations came before one another in a cycle: " + String.join("; ", told);
+        return cycle.size() + " operations form a dependency cycle: " + String.join("; ", descriptions);
     }
 
-    private String words(CycleStep step) {
+    private String describe(CycleStep step) {
         String from = name(step.from());
         String to = name(step.to());
         return switch (step.kind()) {
@@ -233,18 +239,19 @@ final class TransactionCycles {
                 from + " wrote " + record(dependencies.version(step.label())) + ", and then " + to + " wrote "
                         + record(dependencies.nextVersion(step.label()));
             case WR -> from + " wrote " + record(dependencies.read(step.label())) + ", which " + to + " read";
-            case PROCESS -> from + " was over when the same process began " + to;
+            case PROCESS -> from + " finished before the same process started " + to;
             case REALTIME ->
-                from + (seenFirst(step.from()) ? " had been read" : " was over") + " (event "
-                        + dependencies.over(step.from()) + ") when " + to + " began";
+                from + (seenFirst(step.from()) ? " had been read" : " had finished") + " (event "
+                        + dependencies.finishedAt(step.from()) + ") when " + to + " started";
             case RW ->
-                from + " read up to " + record(dependencies.read(step.label())) + ", so that it missed "
+                from + " read up to " + record(dependencies.read(step.label())) + ", so it missed "
                         + record(dependencies.missed(step.label())) + ", which " + to + " wrote";
         };
     }
 
     private boolean seenFirst(int operation) {
-        return transactions.completed(operation) != dependencies.over(operation) && !transactions.single(operation);
+        return transactions.completed(operation) != dependencies.finishedAt(operation)
+                && !transactions.single(operation);
     }
 
     private String name(int operation) {
@@ -252,13 +259,14 @@ final class TransactionCycles {
                 + transactions.process(operation) + " (event " + transactions.invoked(operation) + ")";
     }
 
-    private String record(Place place) {
-        KeyIndex key = history.key(place.key());
-        return "value " + value(place) + " at offset " + key.records().offset(place.row()) + " of " + key.name();
+    private String record(RecordRef place) {
+        PartitionIndex partition = history.partition(place.partition());
+        return "value " + value(place) + " at offset " + partition.records().offset(place.row()) + " of "
+                + partition.name();
     }
 
-    private RecordValue value(Place place) {
-        long id = history.key(place.key()).records().value(place.row());
+    private RecordValue value(RecordRef place) {
+        long id = history.partition(place.partition()).records().value(place.row());
         return new RecordValue(history.values().text(id), history.values().isInteger(id));
     }
 }

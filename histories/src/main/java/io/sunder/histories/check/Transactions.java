@@ -1,16 +1,17 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.history.Event;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
+import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OpenOperation;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import java.util.Arrays;
 
 /**
- * The transactions of a history, numbered 0, 1, 2... in columns, and what those that committed read. Of single operations
- * only sends whose record a transaction read get a number too; what single polls say of a transaction, namely when its
- * records were visible at the latest, is in {@link Records#firstRead} already. So a history without transactions costs
- * nothing here, and one with them some thirty bytes a transaction and twelve for each operation that it read from.
+ * A column-oriented table of a history's transactions, with ids from 0, and of the reads of the committed ones. A
+ * non-transactional send gets an id only if a transaction read its record. Non-transactional polls need none, because
+ * {@link Records#firstRead} already gives the time by which a record was visible. A history without transactions uses
+ * no memory here; otherwise the cost is about thirty bytes per transaction, and twelve for each operation that it read
+ * from.
  */
 public final class Transactions {
     private static final byte UNKNOWN = 0;
@@ -29,7 +30,7 @@ public final class Transactions {
     private byte[] outcomes = {};
     private int reads;
     private int[] readers = {};
-    private int[] readKeys = {};
+    private int[] readPartitions = {};
     private int[] readRows = {};
 
     Transactions() {
@@ -66,8 +67,11 @@ public final class Transactions {
         return transaction;
     }
 
-    /** A transaction that committed read a record. Of a run of records of one writer in one key the last one is kept. */
-    void read(int transaction, int key, Records records, int row) {
+    /**
+     * Records a read by a committed transaction. Of consecutive records of one writer in one partition, only the last
+     * is kept.
+     */
+    void read(int transaction, int partition, Records records, int row) {
         if (!records.sent(row)) {
             return;
         }
@@ -79,14 +83,14 @@ public final class Transactions {
             records.markReadByItself(row);
         }
         int last = reads - 1;
-        boolean goesOn = last >= 0
+        boolean continues = last >= 0
                 && readers[last] == transaction
-                && readKeys[last] == key
+                && readPartitions[last] == partition
                 && records.operation(readRows[last]) == writer;
-        if (goesOn) {
+        if (continues) {
             readRows[last] = row;
         } else {
-            addRead(transaction, key, row);
+            addRead(transaction, partition, row);
         }
     }
 
@@ -107,24 +111,24 @@ public final class Transactions {
         return size++;
     }
 
-    private void addRead(int transaction, int key, int row) {
+    private void addRead(int transaction, int partition, int row) {
         if (reads == readers.length) {
             int capacity = reads + (reads >> 1) + 16;
             readers = Arrays.copyOf(readers, capacity);
-            readKeys = Arrays.copyOf(readKeys, capacity);
+            readPartitions = Arrays.copyOf(readPartitions, capacity);
             readRows = Arrays.copyOf(readRows, capacity);
         }
         readers[reads] = transaction;
-        readKeys[reads] = key;
+        readPartitions[reads] = partition;
         readRows[reads++] = row;
     }
 
-    /** Whether the history has transactions. */
+    /** Returns whether the history has transactions. */
     public boolean any() {
         return any;
     }
 
-    /** Number of operations: transactions, and single sends that one of them read. */
+    /** Returns the number of operations: transactions, and non-transactional sends that a transaction read. */
     public int size() {
         return size;
     }
@@ -133,27 +137,29 @@ public final class Transactions {
         return processes[operation];
     }
 
-    /** Index of the invocation. */
+    /** Returns the index of the invocation. */
     public long invoked(int operation) {
         return invoked[operation];
     }
 
-    /** Index of the completion, {@link Records#NONE} if there was none; of a single send always so. */
+    /**
+     * Returns the index of the completion, or {@link Records#NONE} if there is none or the operation is a single send.
+     */
     public long completed(int operation) {
         return completed[operation];
     }
 
-    /** All events with a smaller index were over when the commit was requested; {@link Event#UNKNOWN_COMMIT} if not told. */
+    /** Returns the index below which all events preceded the commit request, or {@link Event#UNKNOWN_COMMIT}. */
     public long commitInvoked(int operation) {
         return commitInvoked[operation];
     }
 
-    /** Whether any transaction tells when its commit was requested. */
+    /** Returns whether any transaction records when its commit was requested. */
     public boolean commitsTimed() {
         return commitsTimed;
     }
 
-    /** Whether its commit was acknowledged. */
+    /** Returns whether the commit was acknowledged. */
     public boolean committed(int operation) {
         return outcomes[operation] == COMMITTED;
     }
@@ -162,31 +168,31 @@ public final class Transactions {
         return outcomes[operation] == ABORTED;
     }
 
-    /** Whether nobody was told how it ended. */
+    /** Returns whether the outcome is unknown. */
     public boolean unknown(int operation) {
         return outcomes[operation] == UNKNOWN;
     }
 
-    /** Whether it is no transaction but a send that one of them read. */
+    /** Returns whether the operation is a non-transactional send that a transaction read. */
     public boolean single(int operation) {
         return outcomes[operation] == SINGLE;
     }
 
-    /** Number of reads, those of one transaction next to each other. */
+    /** Returns the number of reads. The reads of one transaction are adjacent. */
     public int reads() {
         return reads;
     }
 
-    /** The transaction that read. */
+    /** Returns the transaction that performed a read. */
     public int reader(int read) {
         return readers[read];
     }
 
-    public int readKey(int read) {
-        return readKeys[read];
+    public int readPartition(int read) {
+        return readPartitions[read];
     }
 
-    /** The record that it read, a row of its key's {@link Records}. */
+    /** Returns the record that was read, as a row of its partition's {@link Records}. */
     public int readRow(int read) {
         return readRows[read];
     }

@@ -1,6 +1,6 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -8,27 +8,28 @@ import java.util.BitSet;
 import java.util.Optional;
 
 /**
- * Looks for records that are missing from transactions whose outcome nobody was told, and of which a record was read. Under
- * read_committed that read proves the commit, so the rest must appear. It does not appear at once: the coordinator writes
- * the commit's markers to one partition after the other, and until then the partition hands out nothing from there on.
- * So a record is missing only if a reader went past the offset that the broker had told for it; or if a final read, asked
- * for after that first read, was complete without it, and either ended beyond that offset or reached a record that was
- * sent after that first read and so lies beyond it. Time proves nothing: markers have no deadline.
+ * Finds the missing records of transactions that have an unknown outcome and had a record read. Under read_committed,
+ * that read proves the commit, so all other records must become visible. They may do so later: the coordinator writes
+ * the commit markers to one partition after another, and a partition returns nothing beyond an open transaction.
+ *
+ * <p>A record therefore counts as missing only in two cases. Either a reader passed the offset that the broker returned
+ * for it. Or a complete final read, requested after that first read, lacks it, and either ended beyond its offset or
+ * reached a record that was sent after that first read. Elapsed time proves nothing, because markers have no deadline.
  */
 final class UnknownOutcomes {
-    private final KeyCheck key;
+    private final PartitionCheck partition;
     private final Records records;
-    private final KeyFindings found;
+    private final PartitionFindings found;
 
-    private UnknownOutcomes(KeyCheck key) {
-        this.key = key;
-        this.records = key.records();
-        this.found = new KeyFindings(key);
+    private UnknownOutcomes(PartitionCheck partition) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.found = new PartitionFindings(partition);
     }
 
-    static KeyFindings check(KeyCheck key) {
-        UnknownOutcomes check = new UnknownOutcomes(key);
-        if (key.records().hasOperations() && key.contract().isolation() == Isolation.READ_COMMITTED) {
+    static PartitionFindings check(PartitionCheck partition) {
+        UnknownOutcomes check = new UnknownOutcomes(partition);
+        if (partition.records().hasOperations() && partition.contract().isolation() == Isolation.READ_COMMITTED) {
             check.check();
         }
         return check.found;
@@ -39,82 +40,84 @@ final class UnknownOutcomes {
         for (int row = 0; row < records.size(); row++) {
             int operation = records.operation(row);
             if (operation != Records.NONE
-                    && key.transactions().unknown(operation)
+                    && partition.transactions().unknown(operation)
                     && !records.wasRead(row)
-                    && key.torn().seen(operation)) {
+                    && partition.torn().seen(operation)) {
                 unread.set(row);
             }
         }
         if (!unread.isEmpty()) {
-            findPassed(unread);
-            key.finalRead().filter(KeyFinalRead::complete).ifPresent(read -> {
+            findSkipped(unread);
+            partition.finalRead().filter(PartitionFinalRead::complete).ifPresent(read -> {
                 long latestSent = records.latestSentRead(read.reached());
                 unread.stream().forEach(row -> notInFinalRead(row, read, latestSent));
             });
         }
     }
 
-    /** Those of which the broker told an offset that a reader went past. */
-    private void findPassed(BitSet unread) {
-        RowsByOffset told = new RowsByOffset(
+    /** Reports the records whose returned offset a reader skipped. */
+    private void findSkipped(BitSet unread) {
+        RowsByOffset withClaimedOffset = new RowsByOffset(
                 records,
                 row -> unread.get(row) && records.claimedOffset(row) != Event.UNKNOWN_OFFSET,
                 records::claimedOffset);
-        Gaps gaps = key.index().gaps();
-        for (int gap = 0; told.size() > 0 && gap < gaps.size(); gap++) {
+        Gaps gaps = partition.index().gaps();
+        for (int gap = 0; withClaimedOffset.size() > 0 && gap < gaps.size(); gap++) {
             if (gaps.kind(gap) != Gaps.Kind.BETWEEN_POLLS_OF_GROUP) {
-                int end = told.firstAtOrBeyond(gaps.to(gap));
-                for (int i = told.firstAtOrBeyond(gaps.from(gap) + 1); i < end; i++) {
-                    passed(told.row(i), gap, gaps);
+                int end = withClaimedOffset.firstAtOrBeyond(gaps.to(gap));
+                for (int i = withClaimedOffset.firstAtOrBeyond(gaps.from(gap) + 1); i < end; i++) {
+                    skipped(withClaimedOffset.row(i), gap, gaps);
                 }
             }
         }
     }
 
-    private void passed(int row, int gap, Gaps gaps) {
-        if (!found.explained().gone(row)) {
+    private void skipped(int row, int gap, Gaps gaps) {
+        if (!found.reportedRecords().gone(row)) {
             Optional<String> deletion =
-                    key.allowances().deletion(records.claimedOffset(row), gaps.kind(gap), gaps.completed(gap));
-            missing(row, deletion, gaps.completed(gap), ", but no reader saw it: " + key.howPassed(gap));
+                    partition.allowances().deletion(records.claimedOffset(row), gaps.kind(gap), gaps.completed(gap));
+            missing(row, deletion, gaps.completed(gap), ", but it was never consumed: " + partition.describeGap(gap));
         }
     }
 
-    private void notInFinalRead(int row, KeyFinalRead read, long latestSent) {
-        long seen = key.torn().firstSeen(records.operation(row));
+    private void notInFinalRead(int row, PartitionFinalRead read, long latestSent) {
+        long seen = partition.torn().firstSeen(records.operation(row));
         long offset = records.claimedOffset(row);
-        if (found.explained().gone(row) || seen >= read.askedAt()) {
+        if (found.reportedRecords().gone(row) || seen >= read.requestEvent()) {
             return;
         }
-        if (latestSent > seen || (offset != Event.UNKNOWN_OFFSET && offset < read.wanted())) {
-            Optional<String> deletion = key.allowances().deletion(offset, Gaps.Kind.FROM_BEGINNING, read.answeredAt());
-            missing(row, deletion, read.answeredAt(), LostWrites.notFound(key, read));
+        if (latestSent > seen || (offset != Event.UNKNOWN_OFFSET && offset < read.targetOffset())) {
+            Optional<String> deletion =
+                    partition.allowances().deletion(offset, Gaps.Kind.FROM_BEGINNING, read.responseEvent());
+            missing(row, deletion, read.responseEvent(), LostWrites.notFound(partition, read));
         } else {
-            waiting(row, read);
+            notYetVisible(row, read);
         }
     }
 
-    /** What must appear and has not yet leaves the verdict open. */
-    private void waiting(int row, KeyFinalRead read) {
-        long seen = key.torn().firstSeen(records.operation(row));
+    /** Notes a record that must eventually become visible. The note makes the verdict unknown. */
+    private void notYetVisible(int row, PartitionFinalRead read) {
+        long seen = partition.torn().firstSeen(records.operation(row));
         found.note(
                 AnomalyKind.UNSEEN,
-                Optional.of("its transaction's marker may not have reached " + key.name() + " yet"),
+                Optional.of("its transaction's marker may not have reached " + partition.name() + " yet"),
                 () -> found.evidence(
                         records.claimedOffset(row),
                         row,
-                        "value " + key.value(row) + " was sent to " + key.name()
-                                + " in a transaction that committed, as a reader saw another of its records ("
-                                + key.at(seen) + "), and the final read ended at " + read.wanted() + " without it",
+                        "value " + partition.value(row) + " was sent to " + partition.name()
+                                + " in a transaction that must have committed, because another of its records was read ("
+                                + partition.at(seen) + "), and the final read ended at " + read.targetOffset()
+                                + " without it",
                         records.invoked(row),
                         seen,
-                        read.answeredAt()));
+                        read.responseEvent()));
     }
 
-    private void missing(int row, Optional<String> deletion, long shown, String how) {
-        found.explained().addGone(row, false);
-        long committed = key.torn().firstSeen(records.operation(row));
-        Optional<String> clause =
-                deletion.or(() -> key.allowances().loss(row, records.claimedOffset(row), committed, shown));
-        found.missing().add(new TornTransactions.Missing(key, row, clause, shown, how));
+    private void missing(int row, Optional<String> deletion, long detectedEvent, String detail) {
+        found.reportedRecords().addGone(row, false);
+        long committed = partition.torn().firstSeen(records.operation(row));
+        Optional<String> clause = deletion.or(
+                () -> partition.allowances().loss(row, records.claimedOffset(row), committed, detectedEvent));
+        found.missing().add(new TornTransactions.Missing(partition, row, clause, detectedEvent, detail));
     }
 }

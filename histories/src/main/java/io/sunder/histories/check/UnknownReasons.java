@@ -1,7 +1,7 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.check.Faults.RecordedFault;
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.Groups.ObservedGroup;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryHeader;
@@ -10,6 +10,8 @@ import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
+import io.sunder.histories.verdict.UnknownReason;
+import io.sunder.histories.verdict.UnknownReason.Kind;
 import io.sunder.histories.verdict.Verdict.Availability;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,87 +19,97 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Why a history without violation can't be called valid: its end is missing, too little happened, a fault shows no
- * effect, went wrong or was never healed, the cluster did not recover, the final read is missing or incomplete, or
- * acknowledged records were never read.
+ * Collects the reasons why a history cannot be valid even without a violation; see {@link UnknownReason.Kind}.
  *
- * <p>A final read is demanded of a history with a header, which a run of this project wrote, unless the header says
- * otherwise. A bare or imported history may do without one: it is valid if every acknowledged record was read, and
- * unknown if some were not.
+ * <p>A history with a header, as written by a Sunder run, requires a final read unless the header disables it. A bare
+ * or imported history does not: it is valid if every acknowledged record was read, and unknown otherwise.
  */
 final class UnknownReasons {
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_LISTED = 5;
 
     private final HistoryIndex history;
-    private final List<String> reasons = new ArrayList<>();
+    private final List<UnknownReason> reasons = new ArrayList<>();
 
     private UnknownReasons(HistoryIndex history) {
         this.history = history;
     }
 
-    static List<String> of(HistoryIndex history, CheckedKeys checked) {
-        if (!history.faults().neverReady().isEmpty()) {
-            // That nothing was sent or read follows from it.
-            return new ArrayList<>(history.faults().neverReady());
-        }
+    static List<UnknownReason> of(HistoryIndex history, CheckedPartitions checked) {
         UnknownReasons unknown = new UnknownReasons(history);
-        history.summary().cutOff().ifPresent(reason -> unknown.reasons.add("the history is cut off: " + reason));
-        unknown.reasons.addAll(history.faults().clientProblems());
+        if (!history.faults().neverReady().isEmpty()) {
+            // Other reasons, such as missing sends and polls, would only be consequences.
+            history.faults().neverReady().forEach(problem -> unknown.add(Kind.CLUSTER_NOT_READY, problem));
+            return unknown.reasons;
+        }
+        history.summary()
+                .truncation()
+                .ifPresent(reason -> unknown.add(Kind.HISTORY_TRUNCATED, "the history is truncated: " + reason));
+        history.faults().clientProblems().forEach(problem -> unknown.add(Kind.CLIENT_FAILED, problem));
         unknown.traffic();
         unknown.faults();
         if (history.header().map(header -> header.expectations().finalRead()).orElse(false)) {
             unknown.finalRead(checked);
         }
-        checked.keys().forEach(key -> key.shortReread().ifPresent(unknown.reasons::add));
+        checked.partitions()
+                .forEach(partition ->
+                        partition.shortReread().ifPresent(message -> unknown.add(Kind.INCOMPLETE_REREAD, message)));
         unknown.unseen(checked.findings());
         return unknown.reasons;
     }
 
+    private void add(Kind kind, String message) {
+        reasons.add(new UnknownReason(kind, message));
+    }
+
     private void traffic() {
-        long wanted = history.header()
+        long minAcknowledged = history.header()
                 .map(HistoryHeader::expectations)
                 .map(Expectations::minAcknowledged)
                 .orElse(1L);
-        boolean told =
+        boolean expectsSends =
                 history.header().map(header -> header.expectations().sends()).orElse(true);
-        boolean tooFew = told && history.acknowledged() < wanted;
+        boolean tooFew = expectsSends && history.acknowledged() < minAcknowledged;
         List<String> unknown = history.tally().unknownOperations();
         if ((tooFew || history.okPolls() == 0) && !unknown.isEmpty()) {
-            reasons.add("operations with an unknown f were not checked: "
-                    + String.join(", ", unknown.subList(0, Math.min(MOST_NAMED, unknown.size())))
-                    + "; a write is called send, a read poll");
+            add(
+                    Kind.UNSUPPORTED_OPERATIONS,
+                    "operations with an unsupported f were not checked: "
+                            + String.join(", ", unknown.subList(0, Math.min(MAX_LISTED, unknown.size())))
+                            + "; writes must be named send, and reads poll");
         }
         if (tooFew) {
-            reasons.add("too few acknowledged sends: " + history.acknowledged() + " of at least " + wanted);
+            add(
+                    Kind.TOO_FEW_ACKNOWLEDGED,
+                    "too few acknowledged sends: " + history.acknowledged() + ", expected at least " + minAcknowledged);
         }
         if (history.okPolls() == 0) {
-            reasons.add("no poll succeeded, so nothing is known of what was written");
+            add(Kind.NO_SUCCESSFUL_POLL, "no poll succeeded, so the writes cannot be verified");
         }
     }
 
     private void faults() {
-        reasons.addAll(history.faults().stopped());
-        enoughOptional();
+        history.faults().stopped().forEach(message -> add(Kind.STOPPED_EARLY, message));
+        optionalFaults();
         for (RecordedFault fault : history.faults().all()) {
-            String name = "fault " + fault.words();
-            // What went wrong says more than that nothing was seen.
+            String name = "fault " + fault.describe();
+            // If the fault failed, report the failure and not the missing witness.
             if (fault.witness().isEmpty() && fault.problem().isEmpty() && !fault.optional()) {
-                reasons.add("vacuous: " + name + " shows no sign of having taken effect");
+                add(Kind.FAULT_WITHOUT_EFFECT, "vacuous: " + name + " has no observed effect");
             }
             if (fault.endIndex().isEmpty()) {
-                reasons.add(name + " was never healed");
+                add(Kind.FAULT_NOT_HEALED, name + " was never healed");
             }
-            fault.problem().ifPresent(words -> reasons.add(name + " went wrong: " + words));
+            fault.problem().ifPresent(problem -> add(Kind.FAULT_FAILED, name + " failed: " + problem));
         }
-        history.faults().strayProblems().forEach(words -> reasons.add("fault " + words));
-        history.faults().recoveryProblems().forEach(words -> reasons.add("recovery: " + words));
+        history.faults().unmatchedEndErrors().forEach(problem -> add(Kind.FAULT_FAILED, "fault " + problem));
+        history.faults().recoveryProblems().forEach(problem -> add(Kind.NOT_RECOVERED, "recovery: " + problem));
     }
 
     /**
-     * Single faults of chance may miss, but a run in which most of them do has not been tried by them. The only optional fault may miss too,
-     * if another fault took effect.
+     * Requires a witness for at least half of the optional faults. A single optional fault without a witness is always
+     * accepted if another fault took effect.
      */
-    private void enoughOptional() {
+    private void optionalFaults() {
         List<RecordedFault> optional =
                 history.faults().all().stream().filter(RecordedFault::optional).toList();
         long seen =
@@ -106,55 +118,63 @@ final class UnknownReasons {
                 && history.faults().all().stream()
                         .anyMatch(fault -> fault.witness().isPresent());
         if (2 * seen < optional.size() && !singleMiss) {
-            reasons.add("vacuous: only " + seen + " of " + optional.size()
-                    + " optional faults show a sign of having taken effect, at least half were expected");
+            add(
+                    Kind.TOO_FEW_EFFECTIVE_FAULTS,
+                    "vacuous: only " + seen + " of " + optional.size()
+                            + " optional faults had an observed effect, expected at least half");
         }
     }
 
-    private void finalRead(CheckedKeys checked) {
+    private void finalRead(CheckedPartitions checked) {
         if (!history.finalReads().attempted()) {
-            reasons.add("there is no final read: no process asked for end offsets after the last fault was healed and"
-                    + " then read from the beginning");
+            add(
+                    Kind.NO_FINAL_READ,
+                    "there is no final read: no process requested end offsets after the last fault was healed and"
+                            + " then read from the beginning");
             return;
         }
-        checked.keys().forEach(key -> key.incompleteRead().ifPresent(reasons::add));
+        checked.partitions()
+                .forEach(partition ->
+                        partition.incompleteRead().ifPresent(message -> add(Kind.INCOMPLETE_FINAL_READ, message)));
     }
 
-    static Optional<String> incompleteRead(HistoryIndex history, int key) {
-        String name = history.key(key).name();
-        if (history.leaders().goneSince(name).isPresent()) {
-            return Optional.empty(); // nobody can read it, and that is a loss
+    static Optional<String> incompleteRead(HistoryIndex history, int partition) {
+        String name = history.partition(partition).name();
+        if (history.leaders().deletedSince(name).isPresent()) {
+            return Optional.empty(); // a deleted topic cannot be read, and is reported as a loss
         }
-        Optional<KeyFinalRead> finalRead = history.finalRead(key);
-        if (finalRead.isEmpty() && history.key(key).records().size() > 0) {
-            return Optional.of("final read incomplete: " + name + " was left out");
+        Optional<PartitionFinalRead> finalRead = history.finalRead(partition);
+        if (finalRead.isEmpty() && history.partition(partition).records().size() > 0) {
+            return Optional.of("final read incomplete: " + name + " was not read");
         }
         return finalRead
                 .filter(read -> !read.complete())
-                .map(read -> "final read incomplete: " + name + " reached " + read.reached() + " of " + read.wanted());
+                .map(read ->
+                        "final read incomplete: " + name + " reached " + read.reached() + " of " + read.targetOffset());
     }
 
     /**
-     * Somebody read a key again from its beginning, came to an end, and had not met what was read beyond before.
-     * Without end offsets nobody knows whether it is gone or not visible for now.
+     * Describes a reread from the beginning that ended below an offset that had been read earlier. Without end offsets,
+     * the record may be either lost or temporarily invisible.
      */
-    static Optional<String> shortReread(HistoryIndex history, int key) {
-        if (history.finalRead(key).filter(KeyFinalRead::complete).isPresent()) {
+    static Optional<String> shortReread(HistoryIndex history, int partition) {
+        if (history.finalRead(partition).filter(PartitionFinalRead::complete).isPresent()) {
             return Optional.empty();
         }
-        Records records = history.key(key).records();
+        Records records = history.partition(partition).records();
         for (FinalReads.Reread reread : history.rereads()) {
-            long farthest = reread.farthest().applyAsLong(key);
+            long highestOffset = reread.highestOffset().applyAsLong(partition);
             int missed = Records.NONE;
-            for (int row = 0; row < records.size() && farthest >= 0 && missed == Records.NONE; row++) {
+            for (int row = 0; row < records.size() && highestOffset >= 0 && missed == Records.NONE; row++) {
                 boolean before = records.wasRead(row) && records.lastRead(row) < reread.startedAt();
-                missed = before && records.offset(row) > farthest ? row : Records.NONE;
+                missed = before && records.offset(row) > highestOffset ? row : Records.NONE;
             }
             if (missed != Records.NONE) {
                 return Optional.of("process " + reread.process() + " read "
-                        + history.key(key).name()
-                        + " again from the beginning and came to its end at offset " + farthest + " (event "
-                        + reread.emptySince() + "), though offset " + records.offset(missed) + " had been read before");
+                        + history.partition(partition).name()
+                        + " again from the beginning and received nothing after offset " + highestOffset + " (event "
+                        + reread.emptySince() + "), although offset " + records.offset(missed)
+                        + " had been read before");
             }
         }
         return Optional.empty();
@@ -166,24 +186,26 @@ final class UnknownReasons {
                 AnomalyExample first = found.examples().get(0);
                 String where =
                         first.offset().isPresent() ? " offset " + first.offset().getAsLong() : "";
-                reasons.add("written for certain and never read, and no reader went past: " + found.count()
-                        + " record(s), the first " + first.key() + where);
+                add(
+                        Kind.UNREAD_RECORDS,
+                        found.count() + " acknowledged record(s) were never consumed, starting with "
+                                + first.partition() + where + "; the read may be incomplete");
             }
         }
     }
 
     /**
-     * A group whose members polled until the end and received nothing any more, though the faults were healed.
-     * That breaks no promise of safety, but if records waited nobody can call it valid.
+     * A group whose members kept polling but received no more records after all faults were healed. This violates no
+     * safety guarantee, but the history cannot be valid if records were available.
      *
-     * @param from when it was last served, or the last fault was healed, nanoseconds since start
-     * @param to when a member polled for the last time
+     * @param from the time of the last delivery or the last heal, whichever is later, in nanoseconds since start
+     * @param to the time of the last poll
      */
-    record SilentGroup(ObservedGroup group, long from, long to) {
-        private static final long SILENCE_NANOS = HistoryCheck.GROUP_RECOVERY.toNanos();
+    record StalledGroup(ObservedGroup group, long from, long to) {
+        private static final long STALL_NANOS = HistoryCheck.GROUP_RECOVERY.toNanos();
         private static final long NANOS_PER_MS = 1_000_000;
 
-        static List<SilentGroup> of(HistoryIndex history) {
+        static List<StalledGroup> of(HistoryIndex history) {
             List<RecordedFault> faults = history.faults().all();
             if (history.groups().all().isEmpty()
                     || faults.stream().anyMatch(fault -> fault.endTime().isEmpty())) {
@@ -194,27 +216,27 @@ final class UnknownReasons {
                     .max()
                     .orElse(0);
             return history.groups().all().stream()
-                    .map(group -> new SilentGroup(group, Math.max(healed, group.servedUntil()), group.lastPollTime()))
-                    .filter(silent -> silent.to - silent.from >= SILENCE_NANOS)
+                    .map(group -> new StalledGroup(group, Math.max(healed, group.servedUntil()), group.lastPollTime()))
+                    .filter(stalled -> stalled.to - stalled.from >= STALL_NANOS)
                     .toList();
         }
 
-        /** {@code group sunder}. */
+        /** Returns the group's description, for example {@code group sunder}. */
         String name() {
-            return group.words();
+            return group.describe();
         }
 
         /**
-         * Records that were there in time and that the group has not come to. Where it would begin anew, older ones may not
-         * count.
+         * Counts the records that were available early enough and that the group has not reached. If the group has no
+         * position, only records sent during the stall count.
          */
-        long waiting(HistoryIndex history, int key, Explained explained) {
-            if (!group.reads(history.key(key).name(), key)) {
+        long backlog(HistoryIndex history, int partition, ReportedRecords reportedRecords) {
+            if (!group.reads(history.partition(partition).name(), partition)) {
                 return 0;
             }
-            long inTime = to - SILENCE_NANOS;
-            Records records = history.key(key).records();
-            long reached = group.progress(key).map(GroupProgress::reached).orElse(Event.UNKNOWN_OFFSET);
+            long cutoffNanos = to - STALL_NANOS;
+            Records records = history.partition(partition).records();
+            long reached = group.progress(partition).map(GroupProgress::reached).orElse(Event.UNKNOWN_OFFSET);
             long count = 0;
             for (int row = 0; row < records.size(); row++) {
                 boolean behind = reached == Event.UNKNOWN_OFFSET
@@ -223,22 +245,22 @@ final class UnknownReasons {
                 if (behind
                         && records.acked(row)
                         && records.wasRead(row)
-                        && !explained.gone(row)
-                        && history.times().time(records.completed(row)) <= inTime) {
+                        && !reportedRecords.gone(row)
+                        && history.times().time(records.completed(row)) <= cutoffNanos) {
                     count++;
                 }
             }
             return count;
         }
 
-        /** {@code group sunder received nothing for the last 18 s though 3,420 records waited}. */
-        String words(long waiting) {
+        /** Returns the message of the unknown reason. */
+        String describe(long backlog) {
             return String.format(
                     Locale.ROOT,
-                    "%s received nothing for the last %d s though %,d records waited",
+                    "%s received nothing for the last %d s, although %,d records were available",
                     name(),
                     (to - from) / (1000 * NANOS_PER_MS),
-                    waiting);
+                    backlog);
         }
 
         Availability availability() {

@@ -1,66 +1,66 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import java.util.Optional;
 
 /**
- * {@code vanished-read}: a record that was read, and that a reader who went to the beginning after it was read for the
- * last time, or two other readers, did not find, or found another record in the place of. Whether a record is gone that one
- * reader passes over who goes on, nobody can tell: see {@link PollOrder}. One finding per record.
+ * Detects {@code vanished-read}: a record was read and is later missing or replaced. The proof is a reader that moved
+ * to the beginning after the record's last read, or two other readers that both skip it. A single continuing reader
+ * that skips it does not prove a loss; see {@link PollOrder}. There is one finding per record.
  */
 final class VanishedReads {
-    private final KeyCheck key;
+    private final PartitionCheck partition;
     private final Records records;
     private final Gaps gaps;
-    private final KeyFindings found;
-    /** By row the first reader that skipped it after it had been read for the last time. */
+    private final PartitionFindings found;
+    /** For each row, the first process that skipped the record after its last read. */
     private final Int2LongOpenHashMap skippedBy = new Int2LongOpenHashMap(0);
 
-    private VanishedReads(KeyCheck key) {
-        this.key = key;
-        this.records = key.records();
-        this.gaps = key.index().gaps();
-        this.found = new KeyFindings(key);
+    private VanishedReads(PartitionCheck partition) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.gaps = partition.index().gaps();
+        this.found = new PartitionFindings(partition);
         skippedBy.defaultReturnValue(Records.NONE);
     }
 
-    static KeyFindings check(KeyCheck key) {
-        VanishedReads check = new VanishedReads(key);
+    static PartitionFindings check(PartitionCheck partition) {
+        VanishedReads check = new VanishedReads(partition);
         for (int gap = 0; gap < check.gaps.size(); gap++) {
-            check.passedOver(gap);
+            check.checkGap(gap);
         }
-        key.finalRead().filter(KeyFinalRead::complete).ifPresent(check::beyondTheEnd);
-        key.finalRead().filter(KeyFinalRead::complete).ifPresent(check::replaced);
+        partition.finalRead().filter(PartitionFinalRead::complete).ifPresent(check::checkBeyondLogEnd);
+        partition.finalRead().filter(PartitionFinalRead::complete).ifPresent(check::replaced);
         return check.found;
     }
 
-    private boolean there(int row) {
-        return key.sound(row) && !found.explained().gone(row);
+    private boolean isUnreported(int row) {
+        return partition.isConsistent(row) && !found.reportedRecords().gone(row);
     }
 
-    private void passedOver(int gap) {
+    private void checkGap(int gap) {
         if (gaps.kind(gap) == Gaps.Kind.BETWEEN_POLLS_OF_GROUP) {
             return;
         }
-        key.forEachPassed(gap, row -> {
-            if (there(row)
+        partition.forEachSkipped(gap, row -> {
+            if (isUnreported(row)
                     && isGone(row, gap)
-                    && PollOrder.shared(key, gap, records.offset(row)).isEmpty()) {
-                Optional<String> deletion = key.compaction().deletion(gaps.kind(gap), row, gaps.completed(gap));
-                vanished(row, deletion, gaps.completed(gap), key.howPassed(gap));
+                    && PollOrder.shared(partition, gap, records.offset(row)).isEmpty()) {
+                Optional<String> deletion = partition.compaction().deletion(gaps.kind(gap), row, gaps.completed(gap));
+                vanished(row, deletion, gaps.completed(gap), partition.describeGap(gap));
             }
         });
     }
 
     /**
-     * One reader that skips proves a skip; one that began anew since, or two that skip the same, prove that nobody can
-     * read it.
+     * Returns whether a gap proves a loss: its reader restarted from the beginning, or a second reader skips the same
+     * record.
      */
     private boolean isGone(int row, int gap) {
-        if (gaps.began(gap) > records.lastRead(row)) {
+        if (gaps.seekEvent(gap) > records.lastRead(row)) {
             return true;
         }
         if (gaps.before(gap) <= records.lastRead(row)) {
@@ -70,53 +70,57 @@ final class VanishedReads {
         return other != Records.NONE && other != gaps.process(gap);
     }
 
-    private void beyondTheEnd(KeyFinalRead read) {
+    private void checkBeyondLogEnd(PartitionFinalRead read) {
         for (int row = 0; row < records.size(); row++) {
-            boolean beyond = records.offset(row) != Event.UNKNOWN_OFFSET && records.offset(row) >= read.wanted();
-            if (beyond && there(row) && records.lastRead(row) < read.askedAt()) {
-                String how = "the log ended at " + read.wanted() + " when the final read asked ("
-                        + key.at(read.answeredAt()) + ")";
-                vanished(row, Optional.empty(), read.answeredAt(), how);
+            boolean beyond = records.offset(row) != Event.UNKNOWN_OFFSET && records.offset(row) >= read.targetOffset();
+            if (beyond && isUnreported(row) && records.lastRead(row) < read.requestEvent()) {
+                String detail = "the log ended at " + read.targetOffset()
+                        + " when the final read requested the end offset (" + partition.at(read.responseEvent()) + ")";
+                vanished(row, Optional.empty(), read.responseEvent(), detail);
             }
         }
     }
 
-    /** What was acknowledged and read, and whose offset held another value when the final read came by. */
-    private void replaced(KeyFinalRead read) {
+    /** Reports records that were acknowledged and read, and whose offset held another value in the final read. */
+    private void replaced(PartitionFinalRead read) {
         for (Records.Conflict conflict : records.conflicts()) {
             replaced(conflict.row(), conflict.otherRow(), read);
             replaced(conflict.otherRow(), conflict.row(), read);
         }
     }
 
-    private void replaced(int row, int other, KeyFinalRead read) {
+    private void replaced(int row, int other, PartitionFinalRead read) {
         boolean before = records.acked(row)
                 && records.wasRead(row)
-                && !key.explained().gone(row)
-                && !found.explained().gone(row)
-                && records.lastRead(row) < read.askedAt();
-        if (before && records.wasRead(other) && records.lastRead(other) > read.askedAt()) {
-            long shown = records.lastRead(other);
-            String how = "value " + key.value(other) + " was read there afterwards (" + key.at(shown) + ")";
-            vanished(row, Optional.empty(), shown, how);
+                && !partition.reportedRecords().gone(row)
+                && !found.reportedRecords().gone(row)
+                && records.lastRead(row) < read.requestEvent();
+        if (before && records.wasRead(other) && records.lastRead(other) > read.requestEvent()) {
+            long detectedEvent = records.lastRead(other);
+            String detail = "value " + partition.value(other) + " was later read at that offset ("
+                    + partition.at(detectedEvent) + ")";
+            vanished(row, Optional.empty(), detectedEvent, detail);
         }
     }
 
-    private void vanished(int row, Optional<String> deletion, long shown, String how) {
-        found.explained().addGone(row, deletion.isPresent());
-        Optional<String> clause = deletion.or(() -> key.allowances()
-                .lossOfCommitted(records.offset(row), records.invoked(row), records.firstRead(row), shown));
-        found.judged(
+    private void vanished(int row, Optional<String> deletion, long detectedEvent, String detail) {
+        found.reportedRecords().addGone(row, deletion.isPresent());
+        Optional<String> clause = deletion.or(() -> partition
+                .allowances()
+                .lossOfCommitted(records.offset(row), records.invoked(row), records.firstRead(row), detectedEvent));
+        found.addAnomaly(
                 AnomalyKind.VANISHED_READ,
                 clause,
                 () -> found.evidence(
                                 records.offset(row),
                                 row,
-                                "value " + key.value(row) + " was " + (records.acked(row) ? "acknowledged and " : "")
+                                "value " + partition.value(row) + " was "
+                                        + (records.acked(row) ? "acknowledged and " : "")
                                         + "read at offset " + records.offset(row) + " of "
-                                        + key.name() + " (" + key.at(records.firstRead(row)) + ") and is gone: " + how,
+                                        + partition.name() + " (" + partition.at(records.firstRead(row))
+                                        + ") and is now missing: " + detail,
                                 records.firstRead(row),
-                                shown)
-                        .around(records.lastRead(row), shown));
+                                detectedEvent)
+                        .withContext(records.lastRead(row), detectedEvent));
     }
 }

@@ -1,7 +1,7 @@
 package io.sunder.histories.convert;
 
 import io.sunder.histories.history.EventType;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
+import io.sunder.histories.history.MalformedEventException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * A {@code workload.log} of Redpanda's chaos tests, with tabs between thread, microseconds since the line before, and what the
- * thread did. Those of the workloads {@code reads_writes}, {@code rw_subscribe} and {@code tx_subscribe} tell of records. A
- * record is named after the server that wrote it and the number it gave it: {@code w1/3308}.
+ * Imports a {@code workload.log} of Redpanda's chaos tests. Its tab-separated columns are the thread, the microseconds
+ * since the previous line, and the action. The workloads {@code reads_writes}, {@code rw_subscribe} and
+ * {@code tx_subscribe} are supported. A value consists of the writing server and its sequence number: {@code w1/3308}.
  */
 final class ChaosWorkload extends ClientLog {
     private static final Pattern LINE = Pattern.compile("-?\\d+\t\\d+\t[a-z]+(\t.*)?");
@@ -24,11 +24,11 @@ final class ChaosWorkload extends ClientLog {
         super(
                 "redpanda-chaos",
                 "a workload.log of Redpanda's chaos tests (reads_writes, rw_subscribe, tx_subscribe)",
-                "the folder of a chaos test (SERVER/workload.log)");
+                "the directory of a chaos test (SERVER/workload.log)");
     }
 
     @Override
-    public boolean fits(List<String> start) {
+    public boolean matches(List<String> start) {
         return !start.isEmpty() && LINE.matcher(start.get(0)).matches();
     }
 
@@ -45,34 +45,34 @@ final class ChaosWorkload extends ClientLog {
         public Optional<Entry> read(String text) {
             if (!LINE.matcher(text).matches()) {
                 throw new MalformedEventException(
-                        "is no line of a workload.log: expected thread, microseconds and a word," + " found '"
-                                + ImportFormats.shown(text) + "'");
+                        "is not a workload.log line: expected a thread, microseconds and an action," + " found '"
+                                + ImportFormats.excerpt(text) + "'");
             }
             String[] columns = text.split("\t", -1);
-            // The first line counts from the start of the machine, which says nothing.
+            // The first line's time is relative to the machine's start, so it is ignored.
             nanos = nanos == Entry.UNTIMED ? 0 : nanos + Long.parseLong(columns[1]) * NANOS_PER_MICRO;
             Worker worker = workers.computeIfAbsent(columns[0], Worker::new);
-            List<String> rest = Arrays.asList(columns).subList(3, columns.length);
-            return Entry.of(nanos, worker.does(columns[2], rest));
+            List<String> arguments = Arrays.asList(columns).subList(3, columns.length);
+            return Entry.of(nanos, worker.parseAction(columns[2], arguments));
         }
     }
 
-    /** What a thread is in the middle of. */
-    private enum Doing {
-        NOTHING,
+    /** The operation that a thread has in progress. */
+    private enum Activity {
+        IDLE,
         SENDING,
         PROCESSING,
         COMMITTING
     }
 
-    /** One thread: a producer, a consumer, or one that consumes, sends on and commits both at once. */
+    /** One thread: a producer, a consumer, or a transactional consume-transform-produce loop. */
     private static final class Worker {
         private final String thread;
         private String server = "";
         private String partition = "0";
-        private Doing doing = Doing.NOTHING;
+        private Activity activity = Activity.IDLE;
         private boolean aborts;
-        private String key = "";
+        private String topicPartition = "";
         private long offset;
         private String value = "";
 
@@ -80,160 +80,167 @@ final class ChaosWorkload extends ClientLog {
             this.thread = thread;
         }
 
-        Consumer<Account> does(String word, List<String> rest) {
-            return switch (word) {
-                case "started" -> started(rest);
-                case "constructing" -> rest.contains("streaming-producer") ? to -> {} : to -> to.restarted(thread);
-                case "constructed", "delta", "poll" -> to -> to.polled(thread);
-                case "msg" -> sending(Account.SOME_TOPIC + "-0", one(rest, 0, word));
+        Consumer<ImportListener> parseAction(String action, List<String> arguments) {
+            return switch (action) {
+                case "started" -> started(arguments);
+                case "constructing" ->
+                    arguments.contains("streaming-producer") ? sink -> {} : sink -> sink.restarted(thread);
+                case "constructed", "delta", "poll" -> sink -> sink.polled(thread);
+                case "msg" -> sending(ImportListener.UNNAMED_TOPIC + "-0", column(arguments, 0, action));
                 case "send" ->
-                    rest.size() == 1
-                            ? sending("source-" + partition, one(rest, 0, word))
-                            : sending(Account.SOME_TOPIC + "-" + number(rest, 0, word), one(rest, 1, word));
-                case "read" -> read(rest);
-                case "seen" -> seen(rest);
-                case "tx" -> transaction(rest);
-                case "commit" -> committing(rest);
-                case "cmt", "brt" -> ending(word.equals("brt"));
-                case "ok" -> ended(EventType.OK, rest);
-                case "err", "time" -> ended(EventType.INFO, rest);
-                case "log" -> log(rest);
-                case "event" -> to -> to.fault(String.join(" ", rest), "");
-                case "violation" -> to -> to.note("the workload itself found a violation: " + String.join(" ", rest));
+                    arguments.size() == 1
+                            ? sending("source-" + partition, column(arguments, 0, action))
+                            : sending(
+                                    ImportListener.UNNAMED_TOPIC + "-" + number(arguments, 0, action),
+                                    column(arguments, 1, action));
+                case "read" -> read(arguments);
+                case "seen" -> seen(arguments);
+                case "tx" -> transaction(arguments);
+                case "commit" -> committing(arguments);
+                case "cmt", "brt" -> ending(action.equals("brt"));
+                case "ok" -> ended(EventType.OK, arguments);
+                case "err", "time" -> ended(EventType.INFO, arguments);
+                case "log" -> log(arguments);
+                case "event" -> sink -> sink.fault(String.join(" ", arguments), "");
+                case "violation" ->
+                    sink -> sink.note("the workload itself found a violation: " + String.join(" ", arguments));
                 default ->
-                    throw new MalformedEventException("has the unknown word '" + word + "': only logs of the"
+                    throw new MalformedEventException("has the unknown action '" + action + "': only logs of the"
                             + " workloads reads_writes, rw_subscribe and tx_subscribe can be imported");
             };
         }
 
-        private Consumer<Account> started(List<String> rest) {
-            server = rest.size() > 1 ? rest.get(0) : "";
-            partition = rest.size() > 2 ? rest.get(2) : "0";
-            return to -> {};
+        private Consumer<ImportListener> started(List<String> arguments) {
+            server = arguments.size() > 1 ? arguments.get(0) : "";
+            partition = arguments.size() > 2 ? arguments.get(2) : "0";
+            return sink -> {};
         }
 
-        private Consumer<Account> sending(String to, String number) {
-            doing = Doing.SENDING;
+        private Consumer<ImportListener> sending(String destination, String number) {
+            activity = Activity.SENDING;
             aborts = false;
             String sent = server + "/" + number;
-            return account -> account.sending(thread, to, sent, Math.max(0, Integer.parseInt(thread)));
+            return sink -> sink.sending(thread, destination, sent, Math.max(0, Integer.parseInt(thread)));
         }
 
-        /** A consumer of rw_subscribe tells the partition first, one of tx_subscribe reads to send on. */
-        private Consumer<Account> read(List<String> rest) {
-            boolean subscribes = NUMBER.matcher(one(rest, 1, "read")).matches();
-            String place = subscribes
-                    ? Account.SOME_TOPIC + "-" + number(rest, 0, "read")
-                    : "source-" + number(rest, 2, "read");
-            long at = number(rest, subscribes ? 1 : 0, "read");
-            String writer = one(rest, subscribes ? 2 : 1, "read");
-            String found = writer + "/" + one(rest, 3, "read");
-            key = place;
-            offset = at;
+        /** Parses a read. rw_subscribe logs the partition first; tx_subscribe reads a record in order to forward it. */
+        private Consumer<ImportListener> read(List<String> arguments) {
+            boolean subscribes = NUMBER.matcher(column(arguments, 1, "read")).matches();
+            String recordPartition = subscribes
+                    ? ImportListener.UNNAMED_TOPIC + "-" + number(arguments, 0, "read")
+                    : "source-" + number(arguments, 2, "read");
+            long recordOffset = number(arguments, subscribes ? 1 : 0, "read");
+            String writer = column(arguments, subscribes ? 2 : 1, "read");
+            String found = writer + "/" + column(arguments, 3, "read");
+            topicPartition = recordPartition;
+            offset = recordOffset;
             value = found;
             boolean own = writer.equals(server);
-            return to -> {
-                to.promises("assignment", "subscribe");
+            return sink -> {
+                sink.contractField("assignment", "subscribe");
                 if (!own) {
-                    to.foreign(place, found);
+                    sink.foreign(recordPartition, found);
                 }
                 if (subscribes) {
-                    to.read(thread, place, at, found);
+                    sink.read(thread, recordPartition, recordOffset, found);
                 }
             };
         }
 
-        /** A consumer of tx_subscribe reads what was sent on; any attempt to do so may have written it. */
-        private Consumer<Account> seen(List<String> rest) {
-            if (rest.size() == 2) {
-                return to -> {}; // rw_subscribe repeats what was read
+        /** Parses a tx_subscribe read of a forwarded record, which any forwarding attempt may have written. */
+        private Consumer<ImportListener> seen(List<String> arguments) {
+            if (arguments.size() == 2) {
+                return sink -> {}; // rw_subscribe logs a record again that it has already read
             }
-            if (rest.size() != 5) {
+            if (arguments.size() != 5) {
                 throw unsupported();
             }
-            long at = number(rest, 0, "seen");
-            String found = String.join("/", rest.subList(2, 5));
-            return to -> {
-                to.foreign("target-0", found);
-                to.read(thread, "target-0", at, found);
+            long recordOffset = number(arguments, 0, "seen");
+            String found = String.join("/", arguments.subList(2, 5));
+            return sink -> {
+                sink.foreign("target-0", found);
+                sink.read(thread, "target-0", recordOffset, found);
             };
         }
 
-        private Consumer<Account> transaction(List<String> rest) {
-            if (!rest.isEmpty()) {
+        private Consumer<ImportListener> transaction(List<String> arguments) {
+            if (!arguments.isEmpty()) {
                 throw unsupported();
             }
-            doing = Doing.PROCESSING;
+            activity = Activity.PROCESSING;
             aborts = false;
-            return to -> {};
+            return sink -> {};
         }
 
         private static MalformedEventException unsupported() {
             return new MalformedEventException(
-                    "is of the workload tx_single_reads_writes, whose log can't be imported; those"
-                            + " of reads_writes, rw_subscribe and tx_subscribe can");
+                    "belongs to the workload tx_single_reads_writes, which cannot be imported; only"
+                            + " reads_writes, rw_subscribe and tx_subscribe are supported");
         }
 
-        private Consumer<Account> committing(List<String> rest) {
-            doing = Doing.COMMITTING;
-            key = Account.SOME_TOPIC + "-" + number(rest, 0, "commit");
-            offset = number(rest, 1, "commit");
-            return to -> {};
+        private Consumer<ImportListener> committing(List<String> arguments) {
+            activity = Activity.COMMITTING;
+            topicPartition = ImportListener.UNNAMED_TOPIC + "-" + number(arguments, 0, "commit");
+            offset = number(arguments, 1, "commit");
+            return sink -> {};
         }
 
-        private Consumer<Account> ending(boolean abort) {
+        private Consumer<ImportListener> ending(boolean abort) {
             aborts = abort;
-            return to -> {};
+            return sink -> {};
         }
 
-        private Consumer<Account> ended(EventType type, List<String> rest) {
-            Doing ended = doing;
-            doing = Doing.NOTHING;
+        private Consumer<ImportListener> ended(EventType type, List<String> arguments) {
+            Activity ended = activity;
+            activity = Activity.IDLE;
             EventType outcome = aborts && type == EventType.OK ? EventType.FAIL : type;
-            String error = outcome == EventType.OK ? "" : String.join(" ", rest);
-            String place = key;
-            long at = offset;
+            String error = outcome == EventType.OK ? "" : String.join(" ", arguments);
+            String recordPartition = topicPartition;
+            long recordOffset = offset;
             String read = value;
             return switch (ended) {
-                case NOTHING -> to -> {};
+                case IDLE -> sink -> {};
                 case SENDING -> {
-                    boolean told = type == EventType.OK
-                            && !rest.isEmpty()
-                            && NUMBER.matcher(rest.get(0)).matches();
-                    long sent = told ? Long.parseLong(rest.get(0)) : Account.NO_OFFSET;
-                    yield to -> to.sent(thread, outcome, sent, error);
+                    boolean hasOffset = type == EventType.OK
+                            && !arguments.isEmpty()
+                            && NUMBER.matcher(arguments.get(0)).matches();
+                    long sent = hasOffset ? Long.parseLong(arguments.get(0)) : ImportListener.NO_OFFSET;
+                    yield sink -> sink.sent(thread, outcome, sent, error);
                 }
-                case PROCESSING -> to -> to.processed(thread, place, at, read, outcome);
+                case PROCESSING -> sink -> sink.processed(thread, recordPartition, recordOffset, read, outcome);
                 case COMMITTING ->
-                    to -> to.committed(thread, Map.of(place, at), type == EventType.OK ? "" : "error " + error);
+                    sink -> sink.committed(
+                            thread,
+                            Map.of(recordPartition, recordOffset),
+                            type == EventType.OK ? "" : "error " + error);
             };
         }
 
-        private Consumer<Account> log(List<String> rest) {
-            if (rest.size() != 2 || !NUMBER.matcher(rest.get(1)).matches()) {
-                return to -> {};
+        private Consumer<ImportListener> log(List<String> arguments) {
+            if (arguments.size() != 2 || !NUMBER.matcher(arguments.get(1)).matches()) {
+                return sink -> {};
             }
-            List<String> keys = List.of(Account.SOME_TOPIC + "-" + rest.get(1));
-            return switch (rest.get(0)) {
-                case "assign" -> to -> to.assigned(thread, keys);
-                case "revoke" -> to -> to.revoked(thread, keys, false);
-                case "lost" -> to -> to.revoked(thread, keys, true);
-                default -> to -> {};
+            List<String> topicPartitions = List.of(ImportListener.UNNAMED_TOPIC + "-" + arguments.get(1));
+            return switch (arguments.get(0)) {
+                case "assign" -> sink -> sink.assigned(thread, topicPartitions);
+                case "revoke" -> sink -> sink.revoked(thread, topicPartitions, false);
+                case "lost" -> sink -> sink.revoked(thread, topicPartitions, true);
+                default -> sink -> {};
             };
         }
 
-        private static String one(List<String> rest, int i, String word) {
-            if (i >= rest.size()) {
-                throw new MalformedEventException("'" + word + "' needs " + (i + 1) + " columns or more behind it");
+        private static String column(List<String> arguments, int i, String action) {
+            if (i >= arguments.size()) {
+                throw new MalformedEventException("'" + action + "' needs " + (i + 1) + " or more columns after it");
             }
-            return rest.get(i);
+            return arguments.get(i);
         }
 
-        private static long number(List<String> rest, int i, String word) {
-            String found = one(rest, i, word);
+        private static long number(List<String> arguments, int i, String action) {
+            String found = column(arguments, i, action);
             if (!NUMBER.matcher(found).matches()) {
                 throw new MalformedEventException(
-                        "column " + (i + 1) + " behind '" + word + "' must be a number, found '" + found + "'");
+                        "column " + (i + 1) + " after '" + action + "' must be a number, found '" + found + "'");
             }
             return Long.parseLong(found);
         }

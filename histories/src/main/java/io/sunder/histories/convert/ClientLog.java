@@ -6,84 +6,85 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What clients of a broker, or a tool that looks at its files, wrote down line by line. Several logs make one history. */
+/** A line-oriented log written by a Kafka client or a log inspection tool. Several logs are merged into one history. */
 abstract non-sealed class ClientLog extends ImportFormat {
-    ClientLog(String word, String description, String source) {
-        super(word, description, source);
+    ClientLog(String name, String description, String source) {
+        super(name, description, source);
     }
 
-    /** A reader for one file; the first lines of the file may tell how to read the others. */
-    abstract Reader reader(List<String> start);
+    /** Creates a reader for one file. The file's first lines may determine how the others are parsed. */
+    abstract Reader reader(List<String> firstLines);
 
     /** Reads one file from its first line to its last. */
     interface Reader {
         /**
-         * Reads a line that is not blank.
+         * Parses a non-blank line.
          *
-         * @return what it tells; empty if that is nothing, as with a line of logging
-         * @throws io.sunder.histories.history.HistoryException.MalformedEventException if such a line can't stand in such a file
+         * @return the line's entry, or empty if the line is irrelevant, such as a logging statement
+         * @throws io.sunder.histories.history.MalformedEventException if the line is invalid in this
+         *     format
          */
         Optional<Entry> read(String line);
 
-        /** What only the end of the file tells. */
+        /** Returns an entry that is known only at the end of the file. */
         default Optional<Entry> end() {
             return Optional.empty();
         }
     }
 
     /**
-     * What a line tells.
+     * The content of one log line.
      *
-     * @param nanos when that was, in nanoseconds since 1970 or any other moment that the format's logs share; {@link
-     *     #UNTIMED} if the line does not say, {@link #LAST} if it was after everything else
-     * @param reader the consumer that was polling before this, empty if none was: a log tells what a poll gave, and not when
-     *     it began, so each is taken to have begun when the line before was written
-     * @param tells tells it
+     * @param nanos the time in nanoseconds since the epoch, or since another origin that all logs of the format share;
+     *     {@link #UNTIMED} if the line has no time, {@link #LAST} to sort it after all other entries
+     * @param reader the consumer that was polling before this line, or empty. Logs record only the result of a poll, so
+     *     the poll is assumed to have started at the previous line.
+     * @param report passes the content to a listener
      */
-    record Entry(long nanos, String reader, Consumer<Account> tells) {
+    record Entry(long nanos, String reader, Consumer<ImportListener> report) {
         static final long UNTIMED = -1;
         static final long LAST = Long.MAX_VALUE;
         static final long NANOS_PER_MS = 1_000_000;
 
-        static Optional<Entry> of(long nanos, Consumer<Account> tells) {
-            return Optional.of(new Entry(nanos, "", tells));
+        static Optional<Entry> of(long nanos, Consumer<ImportListener> report) {
+            return Optional.of(new Entry(nanos, "", report));
         }
 
-        static Optional<Entry> read(long nanos, String reader, Consumer<Account> tells) {
-            return Optional.of(new Entry(nanos, reader, tells));
+        static Optional<Entry> read(long nanos, String reader, Consumer<ImportListener> report) {
+            return Optional.of(new Entry(nanos, reader, report));
         }
     }
 
     /**
-     * The reading of a consumer whose log tells records and not polls. Each poll is taken to have given as many as Kafka's
-     * consumer gives at most; a step back begins a new one, for within a poll there can be none.
+     * Groups records into polls for a consumer whose log has no poll boundaries. A poll ends after 500 records, the
+     * default {@code max.poll.records}, or when an offset goes backwards, which cannot happen within a poll.
      */
-    static final class SteadyReading {
-        private static final int MOST_RECORDS = 500;
+    static final class PollGrouper {
+        private static final int MAX_POLL_RECORDS = 500;
 
         private final String consumer;
         private final Map<String, Long> last = new HashMap<>();
         private int records;
 
-        SteadyReading(String consumer) {
+        PollGrouper(String consumer) {
             this.consumer = consumer;
         }
 
-        /** Another consumer goes on, from wherever it likes. */
-        void restart(Account account) {
-            account.restarted(consumer);
+        /** Starts a new consumer, which may resume at any offset. */
+        void restart(ImportListener listener) {
+            listener.restarted(consumer);
             last.clear();
             records = 0;
         }
 
-        void read(Account account, String key, long offset, String value) {
-            Long before = last.put(key, offset);
-            boolean back = before != null && offset != Account.NO_OFFSET && offset <= before;
-            if (records == MOST_RECORDS || back) {
-                account.polled(consumer);
+        void read(ImportListener listener, String partition, long offset, String value) {
+            Long before = last.put(partition, offset);
+            boolean rewound = before != null && offset != ImportListener.NO_OFFSET && offset <= before;
+            if (records == MAX_POLL_RECORDS || rewound) {
+                listener.polled(consumer);
                 records = 0;
             }
-            account.read(consumer, key, offset, value);
+            listener.read(consumer, partition, offset, value);
             records++;
         }
     }

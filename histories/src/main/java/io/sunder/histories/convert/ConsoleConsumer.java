@@ -1,24 +1,24 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.ClientLog.SteadyReading;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
+import io.sunder.histories.convert.ClientLog.PollGrouper;
+import io.sunder.histories.history.MalformedEventException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What {@code kafka-console-consumer} prints when it is asked for more than values: {@code
- * CreateTime:1700000000007<TAB>Partition:0<TAB>Offset:7<TAB>key<TAB>value}, always in this order, with what {@code
- * key.separator} says between all of them. The topic is not told.
+ * Imports the output of {@code kafka-console-consumer} with metadata printing enabled:
+ * {@code CreateTime:1700000000007<TAB>Partition:0<TAB>Offset:7<TAB>key<TAB>value}. The fields are always in this order
+ * and separated by {@code key.separator}. The topic is not printed.
  */
 final class ConsoleConsumer extends ClientLog {
     private static final String FIELD = "(?:NO_TIMESTAMP|(?:CreateTime|LogAppendTime|Partition|Offset):-?\\d+)";
-    /** The first field, and what comes between it and the next one. */
+    /** Captures the separator between the first two fields. */
     private static final Pattern FIRST = Pattern.compile(FIELD + "(.+?)" + FIELD + ".*");
 
     private static final Pattern BEGINNING = Pattern.compile(FIELD + "(?:\\D.*)?");
-    /** What the tool and its clients say besides, where both went to one file. */
+    /** Matches log messages of the tool and its clients, if they were written to the same file. */
     private static final Pattern LOGGING =
             Pattern.compile("\\[\\d{4}-\\d\\d-\\d\\d .*|Processed a total of \\d+ messages");
 
@@ -31,8 +31,8 @@ final class ConsoleConsumer extends ClientLog {
     }
 
     @Override
-    public boolean fits(List<String> start) {
-        return start.stream()
+    public boolean matches(List<String> firstLines) {
+        return firstLines.stream()
                 .filter(line -> !LOGGING.matcher(line).matches())
                 .findFirst()
                 .filter(line -> BEGINNING.matcher(line).matches())
@@ -40,32 +40,32 @@ final class ConsoleConsumer extends ClientLog {
     }
 
     @Override
-    Reader reader(List<String> start) {
-        return new Records(start);
+    Reader reader(List<String> firstLines) {
+        return new Records(firstLines);
     }
 
     private static final class Records implements Reader {
-        private final SteadyReading reading = new SteadyReading("consumer");
+        private final PollGrouper polls = new PollGrouper("consumer");
         private final Pattern line;
-        private final boolean keys;
+        private final boolean hasRecordKeys;
 
-        Records(List<String> start) {
-            List<String> told = start.stream()
+        Records(List<String> firstLines) {
+            List<String> recordLines = firstLines.stream()
                     .filter(text -> !LOGGING.matcher(text).matches())
                     .toList();
-            Matcher first = FIRST.matcher(told.get(0));
+            Matcher first = FIRST.matcher(recordLines.get(0));
             String separator = Pattern.quote(first.matches() ? first.group(1) : "\t");
-            // Headers look like anything, but a record without them says so.
+            // Headers have no recognizable syntax, but a record without any prints NO_HEADERS.
             Pattern noHeaders = Pattern.compile(separator + "NO_HEADERS(?:" + separator + "|$)");
-            boolean headers =
-                    told.stream().anyMatch(text -> noHeaders.matcher(text).find());
+            boolean headers = recordLines.stream()
+                    .anyMatch(text -> noHeaders.matcher(text).find());
             line = Pattern.compile("(?:(?:NO_TIMESTAMP|(?:CreateTime|LogAppendTime):(?<time>-?\\d+))(?:SEP|$))?"
                     .concat("(?:Partition:(?<partition>\\d+)(?:SEP|$))?(?:Offset:(?<offset>\\d+)(?:SEP|$))?")
                     .concat("(?:Delivery:(?:(?<delivery>\\d+)|NOT_PRESENT)(?:SEP|$))?(?:Epoch:\\w+(?:SEP|$))?")
                     .concat(headers ? "(?:.*?SEP)?" : "")
                     .concat("(?:(?<key>.*?)SEP)?(?<value>.*)")
                     .replace("SEP", separator));
-            keys = told.stream()
+            hasRecordKeys = recordLines.stream()
                     .map(line::matcher)
                     .allMatch(matcher -> matcher.matches() && matcher.group("key") != null);
         }
@@ -77,25 +77,25 @@ final class ConsoleConsumer extends ClientLog {
             }
             Matcher found = line.matcher(text);
             if (!BEGINNING.matcher(text).matches() || !found.matches()) {
-                throw new MalformedEventException("is no record of kafka-console-consumer: expected fields such as"
-                        + " Partition:0 and Offset:7, found '" + ImportFormats.shown(text) + "'");
+                throw new MalformedEventException("is not a kafka-console-consumer record: expected fields such as"
+                        + " Partition:0 and Offset:7, found '" + ImportFormats.excerpt(text) + "'");
             }
-            boolean placed = found.group("partition") != null && found.group("offset") != null;
-            long offset = placed ? Long.parseLong(found.group("offset")) : Account.NO_OFFSET;
-            String key = Account.SOME_TOPIC + "-" + (placed ? found.group("partition") : "0");
-            boolean noKey = !keys && found.group("key") != null; // but a value with a separator in it
-            String whole = noKey ? text.substring(found.start("key")) : found.group("value");
-            String value = whole.equals("null") && placed ? JsonLine.deletion(offset) : whole;
+            boolean hasPosition = found.group("partition") != null && found.group("offset") != null;
+            long offset = hasPosition ? Long.parseLong(found.group("offset")) : ImportListener.NO_OFFSET;
+            String topicPartition = ImportListener.UNNAMED_TOPIC + "-" + (hasPosition ? found.group("partition") : "0");
+            boolean noKey = !hasRecordKeys && found.group("key") != null; // the value contains the separator
+            String valueText = noKey ? text.substring(found.start("key")) : found.group("value");
+            String value = valueText.equals("null") && hasPosition ? JsonLine.tombstone(offset) : valueText;
             long millis = found.group("time") == null ? -1 : Long.parseLong(found.group("time"));
             long nanos = millis < 0 ? Entry.UNTIMED : millis * Entry.NANOS_PER_MS;
             String assignment = found.group("delivery") == null ? "subscribe" : "share";
-            return Entry.read(nanos, "consumer", to -> {
-                if (!placed) {
-                    to.note("record(s) come without partition and offset, so their order is not judged");
+            return Entry.read(nanos, "consumer", sink -> {
+                if (!hasPosition) {
+                    sink.note("record(s) have no partition and offset, so their order is not checked");
                 }
-                to.promises("assignment", assignment);
-                to.promises("isolation", "read_uncommitted"); // unless it was asked for more
-                reading.read(to, key, offset, value);
+                sink.contractField("assignment", assignment);
+                sink.contractField("isolation", "read_uncommitted"); // the tool's default
+                polls.read(sink, topicPartition, offset, value);
             });
         }
     }

@@ -1,9 +1,9 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.Account.ReplicaDump;
-import io.sunder.histories.convert.Account.ReplicaDump.Epoch;
+import io.sunder.histories.convert.ImportListener.ReplicaDump;
+import io.sunder.histories.convert.ImportListener.ReplicaDump.Epoch;
 import io.sunder.histories.convert.ImportedEvents.Polled;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
+import io.sunder.histories.history.MalformedEventException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What {@code kafka-dump-log} prints of a replica's files: a line for each batch and, with {@code --print-data-log}, one for
- * each record. Each file of output is one node's; segments of one log in it make one log. Without the data, the checksum of a
- * record's batch stands in for its value: replicas copy batches as they are.
+ * Imports the output of {@code kafka-dump-log}: one line per batch and, with {@code --print-data-log}, one per record.
+ * Each file belongs to one node, and the segments of a partition in it form one log. Without record data, the batch
+ * checksum substitutes for the value, because replicas copy batches unchanged.
  */
 final class DumpedLog extends ClientLog {
     private static final String DUMPING = "Dumping ";
@@ -28,7 +28,7 @@ final class DumpedLog extends ClientLog {
             "\\| offset: (\\d+) .*?value[sS]ize: (-?\\d+) .*?headerKeys: \\[[^]]*](?:.*? payload: (.*)|.*)");
     private static final Pattern REMARK = Pattern.compile(
             "Non-consecutive offsets in .*| +\\d+ is followed by \\d+|Found \\d+ invalid bytes .*|SLF4J.*");
-    private static final int MOST_RECORDS = 5_000_000;
+    private static final int MAX_RECORDS = 5_000_000;
 
     DumpedLog() {
         super(
@@ -38,7 +38,7 @@ final class DumpedLog extends ClientLog {
     }
 
     @Override
-    public boolean fits(List<String> start) {
+    public boolean matches(List<String> start) {
         return start.stream().anyMatch(line -> line.startsWith(DUMPING))
                 && start.stream().anyMatch(line -> START.matcher(line).matches());
     }
@@ -48,13 +48,13 @@ final class DumpedLog extends ClientLog {
         return new Dump();
     }
 
-    /** A log as its segments come. */
+    /** A log that is assembled from its segments. */
     private static final class Log {
         private final long start;
         private final List<Polled> records = new ArrayList<>();
         private final List<Epoch> epochs = new ArrayList<>();
         private long end;
-        private long damaged;
+        private long corruptBatches;
 
         Log(long start) {
             this.start = start;
@@ -64,11 +64,11 @@ final class DumpedLog extends ClientLog {
 
     private static final class Dump implements Reader {
         private final Map<String, Log> logs = new LinkedHashMap<>();
-        private String key = "";
+        private String partition = "";
         private Optional<Log> log = Optional.empty();
         private Optional<Matcher> batch = Optional.empty();
-        /** Whether the batch's records were told one by one. */
-        private boolean told;
+        /** Whether the records of the current batch were printed individually. */
+        private boolean recordsPrinted;
 
         @Override
         public Optional<Entry> read(String text) {
@@ -77,100 +77,105 @@ final class DumpedLog extends ClientLog {
             Matcher next = BATCH.matcher(text);
             if (segment.matches()) {
                 endBatch();
-                key = segment.group(1);
+                partition = segment.group(1);
             } else if (text.startsWith(DUMPING)) {
                 throw new MalformedEventException("names no partition: dump the file by a path that has the partition's"
-                        + " folder, such as /data/orders-0/00000000000000000000.log");
-            } else if (start.matches() && !key.isEmpty()) {
-                log = Optional.of(logs.computeIfAbsent(key, k -> new Log(Long.parseLong(start.group(1)))));
+                        + " directory, such as /data/orders-0/00000000000000000000.log");
+            } else if (start.matches() && !partition.isEmpty()) {
+                log = Optional.of(logs.computeIfAbsent(partition, k -> new Log(Long.parseLong(start.group(1)))));
             } else if (next.matches()) {
                 endBatch();
                 batch(next);
             } else if (text.startsWith("|") && batch.isPresent()) {
                 record(text, batch.get());
             } else if (!REMARK.matcher(text).matches()) {
-                throw new MalformedEventException("is no line of kafka-dump-log: expected a batch with baseOffset, or a"
-                        + " record, of a segment that a line '" + DUMPING + "...' names; found '"
-                        + ImportFormats.shown(text) + "'");
+                throw new MalformedEventException("is not a kafka-dump-log line: expected a batch with baseOffset, or a"
+                        + " record, after a line '" + DUMPING + "...'; found '"
+                        + ImportFormats.excerpt(text) + "'");
             }
-            return Entry.of(Entry.UNTIMED, to -> {}); // what it tells comes at the end
+            return Entry.of(Entry.UNTIMED, sink -> {}); // the logs are reported at the end of the file
         }
 
         private void batch(Matcher next) {
-            Log into = log.orElseThrow(
+            Log current = log.orElseThrow(
                     () -> new MalformedEventException("comes before a line 'Log starting offset: ...'"));
             long first = Long.parseLong(next.group(1));
-            if (first < into.end) {
-                throw new MalformedEventException("offset " + first + " follows offset " + (into.end - 1)
-                        + " of the same log; dump its segments in their order");
+            if (first < current.end) {
+                throw new MalformedEventException("offset " + first + " follows offset " + (current.end - 1)
+                        + " of the same log; dump its segments in order");
             }
             long epoch = Long.parseLong(next.group(4));
             if (epoch >= 0
-                    && (into.epochs.isEmpty()
-                            || into.epochs.get(into.epochs.size() - 1).epoch() != epoch)) {
-                into.epochs.add(new Epoch(epoch, first));
+                    && (current.epochs.isEmpty()
+                            || current.epochs.get(current.epochs.size() - 1).epoch() != epoch)) {
+                current.epochs.add(new Epoch(epoch, first));
             }
-            into.end = Long.parseLong(next.group(2)) + 1;
-            into.damaged += next.group(7).equals("true") ? 0 : 1;
+            current.end = Long.parseLong(next.group(2)) + 1;
+            current.corruptBatches += next.group(7).equals("true") ? 0 : 1;
             batch = Optional.of(next);
-            told = false;
+            recordsPrinted = false;
         }
 
-        private void record(String text, Matcher of) {
+        private void record(String text, Matcher batchLine) {
             Matcher found = RECORD.matcher(text);
             if (!found.matches()) {
-                throw new MalformedEventException("is no record of kafka-dump-log: expected its offset, valueSize and"
+                throw new MalformedEventException("is not a kafka-dump-log record: expected its offset, valueSize and"
                         + " headerKeys; dump it without --skip-record-metadata");
             }
             long offset = Long.parseLong(found.group(1));
-            told = true;
-            if (!isMarker(of)) {
-                String deletedOrSum = found.group(2).equals("-1") ? JsonLine.deletion(offset) : sum(of, offset);
+            recordsPrinted = true;
+            if (!isMarker(batchLine)) {
+                String deletedOrSum =
+                        found.group(2).equals("-1") ? JsonLine.tombstone(offset) : checksumValue(batchLine, offset);
                 add(offset, found.group(3) == null ? deletedOrSum : found.group(3));
             }
         }
 
-        private static boolean isMarker(Matcher of) {
-            return of.group(5).equals("true");
+        private static boolean isMarker(Matcher batchLine) {
+            return batchLine.group(5).equals("true");
         }
 
-        private static String sum(Matcher of, long offset) {
-            return ReplicaDump.CHECKSUM + of.group(6) + "/" + (offset - Long.parseLong(of.group(1)));
+        private static String checksumValue(Matcher batchLine, long offset) {
+            return ReplicaDump.CHECKSUM + batchLine.group(6) + "/" + (offset - Long.parseLong(batchLine.group(1)));
         }
 
-        /** Which records of a batch compaction took isn't told: then the last one, which always stays, stands for it. */
+        /**
+         * The dump does not show which records of a batch were compacted away, so only the batch's last offset is used
+         * then.
+         */
         private void endBatch() {
-            if (batch.isPresent() && !told && !isMarker(batch.get())) {
-                Matcher of = batch.get();
-                long last = Long.parseLong(of.group(2));
-                boolean all = last - Long.parseLong(of.group(1)) + 1 == Long.parseLong(of.group(3));
-                for (long offset = all ? Long.parseLong(of.group(1)) : last; offset <= last; offset++) {
-                    add(offset, sum(of, offset));
+            if (batch.isPresent() && !recordsPrinted && !isMarker(batch.get())) {
+                Matcher batchLine = batch.get();
+                long last = Long.parseLong(batchLine.group(2));
+                boolean all = last - Long.parseLong(batchLine.group(1)) + 1 == Long.parseLong(batchLine.group(3));
+                for (long offset = all ? Long.parseLong(batchLine.group(1)) : last; offset <= last; offset++) {
+                    add(offset, checksumValue(batchLine, offset));
                 }
             }
             batch = Optional.empty();
         }
 
         private void add(long offset, String value) {
-            Log into = log.orElseThrow();
-            if (into.records.size() == MOST_RECORDS) {
-                throw new MalformedEventException("the log has more than " + MOST_RECORDS + " records");
+            Log current = log.orElseThrow();
+            if (current.records.size() == MAX_RECORDS) {
+                throw new MalformedEventException("the log has more than " + MAX_RECORDS + " records");
             }
-            into.records.add(new Polled(offset, value));
+            current.records.add(new Polled(offset, value));
         }
 
         @Override
         public Optional<Entry> end() {
             endBatch();
-            return Entry.of(Entry.LAST, to -> {
-                logs.forEach((name, one) -> {
-                    to.replica(new ReplicaDump(name, one.start, one.end, one.records, one.epochs));
-                    if (one.damaged > 0) {
-                        to.note(name + ": " + one.damaged + " batch(es) are damaged: their checksums are wrong");
+            return Entry.of(Entry.LAST, sink -> {
+                logs.forEach((name, dumped) -> {
+                    sink.replica(new ReplicaDump(name, dumped.start, dumped.end, dumped.records, dumped.epochs));
+                    if (dumped.corruptBatches > 0) {
+                        sink.note(name + ": " + dumped.corruptBatches
+                                + " batch(es) are corrupt: their checksums are wrong");
                     }
                 });
-                to.note(
-                        "a dump doesn't tell the high watermark: each log counts as committed to its end, so dump replicas"
+                sink.note(
+                        "a dump does not contain the high watermark: each log is assumed to be committed to its end, so dump replicas"
                                 + " after the cluster has settled");
             });
         }

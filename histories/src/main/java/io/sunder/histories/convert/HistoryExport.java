@@ -7,10 +7,10 @@ import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.HistorySource;
-import io.sunder.histories.history.Keys;
 import io.sunder.histories.history.OpenOperation;
+import io.sunder.histories.history.PartitionIds;
 import io.sunder.histories.history.Rows;
-import io.sunder.histories.history.ValueNumbers;
+import io.sunder.histories.history.ValueIds;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,15 +22,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 
-/** Writes a history in another format, row by row. */
+/** Streams a history to another format. */
 public final class HistoryExport {
     private HistoryExport() {}
 
     /**
      * Exports a history.
      *
-     * @param out takes the text, unflushed; stays open
-     * @return why the history is known to end before its time, if it is; what came before is exported
+     * @param out receives the text; neither flushed nor closed
+     * @return the evidence that the history is truncated, if any; the events before the truncation are exported
      * @throws HistoryException if the history is missing, unreadable or malformed
      * @throws IOException if writing fails
      */
@@ -47,17 +47,17 @@ public final class HistoryExport {
         }
     }
 
-    private interface RowTaker {
-        void take(JsonParser row) throws IOException;
+    private interface RowConsumer {
+        void accept(JsonParser row) throws IOException;
     }
 
-    private static Optional<String> rows(HistorySource source, RowTaker taker) {
+    private static Optional<String> rows(HistorySource source, RowConsumer consumer) {
         try {
             return Rows.read(source, new Rows.Handler() {
                 @Override
                 public void row(JsonParser parser, boolean first) {
                     try {
-                        taker.take(parser);
+                        consumer.accept(parser);
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
@@ -73,34 +73,35 @@ public final class HistoryExport {
     }
 
     private static Optional<String> csv(HistorySource source, RowWriter out) {
-        Keys keys = new Keys();
-        ValueNumbers values = new ValueNumbers();
-        CsvRows rows = new CsvRows(out, keys, values);
+        PartitionIds partitions = new PartitionIds();
+        ValueIds values = new ValueIds();
+        CsvRows rows = new CsvRows(out, partitions, values);
         rows.head();
-        return HistoryReader.read(source, keys, values, rows).cutOff();
+        return HistoryReader.read(source, partitions, values, rows).truncation();
     }
 
     /**
-     * A history as CSV, one line for each record of each operation that sent or read it, in the order of completions; sends
-     * that never completed come last, as {@code info}. Columns: {@code operation} (send or read), {@code key}, {@code offset}
-     * (empty if unknown), {@code value}, {@code outcome} (ok, fail, info), {@code process}, {@code f} (send, poll, txn), {@code
-     * invoke-index}, {@code complete-index}, {@code invoke-ns}, {@code complete-ns} (both empty where nothing completed). Rows
-     * without records (assignments, end offsets, faults, the observer's) have no line.
+     * Writes a history as CSV, with one line per record sent or read, in order of completion. Sends that never
+     * completed come last, as {@code info}. The columns are {@code operation} (send or read), {@code key} (the
+     * partition), {@code offset} (empty if unknown), {@code value}, {@code outcome} (ok, fail, info), {@code process},
+     * {@code f} (send, poll, txn), {@code invoke-index}, {@code complete-index}, {@code invoke-ns} and
+     * {@code complete-ns}. The completion columns are empty if there is no completion. Events without records are
+     * omitted.
      */
     static final class CsvRows implements HistoryVisitor {
         private static final String HEAD =
                 "operation,key,offset,value,outcome,process,f,invoke-index,complete-index,invoke-ns,complete-ns\n";
 
         private final RowWriter out;
-        private final Keys keys;
-        private final ValueNumbers values;
+        private final PartitionIds partitions;
+        private final ValueIds values;
         private final Long2ObjectOpenHashMap<List<Sent>> open = new Long2ObjectOpenHashMap<>();
 
-        private record Sent(int key, long value) {}
+        private record Sent(int partition, long value) {}
 
-        CsvRows(RowWriter out, Keys keys, ValueNumbers values) {
+        CsvRows(RowWriter out, PartitionIds partitions, ValueIds values) {
             this.out = out;
-            this.keys = keys;
+            this.partitions = partitions;
             this.values = values;
         }
 
@@ -113,7 +114,7 @@ public final class HistoryExport {
             if (event.sends() > 0) {
                 List<Sent> sent = new ArrayList<>(event.sends());
                 for (int i = 0; i < event.sends(); i++) {
-                    sent.add(new Sent(event.sendKey(i), event.sendValue(i)));
+                    sent.add(new Sent(event.sendPartition(i), event.sendValue(i)));
                 }
                 open.put(event.process(), sent);
             }
@@ -131,7 +132,7 @@ public final class HistoryExport {
                 for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
                     line(
                             "read",
-                            event.groupKey(group),
+                            event.groupPartition(group),
                             event.recordOffset(i),
                             event.recordValue(i),
                             event.type(),
@@ -142,11 +143,11 @@ public final class HistoryExport {
         }
 
         private static long offset(Sent sent, Event event, int i) {
-            if (i < event.sends() && event.sendKey(i) == sent.key && event.sendValue(i) == sent.value) {
+            if (i < event.sends() && event.sendPartition(i) == sent.partition && event.sendValue(i) == sent.value) {
                 return event.sendOffset(i);
             }
             for (int other = 0; other < event.sends(); other++) {
-                if (event.sendKey(other) == sent.key && event.sendValue(other) == sent.value) {
+                if (event.sendPartition(other) == sent.partition && event.sendValue(other) == sent.value) {
                     return event.sendOffset(other);
                 }
             }
@@ -155,12 +156,12 @@ public final class HistoryExport {
 
         private void send(
                 Sent sent, long offset, EventType outcome, OpenOperation operation, @Nullable Event completion) {
-            line("send", sent.key, offset, sent.value, outcome, operation, completion);
+            line("send", sent.partition, offset, sent.value, outcome, operation, completion);
         }
 
         private void line(
-                String what,
-                int key,
+                String direction,
+                int partition,
                 long offset,
                 long value,
                 EventType outcome,
@@ -168,8 +169,8 @@ public final class HistoryExport {
                 @Nullable Event completion) {
             out.write(String.join(
                             ",",
-                            what,
-                            quoted(keys.name(key)),
+                            direction,
+                            quoted(partitions.name(partition)),
                             offset == Event.UNKNOWN_OFFSET ? "" : Long.toString(offset),
                             quoted(values.text(value)),
                             outcome.json(),
@@ -182,7 +183,7 @@ public final class HistoryExport {
                     + "\n");
         }
 
-        /** As RFC 4180 wants it. */
+        /** Quotes a field according to RFC 4180. */
         private static String quoted(String text) {
             boolean plain = text.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
             return plain ? text : '"' + text.replace("\"", "\"\"") + '"';
@@ -197,13 +198,13 @@ public final class HistoryExport {
         }
     }
 
-    /** What a history can be exported as. */
+    /** The supported export formats. */
     public enum ExportFormat {
-        /** JSON Lines, the format of history files: decompresses, or makes JSON of EDN. */
+        /** JSON Lines, the native format. Useful to decompress a history or to convert one from EDN. */
         JSONL,
-        /** EDN in the shape of Jepsen's histories, one map a line; keeps every field. */
+        /** EDN in the format of Jepsen histories, one map per line. Preserves every field. */
         EDN,
-        /** One line for each record that was sent or read; see {@link CsvRows}. */
+        /** One line per record sent or read; see {@link CsvRows}. */
         CSV;
 
         @Override

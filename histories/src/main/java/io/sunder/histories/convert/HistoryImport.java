@@ -13,24 +13,24 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes a history of what other tools recorded: one history, or any number of logs of one run. Nothing is made up that a
- * checker could hold against the target: what the source does not tell is filled in such that it excuses more, never less.
+ * Converts the output of other tools to a history: either one saved history, or any number of logs of one run. Missing
+ * information is filled in conservatively, so that it can never cause an anomaly to be reported.
  */
 public final class HistoryImport {
-    private final ObjectNode promised;
+    private final ObjectNode contractOverrides;
     private final RowWriter out;
     private final List<Path> copies = new ArrayList<>();
 
-    private HistoryImport(ObjectNode promised, RowWriter out) {
-        this.promised = promised;
+    private HistoryImport(ObjectNode contractOverrides, RowWriter out) {
+        this.contractOverrides = contractOverrides;
         this.out = out;
     }
 
     /**
-     * How an import went.
+     * The result of an import.
      *
-     * @param events number of events written
-     * @param notes what a reader should know: what was left out, filled in or cut off
+     * @param events the number of events written
+     * @param notes messages for the user about omitted, inferred or truncated data
      */
     public record Result(long events, List<String> notes) {
         public Result {
@@ -39,11 +39,11 @@ public final class HistoryImport {
     }
 
     /**
-     * What to import.
+     * The inputs of an import.
      *
      * @param files one history, or logs in any of the {@link ImportFormats}
-     * @param acknowledged lists of values that were acknowledged, one a line
-     * @param readBack lists of values that were read, one a line
+     * @param acknowledged lists of acknowledged values, one per line
+     * @param readBack lists of values that were read, one per line
      */
     public record Sources(List<HistorySource> files, List<HistorySource> acknowledged, List<HistorySource> readBack) {
         public Sources {
@@ -59,23 +59,23 @@ public final class HistoryImport {
             return files.size() + acknowledged.size() + readBack.size();
         }
 
-        /** Files whose formats are told from their content. */
+        /** Creates the inputs from files whose formats are detected from their content. */
         public Sources(List<HistorySource> files) {
             this(files, List.of(), List.of());
         }
     }
 
     /**
-     * Imports.
+     * Runs an import.
      *
-     * @param promised fields of the contract by which the history is to be judged; the others are what the source tells or,
-     *     where it tells nothing, the strictest
-     * @param out takes JSON Lines, unflushed; stays open
-     * @throws HistoryException if a source is missing, unreadable or malformed, or can't be imported
+     * @param contractOverrides contract fields to check the history against; other fields come from the source or
+     *     default to the strictest value
+     * @param out receives JSON Lines; neither flushed nor closed
+     * @throws HistoryException if a source is missing, unreadable or malformed, or cannot be imported
      * @throws IOException if writing fails
      */
-    public static Result run(Sources sources, ObjectNode promised, Writer out) throws IOException {
-        HistoryImport run = new HistoryImport(promised, new RowWriter(out));
+    public static Result run(Sources sources, ObjectNode contractOverrides, Writer out) throws IOException {
+        HistoryImport run = new HistoryImport(contractOverrides, new RowWriter(out));
         try {
             return run.run(sources);
         } catch (UncheckedIOException e) {
@@ -91,14 +91,14 @@ public final class HistoryImport {
         List<Log> logs = new ArrayList<>();
         for (HistorySource given : sources.files()) {
             HistorySource source = inFile(given);
-            List<String> start = ImportFormats.start(source);
-            if (ImportFormats.of(source, start) instanceof ClientLog format) {
-                logs.add(new Log(source, format, start));
+            List<String> firstLines = ImportFormats.firstLines(source);
+            if (ImportFormats.of(source, firstLines) instanceof ClientLog format) {
+                logs.add(new Log(source, format, firstLines));
             } else if (sources.count() == 1) {
                 return history(source);
             } else {
                 throw new HistoryException(
-                        source.where(), 0, "is a whole history, and can't be put together with other files");
+                        source.where(), 0, "is a complete history and cannot be merged with other files");
             }
         }
         for (HistorySource list : sources.acknowledged()) {
@@ -107,10 +107,10 @@ public final class HistoryImport {
         for (HistorySource list : sources.readBack()) {
             logs.add(list(inFile(list), ValueList.READ));
         }
-        return MergedLogs.run(logs, promised, out);
+        return MergedLogs.run(logs, contractOverrides, out);
     }
 
-    /** Standard input can be read once only; logs are read several times. */
+    /** Copies a stream to a temporary file, because logs are read several times. */
     private HistorySource inFile(HistorySource source) throws IOException {
         if (source.file().isPresent()) {
             return source;
@@ -122,7 +122,7 @@ public final class HistoryImport {
 
     private Result history(HistorySource source) {
         try {
-            return SavedHistory.copy(source, promised, out);
+            return SavedHistory.copy(source, contractOverrides, out);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new HistoryException(source.where(), 0, "reading was interrupted");
@@ -130,10 +130,10 @@ public final class HistoryImport {
     }
 
     private static Log list(HistorySource source, ValueList format) {
-        List<String> start = ImportFormats.start(source);
-        ImportFormats.known(start).ifPresent(known -> {
-            throw new HistoryException(source.where(), 1, "is no plain list, but " + known.description());
+        List<String> firstLines = ImportFormats.firstLines(source);
+        ImportFormats.detect(firstLines).ifPresent(known -> {
+            throw new HistoryException(source.where(), 1, "is not a plain list, but " + known.description());
         });
-        return new Log(source, format, start);
+        return new Log(source, format, firstLines);
     }
 }

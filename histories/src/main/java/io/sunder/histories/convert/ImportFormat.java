@@ -3,35 +3,37 @@ package io.sunder.histories.convert;
 import java.util.List;
 
 /**
- * A kind of file that {@code sunder import} reads: one class a format, listed in {@link ImportFormats}. A file's format is
- * told from its first lines, never from its name.
+ * A file format that {@code sunder import} reads. Each format has one class, listed in {@link ImportFormats}. The
+ * format is detected from a file's first lines, never from its name.
  */
 public abstract sealed class ImportFormat permits SavedHistory, ClientLog {
-    private final String word;
+    private final String name;
     private final String description;
     private final String source;
 
-    ImportFormat(String word, String description, String source) {
-        this.word = word;
+    ImportFormat(String name, String description, String source) {
+        this.name = name;
         this.description = description;
         this.source = source;
     }
 
-    /** The word for it in the header of an imported history. */
-    public final String word() {
-        return word;
+    /** Returns the format's name, as written to the header of an imported history. */
+    public final String name() {
+        return name;
     }
 
-    /** What such a file is, in half a line. */
+    /** Returns a short description of the format. */
     public final String description() {
         return description;
     }
 
-    /** A command line that makes such a file, or names where it comes from, such that the most can be checked. */
+    /**
+     * Returns the origin of such files, or a command line that produces one with as much checkable data as possible.
+     */
     public final String source() {
         return source;
     }
 
-    /** Whether a file is of this format that begins with these lines, none of them blank. */
-    public abstract boolean fits(List<String> start);
+    /** Returns whether a file that starts with these non-blank lines has this format. */
+    public abstract boolean matches(List<String> firstLines);
 }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** All formats that can be imported, and how a file's format is found. */
+/** The list of import formats, and format detection. */
 public final class ImportFormats {
-    /** Every format; no file fits two of them. Plain lists fit none, for any text could be one: they are named as such. */
+    /** All formats. No file matches two of them. Plain lists are never detected, because any text could be one. */
     public static final List<ImportFormat> ALL = List.of(
             new SavedHistory(),
             new VerifiableClient(),
@@ -25,37 +25,37 @@ public final class ImportFormats {
             ValueList.ACKNOWLEDGED,
             ValueList.READ);
 
-    private static final int LINES_TO_TELL = 200;
-    private static final int MOST_SHOWN = 80;
+    private static final int DETECTION_LINES = 200;
+    private static final int MAX_EXCERPT_LENGTH = 80;
 
     private ImportFormats() {}
 
     /**
-     * The format of a file.
+     * Detects the format of a file.
      *
-     * @throws HistoryException if it is none of them; the message says what was expected and what was found
+     * @throws HistoryException if no format matches; the message states what was expected and what was found
      */
-    static ImportFormat of(HistorySource source, List<String> start) {
-        return known(start)
+    static ImportFormat of(HistorySource source, List<String> firstLines) {
+        return detect(firstLines)
                 .orElseThrow(() -> new HistoryException(
                         source.where(),
-                        start.isEmpty() ? 0 : 1,
-                        (start.isEmpty()
+                        firstLines.isEmpty() ? 0 : 1,
+                        (firstLines.isEmpty()
                                         ? "is empty"
-                                        : "is in no format that can be imported: it begins with '" + shown(start.get(0))
-                                                + "'")
+                                        : "is not in a supported import format: it starts with '"
+                                                + excerpt(firstLines.get(0)) + "'")
                                 + "; expected " + expected()));
     }
 
-    static Optional<ImportFormat> known(List<String> start) {
-        return ALL.stream().filter(format -> format.fits(start)).findFirst();
+    static Optional<ImportFormat> detect(List<String> firstLines) {
+        return ALL.stream().filter(format -> format.matches(firstLines)).findFirst();
     }
 
-    /** The first lines that aren't blank. */
-    static List<String> start(HistorySource source) {
+    /** Returns the first non-blank lines of a file. */
+    static List<String> firstLines(HistorySource source) {
         List<String> lines = new ArrayList<>();
         try (LogLines log = new LogLines(source)) {
-            for (int i = 0; i < LINES_TO_TELL && log.next(); i++) {
+            for (int i = 0; i < DETECTION_LINES && log.next(); i++) {
                 if (!log.text().isBlank()) {
                     lines.add(log.text());
                 }
@@ -66,8 +66,8 @@ public final class ImportFormats {
         return lines;
     }
 
-    static String shown(String text) {
-        return text.length() <= MOST_SHOWN ? text : text.substring(0, MOST_SHOWN) + "...";
+    static String excerpt(String text) {
+        return text.length() <= MAX_EXCERPT_LENGTH ? text : text.substring(0, MAX_EXCERPT_LENGTH) + "...";
     }
 
     private static String expected() {

@@ -1,6 +1,7 @@
 package io.sunder.histories.convert;
 
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
@@ -15,7 +16,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes the rows of a history that is made of something else, and numbers them. */
+/** Writes the events of an imported history and assigns their indexes. */
 final class ImportedEvents {
     static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
@@ -31,8 +32,8 @@ final class ImportedEvents {
         this.out = out;
     }
 
-    /** Sets the time of the events that follow, nanoseconds since start; it never goes back. */
-    void at(long nanos) {
+    /** Sets the time of subsequent events, in nanoseconds since the start. Time never goes backwards. */
+    void advanceTo(long nanos) {
         time = Math.max(time, nanos);
     }
 
@@ -44,43 +45,43 @@ final class ImportedEvents {
         return processes++;
     }
 
-    void row(long process, EventType type, String f, JsonNode value) {
-        row(process, type, f, value, Map.of());
+    void event(long process, EventType type, String f, JsonNode value) {
+        event(process, type, f, value, Map.of());
     }
 
-    /** Writes a row with further fields. */
-    void row(long process, EventType type, String f, JsonNode value, Map<String, JsonNode> fields) {
-        row(NODES.numberNode(process), type, f, value, fields);
+    /** Writes an event with additional fields. */
+    void event(long process, EventType type, String f, JsonNode value, Map<String, JsonNode> fields) {
+        event(NODES.numberNode(process), type, f, value, fields);
     }
 
-    /** What a fault did, as far as it is known; it proves and excuses nothing. */
+    /** Writes an informational nemesis event, which neither proves that a fault took effect nor excuses an anomaly. */
     void fault(String f, JsonNode value) {
-        row(NODES.stringNode("nemesis"), EventType.INFO, f, value, Map.of());
+        event(NODES.stringNode("nemesis"), EventType.INFO, f, value, Map.of());
     }
 
-    private void row(JsonNode process, EventType type, String f, JsonNode value, Map<String, JsonNode> fields) {
-        ObjectNode row = NODES.objectNode();
-        row.put("index", index++);
-        row.put("time", time);
-        row.set("process", process);
-        row.put("type", type.json());
-        row.put("f", f);
-        row.set("value", value);
-        fields.forEach(row::set);
-        out.row(row);
+    private void event(JsonNode process, EventType type, String f, JsonNode value, Map<String, JsonNode> fields) {
+        ObjectNode event = NODES.objectNode();
+        event.put("index", index++);
+        event.put("time", time);
+        event.set("process", process);
+        event.put("type", type.json());
+        event.put("f", f);
+        event.set("value", value);
+        fields.forEach(event::set);
+        out.row(event);
     }
 
     /**
-     * The header of an imported history: says where it comes from, and that no final read can be expected of it.
+     * Returns the header of an imported history. It names the sources and does not require a final read.
      *
-     * @param promised the fields in which the contract is not the strictest
+     * @param contractOverrides the fields that differ from the strictest contract
      */
-    static ObjectNode header(String tool, List<HistorySource> sources, ObjectNode promised) {
+    static ObjectNode header(String tool, List<HistorySource> sources, ObjectNode contractOverrides) {
         ObjectNode header = new HistoryHeader(
                         "imported/" + sources.get(0).name(),
                         0,
                         "imported",
-                        Contract.ofJson(promised, Contract.strictest()),
+                        ContractJson.read(contractOverrides, Contract.strictest()),
                         Optional.empty(),
                         List.of(),
                         new Expectations(1, OptionalLong.empty(), false))
@@ -92,17 +93,17 @@ final class ImportedEvents {
         return header;
     }
 
-    /** One micro-operation alone. */
-    static ArrayNode send(String key, String value) {
+    /** Returns the value of an event with a single send. */
+    static ArrayNode send(String partition, String value) {
         ArrayNode operations = NODES.arrayNode();
-        operations.addArray().add("send").add(key).add(value(value));
+        operations.addArray().add("send").add(partition).add(value(value));
         return operations;
     }
 
-    /** One micro-operation alone, acknowledged. */
-    static ArrayNode sent(String key, long offset, String value) {
+    /** Returns the value of an event with a single acknowledged send. */
+    static ArrayNode sent(String partition, long offset, String value) {
         ArrayNode operations = NODES.arrayNode();
-        operations.addArray().add("send").add(key).add(record(offset, value));
+        operations.addArray().add("send").add(partition).add(record(offset, value));
         return operations;
     }
 
@@ -114,8 +115,8 @@ final class ImportedEvents {
 
     static ArrayNode polled(Map<String, List<Polled>> records) {
         ArrayNode operations = NODES.arrayNode();
-        ObjectNode keys = operations.addArray().add("poll").addObject();
-        records.forEach((key, polled) -> keys.set(key, records(polled)));
+        ObjectNode byPartition = operations.addArray().add("poll").addObject();
+        records.forEach((partition, polled) -> byPartition.set(partition, records(polled)));
         return operations;
     }
 
@@ -133,7 +134,7 @@ final class ImportedEvents {
 
     private static ArrayNode record(long offset, String value) {
         ArrayNode record = NODES.arrayNode();
-        return (offset == Account.NO_OFFSET ? record.addNull() : record.add(offset)).add(value(value));
+        return (offset == ImportListener.NO_OFFSET ? record.addNull() : record.add(offset)).add(value(value));
     }
 
     private static JsonNode value(String value) {

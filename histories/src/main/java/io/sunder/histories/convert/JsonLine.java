@@ -1,6 +1,6 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.history.HistoryException.MalformedEventException;
+import io.sunder.histories.history.MalformedEventException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -8,15 +8,15 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A line of a log that is a JSON object, with the fields that such logs have. */
+/** A log line that is a JSON object, with accessors for the fields that client logs commonly have. */
 record JsonLine(JsonNode node) {
     private static final JsonMapper MAPPER = new JsonMapper();
 
     /**
-     * Reads a line.
+     * Parses a line.
      *
-     * @return empty if it doesn't begin as an object does: tools mix lines of their logging with it
-     * @throws MalformedEventException if it begins so and is none
+     * @return empty if the line does not start with a brace, because tools mix logging statements into their output
+     * @throws MalformedEventException if the line starts with a brace but is not valid JSON
      */
     static Optional<JsonLine> of(String text) {
         if (!text.stripLeading().startsWith("{")) {
@@ -29,7 +29,7 @@ record JsonLine(JsonNode node) {
         }
     }
 
-    private static Optional<JsonLine> ofAny(String text) {
+    private static Optional<JsonLine> tryParse(String text) {
         try {
             return of(text);
         } catch (MalformedEventException e) {
@@ -37,13 +37,13 @@ record JsonLine(JsonNode node) {
         }
     }
 
-    /** Whether the first of some lines that is an object is one of a kind. */
-    static boolean firstIs(List<String> lines, Predicate<JsonLine> kind) {
+    /** Returns whether the first JSON object among the lines satisfies a predicate. */
+    static boolean firstIs(List<String> lines, Predicate<JsonLine> predicate) {
         return lines.stream()
-                .map(JsonLine::ofAny)
+                .map(JsonLine::tryParse)
                 .flatMap(Optional::stream)
                 .findFirst()
-                .filter(kind)
+                .filter(predicate)
                 .isPresent();
     }
 
@@ -56,7 +56,7 @@ record JsonLine(JsonNode node) {
         return found.isIntegralNumber() && found.canConvertToLong();
     }
 
-    /** A field that must be a string or an integer. */
+    /** Returns a required field that is a string or an integer. */
     String text(String field) {
         JsonNode found = node.path(field);
         if (!found.isString() && !found.isIntegralNumber()) {
@@ -65,7 +65,7 @@ record JsonLine(JsonNode node) {
         return found.asString();
     }
 
-    /** A field that must be an integer. */
+    /** Returns a required integer field. */
     long number(String field) {
         if (!hasNumber(field)) {
             throw new MalformedEventException("has no " + field);
@@ -73,17 +73,17 @@ record JsonLine(JsonNode node) {
         return node.path(field).asLong();
     }
 
-    /** The topic-partition that the object names. */
-    String key() {
+    /** Returns the topic-partition that the object refers to. */
+    String topicPartition() {
         return text("topic") + "-" + number("partition");
     }
 
-    /** What a record holds; a record without a value, which deletes, is told from others by its offset. */
+    /** Returns a record's value. A tombstone gets a placeholder that includes its offset, to make it unique. */
     String value(String field, long offset) {
-        return node.path(field).isNull() ? deletion(offset) : text(field);
+        return node.path(field).isNull() ? tombstone(offset) : text(field);
     }
 
-    static String deletion(long offset) {
+    static String tombstone(long offset) {
         return "null@" + offset;
     }
 }

@@ -1,13 +1,13 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.ClientLog.SteadyReading;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
+import io.sunder.histories.convert.ClientLog.PollGrouper;
+import io.sunder.histories.history.MalformedEventException;
 import java.util.List;
 
 /**
- * What {@code kcat -J} prints: a record a line, {@code
- * {"topic":"orders","partition":0,"offset":7,"tstype":"create","ts":1700000000001,"broker":1,"key":null,"payload":"x"}}. Its
- * times are those of the records.
+ * Imports the output of {@code kcat -J}, one record per line:
+ * {@code {"topic":"orders","partition":0,"offset":7,"tstype":"create","ts":1700000000001,"broker":1,"key":null,"payload":"x"}}.
+ * Event times are the record timestamps.
  */
 final class KcatJson extends ClientLog {
     KcatJson() {
@@ -15,8 +15,8 @@ final class KcatJson extends ClientLog {
     }
 
     @Override
-    public boolean fits(List<String> start) {
-        return JsonLine.firstIs(start, KcatJson::isRecord);
+    public boolean matches(List<String> firstLines) {
+        return JsonLine.firstIs(firstLines, KcatJson::isRecord);
     }
 
     private static boolean isRecord(JsonLine line) {
@@ -27,18 +27,19 @@ final class KcatJson extends ClientLog {
     }
 
     @Override
-    Reader reader(List<String> start) {
-        SteadyReading reading = new SteadyReading(word());
+    Reader reader(List<String> firstLines) {
+        PollGrouper polls = new PollGrouper(name());
         return text -> JsonLine.of(text).flatMap(line -> {
             if (!isRecord(line)) {
                 throw new MalformedEventException(
-                        "is no record of kcat: it has no topic, partition, offset or payload");
+                        "is not a kcat record: topic, partition, offset or payload is missing");
             }
             long offset = line.number("offset");
-            String key = line.key();
+            String partition = line.topicPartition();
             String value = line.value("payload", offset);
             long nanos = line.hasNumber("ts") ? line.number("ts") * Entry.NANOS_PER_MS : Entry.UNTIMED;
-            return Entry.read(Math.max(nanos, Entry.UNTIMED), word(), to -> reading.read(to, key, offset, value));
+            return Entry.read(
+                    Math.max(nanos, Entry.UNTIMED), name(), sink -> polls.read(sink, partition, offset, value));
         });
     }
 }

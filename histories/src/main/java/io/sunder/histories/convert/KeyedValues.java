@@ -7,22 +7,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/** Values of keys or topics: numbers as numbers, so that millions of them fit in memory. */
+/** A set of values for each partition or topic. Numbers are stored as primitives, so that millions fit in memory. */
 final class KeyedValues {
-    private static final int MOST_DIGITS = 18;
+    private static final int MAX_DIGITS = 18;
 
     private final Map<String, ValueSet> byKey = new TreeMap<>();
 
-    private record ValueSet(LongOpenHashSet numbers, Set<String> words) {
+    private record ValueSet(LongOpenHashSet numbers, Set<String> strings) {
         private ValueSet() {
             this(new LongOpenHashSet(), new HashSet<>());
         }
     }
 
-    /** Whether a value is written as an integer: digits alone, and none too many. */
+    /** Returns whether a value is a non-negative integer of at most 18 digits without leading zeros. */
     static boolean isNumber(String value) {
         boolean digits = !value.isEmpty()
-                && value.length() <= MOST_DIGITS
+                && value.length() <= MAX_DIGITS
                 && value.chars().allMatch(c -> c >= '0' && c <= '9');
         return digits && (value.length() == 1 || value.charAt(0) != '0');
     }
@@ -30,24 +30,24 @@ final class KeyedValues {
     /** Returns whether the value is new. */
     boolean add(String key, String value) {
         ValueSet values = byKey.computeIfAbsent(key, k -> new ValueSet());
-        return isNumber(value) ? values.numbers.add(Long.parseLong(value)) : values.words.add(value);
+        return isNumber(value) ? values.numbers.add(Long.parseLong(value)) : values.strings.add(value);
     }
 
     boolean contains(String key, String value) {
         ValueSet values = byKey.get(key);
         return values != null
-                && (isNumber(value) ? values.numbers.contains(Long.parseLong(value)) : values.words.contains(value));
+                && (isNumber(value) ? values.numbers.contains(Long.parseLong(value)) : values.strings.contains(value));
     }
 
     boolean isEmpty() {
         return byKey.isEmpty();
     }
 
-    /** Goes through all of them by key, numbers first. */
+    /** Visits all values in key order, numbers before strings. */
     void forEach(BiConsumer<String, String> action) {
         byKey.forEach((key, values) -> {
             values.numbers.forEach((long number) -> action.accept(key, Long.toString(number)));
-            values.words.forEach(word -> action.accept(key, word));
+            values.strings.forEach(string -> action.accept(key, string));
         });
     }
 }

@@ -1,8 +1,8 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.ClientLog.SteadyReading;
+import io.sunder.histories.convert.ClientLog.PollGrouper;
 import io.sunder.histories.history.EventType;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
+import io.sunder.histories.history.MalformedEventException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashSet;
@@ -15,9 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The log of kgo-verifier, {@code time="2024-01-01T07:06:37Z" level=debug msg="Wrote partition 16 at 8994"}. Its producer
- * names each record after the offset that it expects, {@code 000000.000000000000008994}: that offset is the value here. What
- * is named otherwise was written by somebody else. The topic is one, and most lines leave it out.
+ * Imports the log of kgo-verifier: {@code time="2024-01-01T07:06:37Z" level=debug msg="Wrote partition 16 at 8994"}.
+ * Its producer names each record after the expected offset, {@code 000000.000000000000008994}, and that offset is used
+ * as the value. Records with other names come from other producers. There is one topic, which most lines omit.
  */
 final class KgoVerifier extends ClientLog {
     private static final Pattern LINE = Pattern.compile("time=\"([^\"]+)\" level=\\w+ msg=(?:\"(.*)\"|(\\S+))(?: .*)?");
@@ -38,23 +38,23 @@ final class KgoVerifier extends ClientLog {
     }
 
     @Override
-    public boolean fits(List<String> start) {
-        return start.stream().anyMatch(line -> LINE.matcher(line).matches());
+    public boolean matches(List<String> firstLines) {
+        return firstLines.stream().anyMatch(line -> LINE.matcher(line).matches());
     }
 
     @Override
-    Reader reader(List<String> start) {
+    Reader reader(List<String> firstLines) {
         return new Lines();
     }
 
     private static final class Lines implements Reader {
-        private final SteadyReading reading = new SteadyReading(CONSUMER);
-        /** Records that were consumed and whose names are not told yet, by partition and offset. */
+        private final PollGrouper polls = new PollGrouper(CONSUMER);
+        /** Consumed records whose names have not been logged yet, by partition and offset. */
         private final Map<String, String> unnamed = new LinkedHashMap<>();
 
         private final Set<String> aborting = new HashSet<>();
         private boolean aborts;
-        /** Whether each record is read by a client of its own, from a random offset on. */
+        /** Whether each record is read by a new client that starts at a random offset. */
         private boolean readsAtRandom;
 
         private int producer;
@@ -65,7 +65,7 @@ final class KgoVerifier extends ClientLog {
         public Optional<Entry> read(String text) {
             Matcher line = LINE.matcher(text);
             if (!line.matches()) {
-                return Optional.empty(); // other output, such as the stack trace at its end
+                return Optional.empty(); // other output, such as a final stack trace
             }
             setTime(line.group(1));
             String message = line.group(2) == null ? line.group(3) : line.group(2);
@@ -85,7 +85,7 @@ final class KgoVerifier extends ClientLog {
 
         private Optional<Entry> producer(String message) {
             if (message.startsWith("Producing ")) {
-                producer++; // with a client of its own
+                producer++; // each run uses a new client
             } else if (message.startsWith("Started transaction; will abort = ")) {
                 aborts = message.endsWith("true");
             }
@@ -109,16 +109,16 @@ final class KgoVerifier extends ClientLog {
                 aborting.add(send);
             }
             int instance = producer;
-            return Entry.of(nanos, to -> to.sending(send, key(partition), value, instance));
+            return Entry.of(nanos, sink -> sink.sending(send, topicPartition(partition), value, instance));
         }
 
-        /** What belongs to a transaction that will be aborted certainly has no effect. */
+        /** A send in a transaction that will be aborted certainly has no effect. */
         private Optional<Entry> sent(String partition, String value, String offset) {
             String send = partition + "@" + value;
             boolean aborted = aborting.remove(send);
             return Entry.of(
                     nanos,
-                    to -> to.sent(
+                    sink -> sink.sent(
                             send,
                             aborted ? EventType.FAIL : EventType.OK,
                             Long.parseLong(offset),
@@ -133,36 +133,37 @@ final class KgoVerifier extends ClientLog {
                     return read(consumed.group(2), consumed.group(3), consumed.group(1));
                 }
                 unnamed.put(consumed.group(2) + "@" + consumed.group(3), consumed.group(1));
-                return Entry.of(nanos, to -> {});
+                return Entry.of(nanos, sink -> {});
             }
             if (ok.matches()) {
-                boolean waited = unnamed.remove(ok.group(2) + "@" + ok.group(3)) != null;
-                return waited ? read(ok.group(2), ok.group(3), ok.group(1)) : Entry.of(nanos, to -> {});
+                boolean wasPending = unnamed.remove(ok.group(2) + "@" + ok.group(3)) != null;
+                return wasPending ? read(ok.group(2), ok.group(3), ok.group(1)) : Entry.of(nanos, sink -> {});
             }
-            if (message.contains("onsumer group")) { // it reads with one, or got an error from it
-                return Entry.of(nanos, to -> to.promises("assignment", "subscribe"));
+            // logged when the tool uses a consumer group, or gets an error from it
+            if (message.contains("onsumer group")) {
+                return Entry.of(nanos, sink -> sink.contractField("assignment", "subscribe"));
             }
             readsAtRandom |= message.startsWith("Reading ") && message.endsWith(" random offsets");
             boolean begins = message.startsWith("Sequential read start offsets") || message.endsWith(" read pass");
-            return begins ? Entry.of(nanos, reading::restart) : Optional.empty();
+            return begins ? Entry.of(nanos, polls::restart) : Optional.empty();
         }
 
         private Optional<Entry> read(String partition, String offset, String name) {
             Matcher own = NAME.matcher(name);
             String value = own.matches() ? Long.toString(Long.parseLong(own.group(1))) : name + "@" + offset;
-            boolean alone = readsAtRandom;
-            return Entry.read(nanos, alone ? "" : CONSUMER, to -> {
-                if (alone) {
-                    reading.restart(to);
+            boolean ownClient = readsAtRandom;
+            return Entry.read(nanos, ownClient ? "" : CONSUMER, sink -> {
+                if (ownClient) {
+                    polls.restart(sink);
                 }
                 if (!own.matches()) {
-                    to.foreign(key(partition), value);
+                    sink.foreign(topicPartition(partition), value);
                 }
-                reading.read(to, key(partition), Long.parseLong(offset), value);
+                polls.read(sink, topicPartition(partition), Long.parseLong(offset), value);
             });
         }
 
-        /** What was never called well was written by somebody else. */
+        /** Reports the records that were never logged as "Read OK". Other producers wrote them. */
         @Override
         public Optional<Entry> end() {
             return unnamed.isEmpty()
@@ -170,15 +171,15 @@ final class KgoVerifier extends ClientLog {
                     : Entry.read(
                             nanos,
                             CONSUMER,
-                            to -> unnamed.forEach((place, name) -> {
+                            sink -> unnamed.forEach((place, name) -> {
                                 int at = place.indexOf('@');
                                 read(place.substring(0, at), place.substring(at + 1), name)
-                                        .ifPresent(entry -> entry.tells().accept(to));
+                                        .ifPresent(entry -> entry.report().accept(sink));
                             }));
         }
 
-        private static String key(String partition) {
-            return Account.SOME_TOPIC + "-" + partition;
+        private static String topicPartition(String partition) {
+            return ImportListener.UNNAMED_TOPIC + "-" + partition;
         }
     }
 }

@@ -5,8 +5,8 @@ import static io.sunder.histories.convert.ImportedEvents.NODES;
 import io.sunder.histories.convert.ClientLog.Entry;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryException;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import io.sunder.histories.history.HistorySource;
+import io.sunder.histories.history.MalformedEventException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,41 +19,41 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes one history of the logs of one run, in the order of their times where there are times, else in the order in which they
- * were given. The logs are read several times, since most of them tell only of what ended, and what began must come first.
- * What they don't tell is filled in such that it can raise no false alarm.
+ * Merges the logs of one run into a history, in time order, or in the given order for logs without times. Most logs
+ * record only completions, and invocations must precede them, so the logs are read several times. Missing information
+ * is filled in so that it cannot cause a false positive.
  */
 final class MergedLogs {
-    /** Logs don't name the consumer group of their consumers. */
+    /** The group name for imported consumers, because logs do not record it. */
     private static final String GROUP = "imported";
 
     private final List<Log> logs;
     private final RowWriter writer;
     private final ImportedEvents out;
-    private Survey survey = new Survey();
+    private ImportIndex index = new ImportIndex();
     private long firstNanos = Long.MAX_VALUE;
 
     /**
-     * A log that is to be merged.
+     * A log to merge.
      *
-     * @param start the first lines of it
+     * @param firstLines the log's first non-blank lines
      */
-    record Log(HistorySource source, ClientLog format, List<String> start) {
+    record Log(HistorySource source, ClientLog format, List<String> firstLines) {
         Log {
-            start = List.copyOf(start);
+            firstLines = List.copyOf(firstLines);
         }
 
         OpenLog open() throws IOException {
-            return new OpenLog(source, format.reader(start));
+            return new OpenLog(source, format.reader(firstLines));
         }
     }
 
-    /** A log as it is merged with the others. */
-    private record Merged(int position, OpenLog log, ToldRows rows) {
-        /** Asks for what the log tells next, and so knows when that is. */
-        boolean goesOn() {
+    /** The state of one log during the merge. */
+    private record Merged(int position, OpenLog log, EventWriter events) {
+        /** Reads ahead to the next entry, which determines the log's time. Returns false at the end of the log. */
+        boolean advance() {
             Optional<Entry> next = log.peek();
-            next.map(Entry::reader).filter(reader -> !reader.isEmpty()).ifPresent(rows::polling);
+            next.map(Entry::reader).filter(reader -> !reader.isEmpty()).ifPresent(events::polling);
             return next.isPresent();
         }
     }
@@ -64,90 +64,91 @@ final class MergedLogs {
         this.out = new ImportedEvents(writer);
     }
 
-    /** Writes the history; {@code promised} has those fields of the contract that are known better than the logs tell. */
-    static HistoryImport.Result run(List<Log> logs, ObjectNode promised, RowWriter out) throws IOException {
-        return new MergedLogs(logs, out).run(promised);
+    /** Writes the history. {@code contractOverrides} takes precedence over contract fields derived from the logs. */
+    static HistoryImport.Result run(List<Log> logs, ObjectNode contractOverrides, RowWriter out) throws IOException {
+        return new MergedLogs(logs, out).run(contractOverrides);
     }
 
-    private HistoryImport.Result run(ObjectNode promised) throws IOException {
-        Optional<Survey> next = Optional.of(survey);
+    private HistoryImport.Result run(ObjectNode contractOverrides) throws IOException {
+        Optional<ImportIndex> next = Optional.of(index);
         while (next.isPresent()) {
-            survey = next.get();
+            index = next.get();
             for (Log log : logs) {
-                survey(log);
+                scan(log);
             }
-            next = next();
+            next = nextIndex();
         }
-        writer.row(header(promised));
-        List<Long> firstSends = untoldSends();
+        writer.row(header(contractOverrides));
+        List<Long> firstSends = invokeUnloggedSends();
         merge(firstSends);
         if (out.count() == 0) {
             Log first = logs.get(0);
             throw new HistoryException(
                     first.source().where(),
                     0,
-                    "tells of no record that was sent or read; it should come from "
+                    "contains no record that was sent or read; it should come from "
                             + first.format().source());
         }
         List<String> notes = new ArrayList<>();
-        survey.notes().forEach((note, count) -> notes.add(count > 1 ? count + " times: " + note : note));
+        index.notes().forEach((note, count) -> notes.add(count > 1 ? count + " times: " + note : note));
         return new HistoryImport.Result(out.count(), notes);
     }
 
-    /** The header for logs, with the strictest contract but for what their tools do, and for what is known better. */
-    private ObjectNode header(ObjectNode promised) {
+    /** Returns the header: the strictest contract, modified by the tools' known behaviour and the overrides. */
+    private ObjectNode header(ObjectNode contractOverrides) {
         String formats =
-                logs.stream().map(log -> log.format().word()).distinct().collect(Collectors.joining(", "));
-        ObjectNode contract = survey.promises().deepCopy();
-        contract.setAll(promised);
+                logs.stream().map(log -> log.format().name()).distinct().collect(Collectors.joining(", "));
+        ObjectNode contract = index.contractFields().deepCopy();
+        contract.setAll(contractOverrides);
         ObjectNode header =
                 ImportedEvents.header(formats, logs.stream().map(Log::source).toList(), contract);
-        if (!survey.tellsSends()) {
+        if (!index.hasSends()) {
             header.withObject("expect").put("sends", false);
         }
         return header;
     }
 
-    private Optional<Survey> next() {
+    private Optional<ImportIndex> nextIndex() {
         try {
-            return survey.next();
+            return index.next();
         } catch (MalformedEventException e) {
             throw new HistoryException(logs.get(0).source().where(), 0, e.getMessage());
         }
     }
 
-    private void survey(Log log) throws IOException {
-        survey.begin();
+    private void scan(Log log) throws IOException {
+        index.startLog();
         try (OpenLog open = log.open()) {
             while (open.peek().isPresent()) {
                 if (open.isTimed()) {
                     firstNanos = Math.min(firstNanos, open.nanos());
                 }
-                open.tell(survey);
+                open.reportNext(index);
             }
-            if (open.passedOver() > 0) {
-                survey.note(log.source().name() + ": " + open.passedOver() + " line(s) tell nothing about records");
+            if (open.skippedLines() > 0) {
+                index.note(log.source().name() + ": " + open.skippedLines()
+                        + " line(s) are not about records and were skipped");
             }
-            if (open.isTorn()) {
-                survey.note(log.source().name() + ": the last line is torn and was left out");
+            if (open.isTruncated()) {
+                index.note(log.source().name() + ": the last line is truncated and was ignored");
             }
         }
     }
 
-    /** The process of each log's first send whose beginning it doesn't tell. */
-    private List<Long> untoldSends() throws IOException {
-        UntoldSends untold = new UntoldSends(survey, out);
+    /** Writes the invocations that the logs lack. Returns the process of each log's first such send. */
+    private List<Long> invokeUnloggedSends() throws IOException {
+        UnloggedSends unlogged = new UnloggedSends(index, out);
         List<Long> firstSends = new ArrayList<>();
         for (Log log : logs) {
-            firstSends.add(out.count()); // each has had a process of its own so far
+            firstSends.add(out.count()); // so far, every event has its own process
             try (OpenLog open = log.open()) {
                 while (open.peek().isPresent()) {
-                    open.tell(untold);
+                    open.reportNext(unlogged);
                 }
             }
         }
-        if (survey.tellsSends()) {
-            untold.rest();
+        if (index.hasSends()) {
+            unlogged.invokeRemaining();
         }
         return firstSends;
     }
@@ -162,23 +163,23 @@ final class MergedLogs {
                 Log log = logs.get(i);
                 open.add(log.open());
                 replicas += log.format() instanceof DumpedLog ? 1 : 0;
-                String group = survey.hasOwnGroup(i) ? log.source().name() : GROUP;
-                ToldRows rows = new ToldRows(survey, out, group, replicas, firstSends.get(i));
-                Merged merged = new Merged(i, open.get(i), rows);
-                if (merged.goesOn()) {
+                String group = index.hasOwnGroup(i) ? log.source().name() : GROUP;
+                EventWriter events = new EventWriter(index, out, group, replicas, firstSends.get(i));
+                Merged merged = new Merged(i, open.get(i), events);
+                if (merged.advance()) {
                     waiting.add(merged);
                 }
             }
             while (!waiting.isEmpty()) {
                 Merged next = waiting.remove();
                 if (next.log.isTimed()) {
-                    out.at(next.log.nanos() - firstNanos);
+                    out.advanceTo(next.log.nanos() - firstNanos);
                 }
-                next.log.tell(next.rows);
-                if (next.goesOn()) {
+                next.log.reportNext(next.events);
+                if (next.advance()) {
                     waiting.add(next);
                 } else {
-                    next.rows.end();
+                    next.events.end();
                 }
             }
         } finally {
@@ -189,52 +190,53 @@ final class MergedLogs {
     }
 
     /**
-     * Begins the sends whose beginning no log tells: at the very start, each by a process of its own, so that nothing follows
-     * about their order. Processes are numbered as the sends end in the log, so that {@link ToldRows} finds them again.
+     * Writes the invocations of sends whose start is not logged. They come first in the history, each with its own
+     * process, so that they imply no order. Processes are numbered in order of completion, which is how
+     * {@link EventWriter} finds them.
      */
-    static final class UntoldSends implements Account {
-        private final Survey survey;
+    static final class UnloggedSends implements ImportListener {
+        private final ImportIndex index;
         private final ImportedEvents out;
-        private final KeyedValues standIns = new KeyedValues();
+        private final KeyedValues placeholders = new KeyedValues();
 
-        UntoldSends(Survey survey, ImportedEvents out) {
-            this.survey = survey;
+        UnloggedSends(ImportIndex index, ImportedEvents out) {
+            this.index = index;
             this.out = out;
         }
 
         @Override
-        public void acknowledged(String key, long offset, String value, String recordKey) {
-            begin(survey.named(key), value, recordKey);
+        public void acknowledged(String partition, long offset, String value, String recordKey) {
+            invoke(index.resolveTopic(partition), value, recordKey);
         }
 
         @Override
         public void failed(String topic, String value, String recordKey, String error) {
-            begin(survey.keyOfFailed(topic, value), value, recordKey);
+            invoke(index.partitionOfFailed(topic, value), value, recordKey);
         }
 
         @Override
-        public void read(String consumer, String key, long first, long last, long count) {
-            survey.received(key, first, last, count).stream()
-                    .filter(record -> record.value().startsWith(Survey.STAND_IN))
-                    .forEach(record -> standIns.add(survey.named(key), record.value()));
+        public void read(String consumer, String partition, long first, long last, long count) {
+            index.received(partition, first, last, count).stream()
+                    .filter(record -> record.value().startsWith(ImportIndex.PLACEHOLDER))
+                    .forEach(record -> placeholders.add(index.resolveTopic(partition), record.value()));
         }
 
-        /** Begins the sends of which no log tells at all; they never end. */
-        void rest() {
+        /** Writes the invocations of sends that no log mentions. They never complete. */
+        void invokeRemaining() {
             long before = out.count();
-            survey.forEachUntold((key, value) -> begin(key, value, ""));
-            standIns.forEach((key, value) -> begin(key, value, ""));
+            index.forEachUnlogged((partition, value) -> invoke(partition, value, ""));
+            placeholders.forEach((partition, value) -> invoke(partition, value, ""));
             if (out.count() > before) {
-                survey.note((out.count() - before)
-                        + " value(s) were read whose sends no log tells the end of: taken as sent, outcome unknown");
+                index.note((out.count() - before)
+                        + " value(s) were read without a logged send: assumed to be sent, outcome unknown");
             }
         }
 
-        private void begin(String key, String value, String recordKey) {
+        private void invoke(String partition, String value, String recordKey) {
             Map<String, JsonNode> fields = recordKey.isEmpty()
                     ? Map.of()
                     : Map.of("record-keys", NODES.arrayNode().add(recordKey));
-            out.row(out.newProcess(), EventType.INVOKE, "send", ImportedEvents.send(key, value), fields);
+            out.event(out.newProcess(), EventType.INVOKE, "send", ImportedEvents.send(partition, value), fields);
         }
     }
 }

@@ -1,14 +1,15 @@
 package io.sunder.histories.convert;
 
 import io.sunder.histories.history.EventType;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
+import io.sunder.histories.history.MalformedEventException;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A history file of OpenChaos' queue model, with tabs between {@code client, enqueue|dequeue, REQUEST, value, sharding key,
- * time, ...} and {@code client, enqueue|dequeue, RESPONSE, result, value, sharding key, time, ...}. It knows neither partitions
- * nor offsets: a sharding key takes the place of a partition, for its values go to one.
+ * Imports a history file of the OpenChaos queue model. The tab-separated columns are {@code client, enqueue|dequeue,
+ * REQUEST, value, sharding key, time, ...} and {@code client, enqueue|dequeue, RESPONSE, result, value, sharding key,
+ * time, ...}. The file has no partitions or offsets. Each sharding key is treated as a partition, because all its
+ * values go to the same one.
  */
 final class OpenChaos extends ClientLog {
     private static final Pattern OPERATION = Pattern.compile("\\d+\t\\w+\t(REQUEST|RESPONSE)\t.*");
@@ -23,8 +24,8 @@ final class OpenChaos extends ClientLog {
     }
 
     @Override
-    public boolean fits(List<String> start) {
-        return start.stream()
+    public boolean matches(List<String> firstLines) {
+        return firstLines.stream()
                 .filter(line -> !line.startsWith("fault\t"))
                 .findFirst()
                 .filter(line -> OPERATION.matcher(line).matches())
@@ -32,14 +33,14 @@ final class OpenChaos extends ClientLog {
     }
 
     @Override
-    Reader reader(List<String> start) {
+    Reader reader(List<String> firstLines) {
         return text -> {
             String[] columns = text.split("\t", -1);
             int time = time(columns);
             long nanos = Long.parseLong(columns[time]) * Entry.NANOS_PER_MS;
             if (columns[0].equals("fault")) {
                 String detail = String.join(" ", List.of(columns).subList(2, time));
-                return Entry.of(nanos, to -> to.fault(columns[1], detail));
+                return Entry.of(nanos, sink -> sink.fault(columns[1], detail));
             }
             if (!OPERATION.matcher(text).matches() || time < 5) {
                 throw unknown(text);
@@ -48,51 +49,50 @@ final class OpenChaos extends ClientLog {
             return switch (columns[1] + " " + columns[2]) {
                 case "enqueue REQUEST" -> Entry.of(nanos, operation::sending);
                 case "enqueue RESPONSE" -> Entry.of(nanos, operation::sent);
-                case "dequeue REQUEST" -> Entry.of(nanos, to -> {});
+                case "dequeue REQUEST" -> Entry.of(nanos, sink -> {});
                 case "dequeue RESPONSE" -> Entry.read(nanos, columns[0], operation::read);
                 default -> throw unknown(text);
             };
         };
     }
 
-    /** Where the time stands, which is the only number of that length; versions differ in what follows. */
+    /** Returns the index of the time column, the only 13-digit number. The columns after it differ between versions. */
     private static int time(String[] columns) {
         for (int i = 3; i < columns.length; i++) {
             if (MILLIS.matcher(columns[i]).matches()) {
                 return i;
             }
         }
-        throw new MalformedEventException("is no line of a history of OpenChaos: it has no time in milliseconds");
+        throw new MalformedEventException("is not an OpenChaos history line: it has no time in milliseconds");
     }
 
     private static MalformedEventException unknown(String text) {
-        return new MalformedEventException(
-                "is no line of a history of OpenChaos' queue model: expected enqueue or dequeue,"
-                        + " a REQUEST or a RESPONSE; found '" + ImportFormats.shown(text) + "'");
+        return new MalformedEventException("is not a line of an OpenChaos queue history: expected enqueue or dequeue,"
+                + " a REQUEST or a RESPONSE; found '" + ImportFormats.excerpt(text) + "'");
     }
 
     private record Operation(String client, String result, String value, String shard) {
-        private String key() {
+        private String partition() {
             return (shard.equals(NONE) || shard.isEmpty() ? "queue" : shard) + "-0";
         }
 
-        void sending(Account to) {
-            to.sending(client, key(), value, Integer.parseInt(client));
+        void sending(ImportListener sink) {
+            sink.sending(client, partition(), value, Integer.parseInt(client));
         }
 
-        /** A failure may have had its effect all the same: the driver calls every error one that is no timeout. */
-        void sent(Account to) {
+        /** A failed send may still have taken effect: the driver reports every error except a timeout as a failure. */
+        void sent(ImportListener sink) {
             boolean ok = result.equals("SUCCESS");
-            to.sent(client, ok ? EventType.OK : EventType.INFO, Account.NO_OFFSET, ok ? "" : result);
+            sink.sent(client, ok ? EventType.OK : EventType.INFO, ImportListener.NO_OFFSET, ok ? "" : result);
         }
 
-        /** A failed dequeue is one that gave nothing. */
-        void read(Account to) {
-            to.promises("assignment", "subscribe");
+        /** A failed dequeue is treated as an empty poll. */
+        void read(ImportListener sink) {
+            sink.contractField("assignment", "subscribe");
             if (result.equals("SUCCESS")) {
-                to.read(client, key(), Account.NO_OFFSET, value);
+                sink.read(client, partition(), ImportListener.NO_OFFSET, value);
             }
-            to.polled(client);
+            sink.polled(client);
         }
     }
 }

@@ -2,9 +2,9 @@ package io.sunder.histories.convert;
 
 import io.sunder.histories.convert.ClientLog.Entry;
 import io.sunder.histories.history.HistoryException;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.MalformedEventException;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -12,14 +12,14 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** A log on its way through an import: what its next line tells can be looked at before it is told. */
+/** A log that is being imported, with a lookahead of one entry. */
 final class OpenLog implements Closeable {
     private final LogLines lines;
     private final ClientLog.Reader reader;
     private Optional<Entry> next = Optional.empty();
     private long nanos = Entry.UNTIMED;
-    private long passedOver;
-    private boolean torn;
+    private long skippedLines;
+    private boolean truncated;
     private boolean ended;
 
     OpenLog(HistorySource source, ClientLog.Reader reader) throws IOException {
@@ -27,16 +27,16 @@ final class OpenLog implements Closeable {
         this.reader = reader;
     }
 
-    /** What the log tells next, if anything. */
+    /** Returns the next entry without consuming it, or empty at the end of the log. */
     Optional<Entry> peek() {
         while (next.isEmpty() && !ended) {
-            next = further();
+            next = readEntry();
         }
         next.ifPresent(entry -> nanos = Math.max(nanos, entry.nanos()));
         return next;
     }
 
-    /** When that was: never before what was told earlier. */
+    /** Returns the time of the next entry, which is never before that of an earlier entry. */
     long nanos() {
         return nanos;
     }
@@ -45,33 +45,33 @@ final class OpenLog implements Closeable {
         return nanos != Entry.UNTIMED && nanos != Entry.LAST;
     }
 
-    private Optional<Entry> further() {
+    private Optional<Entry> readEntry() {
         try {
             while (lines.next()) {
                 Optional<Entry> entry = lines.text().isBlank() ? Optional.empty() : reader.read(lines.text());
                 if (entry.isPresent()) {
                     return entry;
                 }
-                passedOver += lines.text().isBlank() ? 0 : 1;
+                skippedLines += lines.text().isBlank() ? 0 : 1;
             }
         } catch (IOException e) {
             throw lines.error("cannot be read: " + IoReason.of(e));
         } catch (MalformedEventException | NumberFormatException e) {
-            if (lines.isWhole()) {
+            if (lines.isTerminated()) {
                 throw error(e);
             }
-            torn = true;
+            truncated = true;
         }
         ended = true;
         return reader.end();
     }
 
-    /** Tells it. */
-    void tell(Account account) {
+    /** Consumes the next entry and passes it to a listener. */
+    void reportNext(ImportListener listener) {
         Entry entry = peek().orElseThrow();
         next = Optional.empty();
         try {
-            entry.tells().accept(account);
+            entry.report().accept(listener);
         } catch (MalformedEventException | NumberFormatException e) {
             throw error(e);
         }
@@ -84,14 +84,14 @@ final class OpenLog implements Closeable {
                         : e.getMessage());
     }
 
-    /** Number of lines that told nothing. */
-    long passedOver() {
-        return passedOver;
+    /** Returns the number of non-blank lines without an entry. */
+    long skippedLines() {
+        return skippedLines;
     }
 
-    /** Whether the last line was left out, for it makes no sense and no newline ends it. */
-    boolean isTorn() {
-        return torn;
+    /** Returns whether the last line was ignored because it is invalid and has no newline. */
+    boolean isTruncated() {
+        return truncated;
     }
 
     @Override
@@ -99,23 +99,23 @@ final class OpenLog implements Closeable {
         lines.close();
     }
 
-    /** The lines of a text file, none longer than a mebibyte. */
+    /** Reads the lines of a text file, up to 1 MiB each. */
     static final class LogLines implements Closeable {
-        private static final int MOST_LINE_BYTES = 1 << 20;
+        private static final int MAX_LINE_BYTES = 1 << 20;
 
         private final HistorySource source;
         private final InputStream in;
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private String text = "";
         private long line;
-        private boolean whole = true;
+        private boolean terminated = true;
 
         LogLines(HistorySource source) throws IOException {
             this.source = source;
             this.in = source.bytes();
         }
 
-        /** Goes to the next line; false at the end. */
+        /** Advances to the next line. Returns false at the end of the file. */
         boolean next() throws IOException {
             bytes.reset();
             int b = in.read();
@@ -125,12 +125,12 @@ final class OpenLog implements Closeable {
             line++;
             while (b >= 0 && b != '\n') {
                 bytes.write(b);
-                if (bytes.size() > MOST_LINE_BYTES) {
+                if (bytes.size() > MAX_LINE_BYTES) {
                     throw error("is longer than 1 MiB");
                 }
                 b = in.read();
             }
-            whole = b == '\n';
+            terminated = b == '\n';
             text = bytes.toString(StandardCharsets.UTF_8);
             text = text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
             return true;
@@ -140,12 +140,12 @@ final class OpenLog implements Closeable {
             return text;
         }
 
-        /** Whether a newline ends the line; else it is the last one, and may be torn. */
-        boolean isWhole() {
-            return whole;
+        /** Returns whether the line ends with a newline. Otherwise it is the last line and may be truncated. */
+        boolean isTerminated() {
+            return terminated;
         }
 
-        /** An error at the latest line. */
+        /** Creates an exception for the current line. */
         HistoryException error(String reason) {
             return new HistoryException(source.where(), line, reason);
         }

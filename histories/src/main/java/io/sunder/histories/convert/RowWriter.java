@@ -13,12 +13,12 @@ import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes histories: rows as JSON, each on one line that is readable by anyone, and other text as it is. A failure to write is an
- * {@link UncheckedIOException}, which tells it from a failure to read where both could come out of the same call.
+ * Writes rows as lines of ASCII-only JSON, and other text unchanged. Write failures are thrown as
+ * {@link UncheckedIOException}, to distinguish them from read failures in the same call.
  */
 final class RowWriter extends FilterWriter {
     private static final ObjectWriter JSON = JsonMapper.builder()
-            .enable(JsonWriteFeature.ESCAPE_NON_ASCII) // half a surrogate pair, which JSON allows, is no UTF-8
+            .enable(JsonWriteFeature.ESCAPE_NON_ASCII) // JSON allows unpaired surrogates, but UTF-8 cannot encode them
             .build()
             .writer()
             .without(StreamWriteFeature.AUTO_CLOSE_TARGET);
@@ -27,7 +27,7 @@ final class RowWriter extends FilterWriter {
         super(out);
     }
 
-    /** Writes the row at whose START_OBJECT a parser stands. */
+    /** Writes the row at whose START_OBJECT the parser is positioned. */
     void row(JsonParser row) {
         try (JsonGenerator json = JSON.createGenerator(this)) {
             json.copyCurrentStructureExact(row);
@@ -74,7 +74,7 @@ final class RowWriter extends FilterWriter {
         }
     }
 
-    /** Row by row would be slow; whoever opened the writer flushes it. */
+    /** Does nothing: flushing every row would be slow. The owner of the underlying writer flushes it. */
     @Override
     public void flush() {}
 }

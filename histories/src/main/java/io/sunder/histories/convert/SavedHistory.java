@@ -2,13 +2,13 @@ package io.sunder.histories.convert;
 
 import io.sunder.histories.history.BoundedTree;
 import io.sunder.histories.history.HistoryException;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.HistorySource;
-import io.sunder.histories.history.Keys;
+import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.PartitionIds;
 import io.sunder.histories.history.Rows;
-import io.sunder.histories.history.ValueNumbers;
+import io.sunder.histories.history.ValueIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -17,16 +17,16 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A history as it is: that of Jepsen's Kafka workload in EDN, or one of our own. Every field of every row is kept. */
+/** Imports an existing history: one of Jepsen's Kafka workload in EDN, or one of Sunder. All fields are preserved. */
 final class SavedHistory extends ImportFormat {
-    /** A map with a field that every row or header has, in EDN or JSON; a bracket or a tag may come before. */
+    /** Matches an EDN or JSON map with a {@code process} or {@code format} field, optionally after a bracket or tag. */
     private static final Pattern ROW = Pattern.compile(
             "[\\s,\\[(]*(#[\\w.]+\\s*)?\\{\\s*("
                     + ":.*:(process|format)[\\s,].*|:(process|format)[\\s,].*|(\".*)?\"(process|format)\"\\s*:.*)",
             Pattern.DOTALL);
 
-    /** A map may begin on a line of its own, or go over several. */
-    private static final int LINES_OF_A_ROW = 10;
+    /** A map may span several lines. */
+    private static final int MAX_LINES_PER_ROW = 10;
 
     SavedHistory() {
         super(
@@ -36,41 +36,40 @@ final class SavedHistory extends ImportFormat {
     }
 
     @Override
-    public boolean fits(List<String> start) {
-        String row = start.stream()
+    public boolean matches(List<String> firstLines) {
+        String row = firstLines.stream()
                 .filter(line -> !line.startsWith(";"))
-                .limit(LINES_OF_A_ROW)
+                .limit(MAX_LINES_PER_ROW)
                 .collect(Collectors.joining("\n"));
         return ROW.matcher(row).matches();
     }
 
     /**
-     * Copies a history.
+     * Validates and copies a history.
      *
-     * @throws HistoryException if it is malformed, also if it could be copied all the same
+     * @throws HistoryException if the history is malformed
      */
-    static HistoryImport.Result copy(HistorySource source, ObjectNode promised, RowWriter out)
+    static HistoryImport.Result copy(HistorySource source, ObjectNode contractOverrides, RowWriter out)
             throws InterruptedException {
-        HistoryReader.read(source, new Keys(), new ValueNumbers(), new HistoryVisitor() {});
-        Copy copy = new Copy(source, promised, out);
+        HistoryReader.read(source, new PartitionIds(), new ValueIds(), new HistoryVisitor() {});
+        Copy copy = new Copy(source, contractOverrides, out);
         List<String> notes = new ArrayList<>();
-        Rows.read(source, copy).ifPresent(reason -> notes.add("the history is cut off: " + reason));
+        Rows.read(source, copy).ifPresent(reason -> notes.add("the history is truncated: " + reason));
         if (copy.events == 0) {
-            notes.add("there is no event in it");
+            notes.add("the history contains no events");
         }
         return new HistoryImport.Result(copy.events, notes);
     }
 
-    /** Copies row by row. */
     private static final class Copy implements Rows.Handler {
         private final HistorySource source;
-        private final ObjectNode promised;
+        private final ObjectNode contractOverrides;
         private final RowWriter out;
         private long events;
 
-        Copy(HistorySource source, ObjectNode promised, RowWriter out) {
+        Copy(HistorySource source, ObjectNode contractOverrides, RowWriter out) {
             this.source = source;
-            this.promised = promised;
+            this.contractOverrides = contractOverrides;
             this.out = out;
         }
 
@@ -89,11 +88,11 @@ final class SavedHistory extends ImportFormat {
 
         private void first(JsonNode node) {
             if (!node.has("format")) {
-                out.row(ImportedEvents.header("jepsen", List.of(source), promised));
+                out.row(ImportedEvents.header("jepsen", List.of(source), contractOverrides));
                 events++;
-            } else if (!promised.isEmpty()) {
+            } else if (!contractOverrides.isEmpty()) {
                 throw new MalformedEventException(
-                        "the history says in its header what it is judged by; another contract can't be given");
+                        "the header of the history already specifies a contract; another contract cannot be given");
             }
             out.row(node);
         }

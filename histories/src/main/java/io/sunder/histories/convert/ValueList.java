@@ -1,38 +1,39 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.ClientLog.SteadyReading;
+import io.sunder.histories.convert.ClientLog.PollGrouper;
 import java.util.List;
 
 /**
- * A plain list, one value a line, without offsets: enough to tell what was lost and what came twice. Nothing in such a file
- * tells what it lists, so whoever imports it has to. What came back is taken to have been read after all acknowledgements.
+ * Imports a plain list of values, one per line and without offsets, which is enough to detect lost and duplicate
+ * records. The user specifies whether it lists acknowledged or read values. All reads are assumed to follow all
+ * acknowledgements.
  */
 final class ValueList extends ClientLog {
     static final ValueList ACKNOWLEDGED = new ValueList(
-            "acknowledged", "a plain list of the values that were acknowledged, one a line", "--acknowledged FILE");
+            "acknowledged", "a plain list of the values that were acknowledged, one per line", "--acknowledged FILE");
     static final ValueList READ =
-            new ValueList("read-back", "a plain list of the values that came back, one a line", "--read-back FILE");
-    private static final String KEY = Account.SOME_TOPIC + "-0";
+            new ValueList("read-back", "a plain list of the values that were read, one per line", "--read-back FILE");
+    private static final String PARTITION = ImportListener.UNNAMED_TOPIC + "-0";
 
-    private ValueList(String word, String description, String source) {
-        super(word, description, source);
+    private ValueList(String name, String description, String source) {
+        super(name, description, source);
     }
 
     @Override
-    public boolean fits(List<String> start) {
+    public boolean matches(List<String> firstLines) {
         return false;
     }
 
     @Override
-    Reader reader(List<String> start) {
-        SteadyReading reading = new SteadyReading(word());
+    Reader reader(List<String> firstLines) {
+        PollGrouper polls = new PollGrouper(name());
         return line -> {
             String value = line.strip();
-            return Entry.of(Entry.UNTIMED, to -> {
+            return Entry.of(Entry.UNTIMED, sink -> {
                 if (this == READ) {
-                    reading.read(to, KEY, Account.NO_OFFSET, value);
+                    polls.read(sink, PARTITION, ImportListener.NO_OFFSET, value);
                 } else {
-                    to.acknowledged(KEY, Account.NO_OFFSET, value, "");
+                    sink.acknowledged(PARTITION, ImportListener.NO_OFFSET, value, "");
                 }
             });
         };

@@ -1,6 +1,6 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.history.HistoryException.MalformedEventException;
+import io.sunder.histories.history.MalformedEventException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +9,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The output of Kafka's verifiable clients, {@code {"timestamp":1700000000000,"name":"producer_send_success",...}}, which may
- * have lines of logging in between. A producer tells when its sends ended, a consumer when its polls did.
+ * Imports the output of Kafka's verifiable clients,
+ * {@code {"timestamp":1700000000000,"name":"producer_send_success",...}}, which may be mixed with logging statements.
+ * It records only the completions of sends and polls.
  */
 final class VerifiableClient extends ClientLog {
     VerifiableClient() {
@@ -21,8 +22,8 @@ final class VerifiableClient extends ClientLog {
     }
 
     @Override
-    public boolean fits(List<String> start) {
-        return JsonLine.firstIs(start, VerifiableClient::isEvent);
+    public boolean matches(List<String> firstLines) {
+        return JsonLine.firstIs(firstLines, VerifiableClient::isEvent);
     }
 
     private static boolean isEvent(JsonLine line) {
@@ -32,16 +33,16 @@ final class VerifiableClient extends ClientLog {
     }
 
     @Override
-    Reader reader(List<String> start) {
+    Reader reader(List<String> firstLines) {
         return new Events();
     }
 
     private static final class Events implements Reader {
-        /** A file is one client's, whose name is of no importance. */
+        /** Each file has one client, so a fixed name suffices. */
         private static final String CLIENT = "consumer";
 
-        /** Whether records were told since the last poll ended; else only their number is known. */
-        private boolean records;
+        /** Whether individual records were logged since the previous poll. Otherwise only their number is known. */
+        private boolean hasRecords;
 
         @Override
         public Optional<Entry> read(String text) {
@@ -50,7 +51,8 @@ final class VerifiableClient extends ClientLog {
 
         private Optional<Entry> event(JsonLine event) {
             if (!isEvent(event)) {
-                throw new MalformedEventException("is no event of a verifiable client: it has no timestamp and name");
+                throw new MalformedEventException(
+                        "is not an event of a verifiable client: timestamp or name is missing");
             }
             long nanos = event.number("timestamp") * Entry.NANOS_PER_MS;
             return switch (event.text("name")) {
@@ -60,77 +62,77 @@ final class VerifiableClient extends ClientLog {
                 case "records_consumed" -> Entry.read(nanos, CLIENT, polled(event));
                 case "partitions_assigned" -> Entry.of(nanos, assigned(event));
                 case "partitions_revoked" -> {
-                    List<String> keys = keys(event);
-                    yield Entry.of(nanos, to -> to.revoked(CLIENT, keys, false));
+                    List<String> topicPartitions = topicPartitions(event);
+                    yield Entry.of(nanos, sink -> sink.revoked(CLIENT, topicPartitions, false));
                 }
                 case "offsets_committed" -> Entry.of(nanos, committed(event));
                 case "offsets_acknowledged" -> Entry.of(nanos, acknowledgedByShare(event));
-                case "startup_complete" -> Entry.of(nanos, to -> to.restarted(CLIENT));
+                case "startup_complete" -> Entry.of(nanos, sink -> sink.restarted(CLIENT));
                 default -> Optional.empty();
             };
         }
 
-        /** The tool sets retries=0, which switches idempotence off. */
-        private static Consumer<Account> acknowledged(JsonLine event) {
-            String key = event.key();
+        /** The tool sets retries=0, which disables idempotence. */
+        private static Consumer<ImportListener> acknowledged(JsonLine event) {
+            String topicPartition = event.topicPartition();
             long offset = event.number("offset");
             String value = event.text("value");
             String recordKey = event.node().path("key").asString("");
-            return to -> {
-                withoutRetries(to);
-                to.acknowledged(key, offset < 0 ? Account.NO_OFFSET : offset, value, recordKey);
+            return sink -> {
+                withoutRetries(sink);
+                sink.acknowledged(topicPartition, offset < 0 ? ImportListener.NO_OFFSET : offset, value, recordKey);
             };
         }
 
-        private static Consumer<Account> failed(JsonLine event) {
+        private static Consumer<ImportListener> failed(JsonLine event) {
             String topic = event.text("topic");
             String value = event.text("value");
             String recordKey = event.node().path("key").asString("");
             String error = event.node().path("exception").asString("failed") + ": "
                     + event.node().path("message").asString("");
-            return to -> {
-                withoutRetries(to);
-                to.failed(topic, value, recordKey, error);
+            return sink -> {
+                withoutRetries(sink);
+                sink.failed(topic, value, recordKey, error);
             };
         }
 
-        private static void withoutRetries(Account to) {
-            to.promises("idempotence", "false");
-            to.promises("retries", "false");
+        private static void withoutRetries(ImportListener sink) {
+            sink.contractField("idempotence", "false");
+            sink.contractField("retries", "false");
         }
 
-        private Consumer<Account> record(JsonLine event) {
-            records = true;
-            String key = event.key();
+        private Consumer<ImportListener> record(JsonLine event) {
+            hasRecords = true;
+            String topicPartition = event.topicPartition();
             long offset = event.number("offset");
             String value = event.value("value", offset);
-            return to -> to.read(CLIENT, key, offset, value);
+            return sink -> sink.read(CLIENT, topicPartition, offset, value);
         }
 
-        /** Without the records themselves, which only {@code --verbose} shows, the offsets are all there is. */
-        private Consumer<Account> polled(JsonLine event) {
-            List<Consumer<Account>> told = new ArrayList<>();
-            if (!records) {
-                partitions(event).forEach(partition -> told.add(offsets(partition)));
+        /** Only {@code --verbose} logs individual records. Without it, only the offsets are known. */
+        private Consumer<ImportListener> polled(JsonLine event) {
+            List<Consumer<ImportListener>> reports = new ArrayList<>();
+            if (!hasRecords) {
+                partitions(event).forEach(partition -> reports.add(offsets(partition)));
             }
-            records = false;
-            return to -> {
-                told.forEach(one -> one.accept(to));
-                to.polled(CLIENT);
+            hasRecords = false;
+            return sink -> {
+                reports.forEach(report -> report.accept(sink));
+                sink.polled(CLIENT);
             };
         }
 
-        /** A consumer tells the first and the last offset, a share consumer all of them. */
-        private static Consumer<Account> offsets(JsonLine partition) {
-            String key = partition.key();
+        /** A consumer logs the first and last offset; a share consumer logs all offsets. */
+        private static Consumer<ImportListener> offsets(JsonLine partition) {
+            String topicPartition = partition.topicPartition();
             if (partition.node().path("offsets").isArray()) {
                 List<Long> offsets = offsetList(partition);
-                return to -> offsets.forEach(offset -> to.read(CLIENT, key, offset, offset, 1));
+                return sink -> offsets.forEach(offset -> sink.read(CLIENT, topicPartition, offset, offset, 1));
             }
             long first = partition.number("minOffset");
             long last = partition.number("maxOffset");
             long count = partition.number("count");
-            return to -> to.read(CLIENT, key, first, last, count);
+            return sink -> sink.read(CLIENT, topicPartition, first, last, count);
         }
 
         private static List<Long> offsetList(JsonLine partition) {
@@ -145,38 +147,38 @@ final class VerifiableClient extends ClientLog {
             return partitions;
         }
 
-        private static List<String> keys(JsonLine event) {
-            return partitions(event).stream().map(JsonLine::key).toList();
+        private static List<String> topicPartitions(JsonLine event) {
+            return partitions(event).stream().map(JsonLine::topicPartition).toList();
         }
 
-        private static Consumer<Account> assigned(JsonLine event) {
-            List<String> keys = keys(event);
-            return to -> {
-                to.promises("assignment", "subscribe");
-                to.promises("isolation", "read_uncommitted");
-                to.assigned(CLIENT, keys);
+        private static Consumer<ImportListener> assigned(JsonLine event) {
+            List<String> topicPartitions = topicPartitions(event);
+            return sink -> {
+                sink.contractField("assignment", "subscribe");
+                sink.contractField("isolation", "read_uncommitted");
+                sink.assigned(CLIENT, topicPartitions);
             };
         }
 
-        private static Consumer<Account> committed(JsonLine event) {
+        private static Consumer<ImportListener> committed(JsonLine event) {
             Map<String, Long> offsets = new TreeMap<>();
             event.node().path("offsets").forEach(node -> {
                 JsonLine offset = new JsonLine(node);
-                offsets.put(offset.key(), offset.number("offset"));
+                offsets.put(offset.topicPartition(), offset.number("offset"));
             });
             boolean success = event.node().path("success").asBoolean(false);
             String error = success ? "" : event.node().path("error").asString("failed");
-            return to -> to.committed(CLIENT, offsets, error);
+            return sink -> sink.committed(CLIENT, offsets, error);
         }
 
-        /** What a member of a share group acknowledged; no offset of the group's moves by it. */
-        private static Consumer<Account> acknowledgedByShare(JsonLine event) {
+        /** Parses a share group acknowledgement, which does not move any group offset. */
+        private static Consumer<ImportListener> acknowledgedByShare(JsonLine event) {
             Map<String, List<Long>> offsets = new TreeMap<>();
-            partitions(event).forEach(partition -> offsets.put(partition.key(), offsetList(partition)));
+            partitions(event).forEach(partition -> offsets.put(partition.topicPartition(), offsetList(partition)));
             boolean success = event.node().path("success").asBoolean(false);
-            return to -> {
-                to.promises("assignment", "share");
-                to.did(CLIENT, success ? "acknowledge" : "acknowledge-failed", offsets);
+            return sink -> {
+                sink.contractField("assignment", "share");
+                sink.offsetOperation(CLIENT, success ? "acknowledge" : "acknowledge-failed", offsets);
             };
         }
     }

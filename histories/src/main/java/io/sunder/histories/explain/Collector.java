@@ -15,45 +15,45 @@ import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A pass that gathers the operations that a slice takes, with the assignments of their readers, all rows of the nemesis,
- * and those of the observer that show a change of a key in question.
+ * A pass that collects the contents of a slice: the selected operations with their readers' assignments, all nemesis
+ * events, and the observer events that report a change in an affected partition.
  */
 final class Collector implements HistoryVisitor {
-    /** A slice of more operations is none. */
-    static final int MOST_OPERATIONS = 200_000;
+    /** Maximum number of operations in a slice. */
+    static final int MAX_OPERATIONS = 200_000;
 
-    private final Predicate<SliceOperation> wanted;
+    private final Predicate<SliceOperation> filter;
     private final Proof proof;
-    private final HistoryIndex scan;
+    private final HistoryIndex historyIndex;
     private final List<SliceOperation> operations = new ArrayList<>();
-    private final LongArrayList rows = new LongArrayList();
+    private final LongArrayList contextEvents = new LongArrayList();
     private final Long2ObjectOpenHashMap<SliceOperation> assignments = new Long2ObjectOpenHashMap<>();
     private final Int2ObjectOpenHashMap<JsonNode> states = new Int2ObjectOpenHashMap<>();
 
-    Collector(Predicate<SliceOperation> wanted, Proof proof, HistoryIndex scan) {
-        this.wanted = wanted;
+    Collector(Predicate<SliceOperation> filter, Proof proof, HistoryIndex historyIndex) {
+        this.filter = filter;
         this.proof = proof;
-        this.scan = scan;
+        this.historyIndex = historyIndex;
     }
 
     List<SliceOperation> operations() {
         return operations;
     }
 
-    /** Whether there were more operations than a slice may have. */
-    boolean overflown() {
-        return operations.size() > MOST_OPERATIONS;
+    /** Returns whether there were more operations than a slice may contain. */
+    boolean overflowed() {
+        return operations.size() > MAX_OPERATIONS;
     }
 
-    /** Indexes of the rows of the nemesis and the observer, and of rebalances. */
-    LongArrayList rows() {
-        return rows;
+    /** Returns the indexes of the selected nemesis, observer and rebalance events. */
+    LongArrayList contextEvents() {
+        return contextEvents;
     }
 
     @Override
     public void invoked(Event event, OpenOperation operation) {
         for (int i = 0; i < event.sends(); i++) {
-            operation.note(event.sendKey(i), 0, event.sendValue(i));
+            operation.note(event.sendPartition(i), 0, event.sendValue(i));
         }
     }
 
@@ -70,25 +70,25 @@ final class Collector implements HistoryVisitor {
     private void operation(OpenOperation open, long completed, boolean returned) {
         SliceOperation operation = new SliceOperation(open, completed);
         boolean assigns = open.kind() == OperationKind.ASSIGN || open.kind() == OperationKind.SUBSCRIBE;
-        if (overflown()) {
+        if (overflowed()) {
             return;
         }
-        if (returned || wanted.test(operation)) {
+        if (returned || filter.test(operation)) {
             SliceOperation assignment = open.kind().polls() || assigns ? assignments.remove(open.process()) : null;
             if (assignment != null && !assigns) {
                 operations.add(assignment);
             }
             operations.add(operation);
         } else if (assigns) {
-            assignments.put(open.process(), operation); // counts only if it is the last before a poll that is taken
+            assignments.put(open.process(), operation); // kept only if it is the last one before a selected poll
         }
     }
 
     @Override
     public void rebalanced(Event event) {
-        for (int i = 0; i < event.keys(); i++) {
-            if (proof.keys().contains(event.key(i))) {
-                rows.add(event.index());
+        for (int i = 0; i < event.partitionCount(); i++) {
+            if (proof.partitions().contains(event.partition(i))) {
+                contextEvents.add(event.index());
                 return;
             }
         }
@@ -96,25 +96,26 @@ final class Collector implements HistoryVisitor {
 
     @Override
     public void nemesis(Event event) {
-        rows.add(event.index());
+        contextEvents.add(event.index());
     }
 
     @Override
     public void observed(Event event) {
         boolean changed = false;
-        for (int key : proof.keys()) {
-            JsonNode state = event.partitions().get(scan.key(key).name());
-            if (state != null && (state.has("replica") ? state.has("at") : changed(key, state))) {
+        for (int partition : proof.partitions()) {
+            JsonNode state =
+                    event.partitions().get(historyIndex.partition(partition).name());
+            if (state != null && (state.has("replica") ? state.has("at") : changed(partition, state))) {
                 changed = true;
             }
         }
         if (changed) {
-            rows.add(event.index());
+            contextEvents.add(event.index());
         }
     }
 
-    private boolean changed(int key, JsonNode state) {
-        JsonNode before = states.put(key, state);
+    private boolean changed(int partition, JsonNode state) {
+        JsonNode before = states.put(partition, state);
         return before == null
                 || !before.path("leader").equals(state.path("leader"))
                 || !before.path("epoch").equals(state.path("epoch"))

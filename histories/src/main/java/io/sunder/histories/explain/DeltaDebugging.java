@@ -4,50 +4,49 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes away as many of some units as possible while a test still holds: events of a history that shows an anomaly, faults of a
- * scenario. The algorithm is ddmin (A. Zeller, R. Hildebrandt, "Simplifying and isolating failure-inducing input", 2002), of
- * which only the reduction to complements is used: half of the units is left out, then smaller and smaller chunks. A chunk by itself
- * would hardly ever hold where two units are needed that lie apart, and a test that fails may be the dear one, since a run has to be
- * tried several times before it is given up.
+ * Minimizes a list while a test still holds, for example the events of a history or the faults of a scenario. The
+ * algorithm is ddmin (A. Zeller, R. Hildebrandt, "Simplifying and isolating failure-inducing input", 2002), restricted
+ * to reduction to complements: it removes half of the units, then smaller and smaller chunks. Chunks are not tested on
+ * their own, because that rarely succeeds if two distant units are needed, and a negative result can be expensive: a
+ * run must be repeated several times before it is rejected.
  */
 public final class DeltaDebugging {
     private DeltaDebugging() {}
 
-    /** Whether what is left still shows what is looked for. */
+    /** Tests whether the remaining units still have the property of interest. */
     @FunctionalInterface
     public interface Test<T, E extends Exception> {
-        boolean holds(List<T> left) throws E;
+        boolean holds(List<T> remaining) throws E;
     }
 
     /**
-     * The units that are needed, in their order. No single one of them can be left out, unless the test was asked too often before
-     * that was known.
+     * Returns the required units, in their original order. The result is 1-minimal unless the test budget ran out.
      *
-     * @param units for which the test is known to hold
-     * @param mostTests how often the test may be asked
+     * @param units units for which the test is known to hold
+     * @param maxTests the maximum number of test calls
      */
-    public static <T, E extends Exception> List<T> minimal(List<T> units, Test<T, E> test, int mostTests) throws E {
-        List<T> left = units;
-        int chunk = Math.max(1, (left.size() + 1) / 2);
+    public static <T, E extends Exception> List<T> minimal(List<T> units, Test<T, E> test, int maxTests) throws E {
+        List<T> remaining = units;
+        int chunk = Math.max(1, (remaining.size() + 1) / 2);
         int tests = 0;
-        boolean again = !left.isEmpty();
+        boolean again = !remaining.isEmpty();
         while (again) {
             boolean removed = false;
-            for (int from = 0; from < left.size() && tests < mostTests; ) {
-                List<T> fewer = without(left, from, Math.min(left.size(), from + chunk));
+            for (int from = 0; from < remaining.size() && tests < maxTests; ) {
+                List<T> fewer = without(remaining, from, Math.min(remaining.size(), from + chunk));
                 tests++;
                 if (test.holds(fewer)) {
-                    left = fewer;
+                    remaining = fewer;
                     removed = true;
                 } else {
                     from += chunk;
                 }
             }
-            // What could not be left out while there was more may be left out now.
-            again = tests < mostTests && !left.isEmpty() && (chunk > 1 || removed);
-            chunk = Math.max(1, Math.min(chunk, left.size()) / 2);
+            // A unit that was needed in a larger list may be removable now.
+            again = tests < maxTests && !remaining.isEmpty() && (chunk > 1 || removed);
+            chunk = Math.max(1, Math.min(chunk, remaining.size()) / 2);
         }
-        return left;
+        return remaining;
     }
 
     private static <T> List<T> without(List<T> units, int from, int to) {

@@ -6,35 +6,35 @@ import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.OpenOperation;
 import java.util.Optional;
 
-/** Finds one event, what it says in a phrase, and the record that it is about if it is about one only. */
+/** Finds and describes one event, and identifies its record if it has exactly one. */
 final class EventLookup implements HistoryVisitor {
-    /** A record by numbers of key and value. */
-    record Candidate(int key, long value) {}
+    /** Identifies a record by its partition id and value id. */
+    record Candidate(int partition, long value) {}
 
-    private final long wanted;
+    private final long targetIndex;
     private long highest = -1;
     private long below = -1;
     private long above = -1;
     private long records;
-    private Optional<String> words = Optional.empty();
+    private Optional<String> description = Optional.empty();
     private Optional<Candidate> candidate = Optional.empty();
 
-    EventLookup(long wanted) {
-        this.wanted = wanted;
+    EventLookup(long targetIndex) {
+        this.targetIndex = targetIndex;
     }
 
-    /** What the event says; empty if there is no such event. */
-    Optional<String> words() {
-        return words;
+    /** Returns a description of the event, or empty if there is no such event. */
+    Optional<String> description() {
+        return description;
     }
 
-    /** The record of an event that is about one only. */
+    /** Returns the event's record if it has exactly one. */
     Optional<Candidate> only() {
         return records == 1 ? candidate : Optional.empty();
     }
 
-    /** What to say where there is no such event. */
-    String nearMiss() {
+    /** Returns the error message for an event that does not exist. */
+    String notFoundMessage() {
         if (highest < 0) {
             return "the history has no events";
         }
@@ -43,78 +43,78 @@ final class EventLookup implements HistoryVisitor {
                 : below < 0
                         ? "the first one is event " + above
                         : "the nearest ones are events " + below + " and " + above;
-        return "the history has no event " + wanted + "; " + near;
+        return "the history has no event " + targetIndex + "; " + near;
     }
 
-    private boolean here(Event event) {
+    private boolean visit(Event event) {
         highest = event.index();
-        if (event.index() < wanted) {
+        if (event.index() < targetIndex) {
             below = event.index();
-        } else if (event.index() > wanted && above < 0) {
+        } else if (event.index() > targetIndex && above < 0) {
             above = event.index();
         }
-        return event.index() == wanted;
+        return event.index() == targetIndex;
     }
 
-    private void record(int key, long value) {
+    private void record(int partition, long value) {
         records++;
-        candidate = Optional.of(new Candidate(key, value));
+        candidate = Optional.of(new Candidate(partition, value));
     }
 
-    private void say(Event event, String what) {
-        words = Optional.of("event " + event.index() + " is " + what);
+    private void describe(Event event, String what) {
+        description = Optional.of("event " + event.index() + " is " + what);
     }
 
     @Override
     public void invoked(Event event, OpenOperation operation) {
         for (int i = 0; i < event.sends(); i++) {
-            operation.note(event.sendKey(i), 0, event.sendValue(i));
+            operation.note(event.sendPartition(i), 0, event.sendValue(i));
         }
-        if (here(event)) {
+        if (visit(event)) {
             operation(event, operation, "invocation");
         }
     }
 
     @Override
     public void completed(Event event, OpenOperation operation) {
-        if (here(event)) {
+        if (visit(event)) {
             operation(event, operation, "completion (" + event.type().json() + ")");
         }
     }
 
     private void operation(Event event, OpenOperation operation, String part) {
         for (int note = 0; note < operation.notes(); note++) {
-            record(operation.key(note), operation.mark(note));
+            record(operation.partition(note), operation.mark(note));
         }
         if (event.type() == EventType.OK) {
             for (int group = 0; group < event.groups(); group++) {
                 for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
-                    record(event.groupKey(group), event.recordValue(i));
+                    record(event.groupPartition(group), event.recordValue(i));
                 }
             }
         }
         String many = records == 0 ? "no record" : records == 1 ? "one record" : records + " records";
-        say(event, "the " + part + " of a " + operation.f() + " by process " + event.process() + ", with " + many);
+        describe(event, "the " + part + " of a " + operation.f() + " by process " + event.process() + ", with " + many);
     }
 
     @Override
     public void crashed(Event event) {
-        if (here(event)) {
-            say(event, "the crash of process " + event.process());
+        if (visit(event)) {
+            describe(event, "the crash of process " + event.process());
         }
     }
 
     @Override
     public void nemesis(Event event) {
-        if (here(event)) {
-            say(event, "a row of the nemesis (" + event.f() + "), with no record");
+        if (visit(event)) {
+            describe(event, "a nemesis event (" + event.f() + "), with no record");
         }
     }
 
     @Override
     public void observed(Event event) {
-        if (here(event)) {
-            say(event, "a row of the observer, with no record");
+        if (visit(event)) {
+            describe(event, "an observer event, with no record");
         }
     }
 }

@@ -1,14 +1,13 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.history.SunderException;
-
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.HistoryIndex;
 import io.sunder.histories.explain.RecordFinder.Subject;
 import io.sunder.histories.history.HistoryReader;
-import io.sunder.histories.history.Keys;
-import io.sunder.histories.history.ValueNumbers;
+import io.sunder.histories.history.PartitionIds;
+import io.sunder.histories.history.SunderException;
+import io.sunder.histories.history.ValueIds;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
@@ -24,8 +23,8 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
- * Explains one record of a history: two passes over the file, three where the question names an event. Memory is that of
- * a check, and a bounded list of what happened.
+ * Explains what happened to one record of a history. This takes two passes over the file, or three if the query names
+ * an event. It needs the memory of a check, plus a bounded timeline.
  */
 public final class Explainer {
     private Explainer() {}
@@ -33,55 +32,59 @@ public final class Explainer {
     /**
      * Explains a record.
      *
-     * @param file {@code .jsonl}, {@code .jsonl.gz} or {@code .jsonl.zst}
-     * @throws NoSuchRecordException if the history has no such record, or several
+     * @param file a {@code .jsonl}, {@code .jsonl.gz} or {@code .jsonl.zst} file
+     * @throws NoSuchRecordException if the query matches no record, or several
      * @throws io.sunder.histories.history.HistoryException if the file is missing, unreadable or malformed
      */
-    public static Explanation explain(Path file, Question question) {
-        if (question instanceof Question.OfEvent of) {
+    public static Explanation explain(Path file, Query query) {
+        if (query instanceof Query.OfEvent of) {
             return ofEvent(file, of.index());
         }
-        HistoryIndex scan = HistoryIndex.of(file);
-        return explain(file, scan, subject(new RecordFinder(scan), question));
+        HistoryIndex historyIndex = HistoryIndex.of(file);
+        return explain(file, historyIndex, subject(new RecordFinder(historyIndex), query));
     }
 
-    private static Subject subject(RecordFinder resolver, Question question) {
-        if (question instanceof Question.AtOffset at) {
-            return resolver.at(at.key(), at.offset());
+    private static Subject subject(RecordFinder resolver, Query query) {
+        if (query instanceof Query.AtOffset at) {
+            return resolver.at(at.partition(), at.offset());
         }
-        Question.OfValue of = (Question.OfValue) question;
-        return resolver.value(of.text(), of.key());
+        Query.OfValue of = (Query.OfValue) query;
+        return resolver.value(of.text(), of.partition());
     }
 
-    private static Explanation explain(Path file, HistoryIndex scan, Subject subject) {
-        Set<RecordValue> values = new LinkedHashSet<>(values(scan, subject));
-        CheckedHistory examination = HistoryCheck.examine(file, scan, finding -> about(finding, subject, values));
+    private static Explanation explain(Path file, HistoryIndex historyIndex, Subject subject) {
+        Set<RecordValue> values = new LinkedHashSet<>(values(historyIndex, subject));
+        CheckedHistory examination =
+                HistoryCheck.examine(file, historyIndex, finding -> about(finding, subject, values));
         return trace(file, examination, subject);
     }
 
     private static Explanation ofEvent(Path file, long index) {
-        HistoryIndex scan = HistoryIndex.of(file);
+        HistoryIndex historyIndex = HistoryIndex.of(file);
         EventLookup lookup = new EventLookup(index);
-        HistoryReader.read(file, scan.keyNumbers(), scan.values(), lookup);
-        String words = lookup.words().orElseThrow(() -> new NoSuchRecordException(lookup.nearMiss()));
-        RecordFinder resolver = new RecordFinder(scan);
-        Optional<Subject> only = lookup.only().map(record -> resolver.value(record.key(), record.value()));
+        HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), lookup);
+        String description =
+                lookup.description().orElseThrow(() -> new NoSuchRecordException(lookup.notFoundMessage()));
+        RecordFinder resolver = new RecordFinder(historyIndex);
+        Optional<Subject> only = lookup.only().map(record -> resolver.value(record.partition(), record.value()));
         if (only.isPresent()) {
-            return explain(file, scan, only.get());
+            return explain(file, historyIndex, only.get());
         }
-        List<Finding> naming = HistoryCheck.examine(
-                        file, scan, finding -> finding.example().events().contains(index))
-                .wanted();
-        Subject subject = theOne(words, naming, resolver);
-        return explain(file, scan, subject);
+        List<Finding> referring = HistoryCheck.examine(
+                        file,
+                        historyIndex,
+                        finding -> finding.example().events().contains(index))
+                .matches();
+        Subject subject = commonSubject(description, referring, resolver);
+        return explain(file, historyIndex, subject);
     }
 
-    /** The record that all findings are about which name an event. */
-    private static Subject theOne(String words, List<Finding> naming, RecordFinder resolver) {
+    /** Returns the single record that the findings that refer to an event have in common. */
+    private static Subject commonSubject(String description, List<Finding> referring, RecordFinder resolver) {
         Set<String> records = new TreeSet<>();
-        for (Finding finding : naming) {
+        for (Finding finding : referring) {
             AnomalyExample example = finding.example();
-            records.add("--partition " + example.key()
+            records.add("--partition " + example.partition()
                     + (example.offset().isPresent()
                             ? " --offset " + example.offset().getAsLong()
                             : example.value()
@@ -89,48 +92,49 @@ public final class Explainer {
                                     .orElse("")));
         }
         if (records.isEmpty()) {
-            throw new NoSuchRecordException(
-                    words + ", and no finding names it; name a record with --partition and --offset, or with --value");
+            throw new NoSuchRecordException(description
+                    + ", and no finding refers to it; select a record with --partition and --offset, or with --value");
         }
         if (records.size() > 1) {
             throw new NoSuchRecordException(
-                    words + "; findings about several records name it: " + String.join(", ", records));
+                    description + "; findings about several records refer to it: " + String.join(", ", records));
         }
-        AnomalyExample example = naming.get(0).example();
+        AnomalyExample example = referring.get(0).example();
         if (example.offset().isPresent()) {
-            return resolver.at(example.key(), example.offset().getAsLong());
+            return resolver.at(example.partition(), example.offset().getAsLong());
         }
         return example.value()
-                .map(value -> resolver.value(value.text(), Optional.of(example.key())))
-                .orElseThrow(() -> new NoSuchRecordException(words + "; the finding that names it is about no single"
-                        + " record: " + example.explanation()));
+                .map(value -> resolver.value(value.text(), Optional.of(example.partition())))
+                .orElseThrow(() ->
+                        new NoSuchRecordException(description + "; the finding that refers to it is not about a single"
+                                + " record: " + example.explanation()));
     }
 
     private static boolean about(Finding finding, Subject subject, Set<RecordValue> values) {
         AnomalyExample example = finding.example();
-        if (!example.key().equals(subject.keyName())) {
+        if (!example.partition().equals(subject.partitionName())) {
             return false;
         }
-        boolean there = example.offset().isPresent()
+        boolean atOffset = example.offset().isPresent()
                 && subject.offsets().contains(example.offset().getAsLong());
-        return there || example.value().filter(values::contains).isPresent();
+        return atOffset || example.value().filter(values::contains).isPresent();
     }
 
     private static Explanation trace(Path file, CheckedHistory examination, Subject subject) {
-        HistoryIndex scan = examination.history();
-        Keys keys = scan.keyNumbers();
-        ValueNumbers numbers = scan.values();
-        Trace trace = new Trace(subject, numbers, scan.finalRead(subject.key()));
-        HistoryReader.read(file, keys, numbers, trace);
+        HistoryIndex historyIndex = examination.history();
+        PartitionIds partitions = historyIndex.partitionIds();
+        ValueIds numbers = historyIndex.values();
+        Trace trace = new Trace(subject, numbers, historyIndex.finalRead(subject.partition()));
+        HistoryReader.read(file, partitions, numbers, trace);
         return new Explanation(
                 examination.verdict().history(),
                 examination.verdict().events(),
                 examination.verdict().outcome(),
-                subject.keyName(),
+                subject.partitionName(),
                 LongStream.of(subject.sortedOffsets()).boxed().toList(),
-                values(scan, subject),
-                RecordStory.merged(trace, scan, subject),
-                examination.wanted(),
+                values(historyIndex, subject),
+                RecordTimeline.merged(trace, historyIndex, subject),
+                examination.matches(),
                 extents(examination.verdict(), subject));
     }
 
@@ -138,9 +142,9 @@ public final class Explainer {
         Set<String> lines = new LinkedHashSet<>();
         for (Findings found : verdict.findings()) {
             for (Extent extent : found.extents()) {
-                boolean tellsMore = extent.count() > 1 || !extent.causes().isEmpty();
-                if (tellsMore
-                        && extent.key().equals(subject.keyName())
+                boolean informative = extent.count() > 1 || !extent.causes().isEmpty();
+                if (informative
+                        && extent.partition().equals(subject.partitionName())
                         && subject.offsets().longStream().anyMatch(extent::covers)) {
                     lines.add(extent.headline(found.kind()));
                     extent.causes().forEach(cause -> lines.add("    " + cause.text()));
@@ -150,18 +154,18 @@ public final class Explainer {
         return List.copyOf(lines);
     }
 
-    private static List<RecordValue> values(HistoryIndex scan, Subject subject) {
+    private static List<RecordValue> values(HistoryIndex historyIndex, Subject subject) {
         return subject.values()
                 .longStream()
-                .mapToObj(id ->
-                        new RecordValue(scan.values().text(id), scan.values().isInteger(id)))
+                .mapToObj(id -> new RecordValue(
+                        historyIndex.values().text(id), historyIndex.values().isInteger(id)))
                 .toList();
     }
 
-    /** Which record is asked about. */
-    public sealed interface Question {
-        /** Whatever was acknowledged or read at an offset of a key. */
-        record AtOffset(String key, long offset) implements Question {
+    /** Selects the record to explain. */
+    public sealed interface Query {
+        /** Selects the records that were acknowledged or read at an offset of a partition. */
+        record AtOffset(String partition, long offset) implements Query {
             public AtOffset {
                 if (offset < 0) {
                     throw new IllegalArgumentException("an offset must not be negative, found " + offset);
@@ -170,15 +174,15 @@ public final class Explainer {
         }
 
         /**
-         * A value.
+         * Selects a record by its value.
          *
-         * @param text its digits or its characters
-         * @param key which key it was sent to; may be left out if it was sent to one only
+         * @param text the value's digits or characters
+         * @param partition the partition; may be empty if the value occurs in only one
          */
-        record OfValue(String text, Optional<String> key) implements Question {}
+        record OfValue(String text, Optional<String> partition) implements Query {}
 
-        /** The record that an event is about, or the one that a finding which names the event is about. */
-        record OfEvent(long index) implements Question {
+        /** Selects the record of an event, or else the record of a finding that refers to the event. */
+        record OfEvent(long index) implements Query {
             public OfEvent {
                 if (index < 0) {
                     throw new IllegalArgumentException("an event's index must not be negative, found " + index);
@@ -188,8 +192,8 @@ public final class Explainer {
     }
 
     /**
-     * The history has no such record, or more than one. The message says what comes near. It is an error of the arguments
-     * (exit 254).
+     * Thrown if a query matches no record, or several. The message lists the closest matches. This is a usage error
+     * (exit code 254).
      */
     public static final class NoSuchRecordException extends SunderException {
         private static final long serialVersionUID = 1L;

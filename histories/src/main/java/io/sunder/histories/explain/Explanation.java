@@ -1,6 +1,6 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.explain.Explanation.Happening;
+import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.RecordValue;
@@ -16,26 +16,26 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The story of one record.
+ * The timeline and findings of one record.
  *
- * @param history the file's name, without its folder
- * @param events number of events in it
- * @param outcome the verdict on the whole history
- * @param key the topic-partition
- * @param offsets the offsets that it is about, ascending; none if no offset is known
- * @param values the values that were seen there, the one asked about first
- * @param happenings what happened, in order
- * @param findings what the checkers found of it
- * @param extents how far those findings reach, each with its causes, a sentence a line
+ * @param history the name of the history file, without its directory
+ * @param events the number of events in the history
+ * @param outcome the outcome of the whole history
+ * @param partition the topic-partition
+ * @param offsets the record's offsets, ascending; empty if none is known
+ * @param values the values observed at these offsets, starting with the requested one
+ * @param timelineEntries the timeline, in order
+ * @param findings the findings about the record
+ * @param extents the extents that contain the record and their causes, as lines of text
  */
 public record Explanation(
         String history,
         long events,
         Outcome outcome,
-        String key,
+        String partition,
         List<Long> offsets,
         List<RecordValue> values,
-        List<Happening> happenings,
+        List<TimelineEntry> timelineEntries,
         List<Finding> findings,
         List<String> extents) {
     private static final int EVENT_WIDTH = 9;
@@ -44,15 +44,12 @@ public record Explanation(
     public Explanation {
         offsets = List.copyOf(offsets);
         values = List.copyOf(values);
-        happenings = List.copyOf(happenings);
+        timelineEntries = List.copyOf(timelineEntries);
         findings = List.copyOf(findings);
         extents = List.copyOf(extents);
     }
 
-    /**
-     * As lines of text for a terminal, each ended by {@code \n}: what the record is, what happened in order, and what the
-     * checkers say.
-     */
+    /** Returns the record, its timeline and its findings as lines for a terminal, each terminated by {@code \n}. */
     public String toText() {
         StringBuilder text = new StringBuilder();
         text.append(Printable.line(headline())).append('\n');
@@ -60,16 +57,16 @@ public record Explanation(
         text.append(right("event", EVENT_WIDTH))
                 .append(right("time", TIME_WIDTH))
                 .append('\n');
-        for (Happening happening : happenings) {
-            text.append(right(Long.toString(happening.event()), EVENT_WIDTH))
-                    .append(right(String.format(Locale.ROOT, "%.3f s", happening.time() / 1e9), TIME_WIDTH))
+        for (TimelineEntry timelineEntry : timelineEntries) {
+            text.append(right(Long.toString(timelineEntry.event()), EVENT_WIDTH))
+                    .append(right(String.format(Locale.ROOT, "%.3f s", timelineEntry.time() / 1e9), TIME_WIDTH))
                     .append("  ")
-                    .append(Printable.line(happening.text()))
+                    .append(Printable.line(timelineEntry.text()))
                     .append('\n');
         }
-        text.append("\nWhat the checkers say\n");
+        text.append("\nFindings\n");
         if (findings.isEmpty()) {
-            text.append("  nothing is wrong with it\n");
+            text.append("  no anomalies for this record\n");
         }
         findings.forEach(finding -> finding(text, finding));
         extents.forEach(line -> text.append("  ").append(Printable.line(line)).append('\n'));
@@ -78,10 +75,10 @@ public record Explanation(
 
     private String headline() {
         String where = offsets.isEmpty()
-                ? " at no known offset"
+                ? " at an unknown offset"
                 : (offsets.size() == 1 ? " offset " : " offsets ")
                         + offsets.stream().map(String::valueOf).collect(Collectors.joining(" and "));
-        return key + where + ": value "
+        return partition + where + ": value "
                 + values.stream().map(RecordValue::toString).collect(Collectors.joining(" and value "));
     }
 
@@ -95,12 +92,12 @@ public record Explanation(
                 .append('\n');
         finding.example()
                 .clause()
-                .ifPresent(clause -> text.append("      allowed by ")
+                .ifPresent(clause -> text.append("      allowed: ")
                         .append(Printable.line(clause))
                         .append('\n'));
-        if (!finding.example().around().isEmpty()) {
-            text.append("      around it: ")
-                    .append(Printable.line(String.join("; ", finding.example().around())))
+        if (!finding.example().context().isEmpty()) {
+            text.append("      context: ")
+                    .append(Printable.line(String.join("; ", finding.example().context())))
                     .append('\n');
         }
     }
@@ -110,7 +107,8 @@ public record Explanation(
     }
 
     /**
-     * As one line of JSON: {@code {"format":"sunder-explain/1","history":"...","events":17,"verdict":"invalid","key":"orders-0",
+     * Returns the explanation as one line of JSON:
+     * {@code {"format":"sunder-explain/1","history":"...","events":17,"verdict":"invalid","key":"orders-0",
      * "offsets":[1],"values":[317],"happened":[{"event":3,"time":3000000,"kind":"invoked","text":"..."}],
      * "findings":[{"kind":"lost-write","class":"violation","key":"orders-0","offset":1,"value":317,"events":[3,4,16],
      * "explanation":"..."}]}}. Times are nanoseconds since start, as in the history.
@@ -121,18 +119,18 @@ public record Explanation(
         node.put("history", history);
         node.put("events", events);
         node.put("verdict", outcome.json());
-        node.put("key", key);
+        node.put("key", partition);
         ArrayNode where = node.putArray("offsets");
         offsets.forEach(offset -> where.add(offset.longValue()));
         ArrayNode what = node.putArray("values");
         values.forEach(value -> what.add(json(value)));
         ArrayNode happened = node.putArray("happened");
-        for (Happening happening : happenings) {
+        for (TimelineEntry timelineEntry : timelineEntries) {
             happened.addObject()
-                    .put("event", happening.event())
-                    .put("time", happening.time())
-                    .put("kind", happening.kind().json())
-                    .put("text", happening.text());
+                    .put("event", timelineEntry.event())
+                    .put("time", timelineEntry.time())
+                    .put("kind", timelineEntry.kind().json())
+                    .put("text", timelineEntry.text());
         }
         ArrayNode found = node.putArray("findings");
         findings.forEach(finding -> finding(found.addObject(), finding));
@@ -149,7 +147,7 @@ public record Explanation(
         AnomalyExample example = finding.example();
         node.put("kind", finding.kind().json());
         node.put("class", finding.anomalyClass().json());
-        node.put("key", example.key());
+        node.put("key", example.partition());
         example.offset().ifPresent(offset -> node.put("offset", offset));
         example.value().ifPresent(value -> node.set("value", json(value)));
         ArrayNode events = node.putArray("events");
@@ -157,19 +155,19 @@ public record Explanation(
         node.put("explanation", example.explanation());
         example.clause().ifPresent(clause -> node.put("clause", clause));
         ArrayNode around = node.putArray("around");
-        example.around().forEach(around::add);
+        example.context().forEach(around::add);
     }
 
     /**
-     * Something that happened to a record, or around it.
+     * One entry of a record's timeline.
      *
-     * @param event index of the event that shows it
+     * @param event index of the corresponding event
      * @param time nanoseconds since start
-     * @param kind what sort of thing
-     * @param text one phrase
+     * @param kind the type of the entry
+     * @param text a one-line description
      */
-    public record Happening(long event, long time, Kind kind, String text) {
-        /** Sorts of things that happen. */
+    public record TimelineEntry(long event, long time, Kind kind, String text) {
+        /** The type of a timeline entry. */
         public enum Kind {
             INVOKED("invoked"),
             COMPLETED("completed"),
@@ -187,7 +185,7 @@ public record Explanation(
                 this.json = json;
             }
 
-            /** The word used in JSON. */
+            /** Returns the name used in JSON. */
             public String json() {
                 return json;
             }

@@ -4,21 +4,21 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings.Finding;
 
-/** Which finding a slice is to show. */
+/** Selects the finding that a slice must reproduce. */
 public sealed interface FindingChoice {
-    /** Whether a finding may be the one. */
-    boolean fits(Finding finding);
+    /** Returns whether a finding is a candidate. */
+    boolean matches(Finding finding);
 
-    /** Which of those that fit, counted from 1, violations first. */
+    /** Returns the position of the selected candidate, counted from 1, with violations first. */
     int number();
 
-    /** Says that a history has too few that fit. */
-    String missing(String history, int fitting);
+    /** Returns the error message for a history with too few candidates. */
+    String notFoundMessage(String history, int candidates);
 
-    /** The gravest finding that names an event. */
+    /** Selects the most severe finding that refers to an event. */
     record Around(long event) implements FindingChoice {
         @Override
-        public boolean fits(Finding finding) {
+        public boolean matches(Finding finding) {
             return finding.example().events().contains(event);
         }
 
@@ -28,12 +28,12 @@ public sealed interface FindingChoice {
         }
 
         @Override
-        public String missing(String history, int fitting) {
-            return "no finding of " + history + " names event " + event;
+        public String notFoundMessage(String history, int candidates) {
+            return "no finding of " + history + " refers to event " + event;
         }
     }
 
-    /** A finding of one kind. */
+    /** Selects the n-th finding of a kind. */
     record OfKind(AnomalyKind kind, int number) implements FindingChoice {
         public OfKind {
             if (number < 1) {
@@ -42,14 +42,15 @@ public sealed interface FindingChoice {
         }
 
         @Override
-        public boolean fits(Finding finding) {
+        public boolean matches(Finding finding) {
             return finding.kind() == kind;
         }
 
         @Override
-        public String missing(String history, int fitting) {
-            String most = fitting == CheckedHistory.MOST_WANTED ? " (only so many can be chosen from)" : "";
-            return history + " has " + (fitting == 0 ? "no" : "only " + fitting) + " " + kind.json() + most;
+        public String notFoundMessage(String history, int candidates) {
+            String limitNote =
+                    candidates == CheckedHistory.MAX_MATCHES ? " (the maximum number that can be selected from)" : "";
+            return history + " has " + (candidates == 0 ? "no" : "only " + candidates) + " " + kind.json() + limitNote;
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
-import io.sunder.histories.explain.Explanation.Happening;
-import io.sunder.histories.explain.Explanation.Happening.Kind;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
+import io.sunder.histories.explain.Explanation.TimelineEntry;
+import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.explain.RecordFinder.Subject;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
@@ -17,77 +17,79 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Which polls returned the values of a subject, or something else at its offsets, and which went past without it. */
+/**
+ * Collects the polls that returned the subject's values, returned other values at its offsets, or skipped its offsets.
+ */
 final class PollTrace {
     private static final int FIRST = 5;
     private static final int LAST = 3;
 
     private final Subject subject;
-    private final LongFunction<String> named;
+    private final LongFunction<String> describeValue;
     private final long[] offsets;
-    private final Sample reads = new Sample(FIRST, LAST, "polls that returned it");
-    private final Sample others = new Sample(FIRST, LAST, "polls that returned something else there");
-    private final Sample passes = new Sample(FIRST, LAST, "polls that went past it");
+    private final Sample reads = new Sample(FIRST, LAST, "polls that returned the record");
+    private final Sample others = new Sample(FIRST, LAST, "polls that returned another value at the offset");
+    private final Sample skips = new Sample(FIRST, LAST, "polls that skipped the record");
     private final Long2ObjectOpenHashMap<Position> positions = new Long2ObjectOpenHashMap<>();
-    private final Optional<KeyFinalRead> finalRead;
-    private final LongLinkedOpenHashSet finallyRead = new LongLinkedOpenHashSet();
+    private final Optional<PartitionFinalRead> finalRead;
+    private final LongLinkedOpenHashSet finalReadValues = new LongLinkedOpenHashSet();
 
-    /** Where a process stands in the key. */
+    /** The position of a process in the partition. */
     private static final class Position {
-        private static final long NOWHERE = -1;
-        private long last = NOWHERE;
-        private long event = NOWHERE;
+        private static final long NO_OFFSET = -1;
+        private long last = NO_OFFSET;
+        private long event = NO_OFFSET;
         private boolean fromBeginning;
-        private boolean placed;
+        private boolean hasAssignment;
 
-        private void forget(boolean toBeginning) {
-            last = NOWHERE;
-            event = NOWHERE;
+        private void reset(boolean toBeginning) {
+            last = NO_OFFSET;
+            event = NO_OFFSET;
             fromBeginning = toBeginning;
-            placed = true;
+            hasAssignment = true;
         }
     }
 
-    PollTrace(Subject subject, LongFunction<String> named, Optional<KeyFinalRead> finalRead) {
+    PollTrace(Subject subject, LongFunction<String> describeValue, Optional<PartitionFinalRead> finalRead) {
         this.subject = subject;
-        this.named = named;
+        this.describeValue = describeValue;
         this.offsets = subject.sortedOffsets();
         this.finalRead = finalRead;
     }
 
-    List<Happening> happenings() {
-        List<Happening> all = new ArrayList<>(reads.happenings());
-        all.addAll(others.happenings());
-        all.addAll(passes.happenings());
+    List<TimelineEntry> timelineEntries() {
+        List<TimelineEntry> all = new ArrayList<>(reads.timelineEntries());
+        all.addAll(others.timelineEntries());
+        all.addAll(skips.timelineEntries());
         return all;
     }
 
-    /** The values that the final read returned, in words. */
-    String finallyRead() {
-        return finallyRead.isEmpty()
-                ? "nothing of it"
-                : finallyRead.longStream().mapToObj(named).collect(Collectors.joining(" and "));
+    /** Describes the subject's values that the final read returned. */
+    String finalReadValues() {
+        return finalReadValues.isEmpty()
+                ? "no copy of the record"
+                : finalReadValues.longStream().mapToObj(describeValue).collect(Collectors.joining(" and "));
     }
 
     void assigned(Event event) {
         boolean keeps = event.kind() == OperationKind.ASSIGN
                 && event.type() == EventType.OK
                 && !event.seekToBeginning()
-                && IntStream.range(0, event.keys()).anyMatch(i -> event.key(i) == subject.key());
-        if (event.type() != EventType.FAIL && !(keeps && position(event.process()).last != Position.NOWHERE)) {
-            position(event.process()).forget(event.type() == EventType.OK && event.seekToBeginning());
+                && IntStream.range(0, event.partitionCount()).anyMatch(i -> event.partition(i) == subject.partition());
+        if (event.type() != EventType.FAIL && !(keeps && position(event.process()).last != Position.NO_OFFSET)) {
+            position(event.process()).reset(event.type() == EventType.OK && event.seekToBeginning());
         }
     }
 
     void completed(Event event, OpenOperation operation) {
         for (int group = 0; group < event.groups(); group++) {
-            if (event.groupKey(group) == subject.key()) {
+            if (event.groupPartition(group) == subject.partition()) {
                 group(event, event.groupStart(group), event.groupEnd(group));
             }
         }
         boolean anywhere = event.type() == EventType.INFO || operation.kind() == OperationKind.TXN;
-        if (event.type() != EventType.OK && anywhere) { // it may have gone back to where it was, or not
-            position(event.process()).forget(false);
+        if (event.type() != EventType.OK && anywhere) { // the client may or may not have rewound
+            position(event.process()).reset(false);
         }
     }
 
@@ -103,51 +105,53 @@ final class PollTrace {
             if (subject.values().contains(value)) {
                 if (finalRead.isPresent()
                         && finalRead.get().process() == event.process()
-                        && finalRead.get().askedAt() < event.index()) {
-                    finallyRead.add(value);
+                        && finalRead.get().requestEvent() < event.index()) {
+                    finalReadValues.add(value);
                 }
-                reads.add(read(event, "read " + named.apply(value) + " at offset " + offset), event.process());
+                reads.add(read(event, "read " + describeValue.apply(value) + " at offset " + offset), event.process());
             } else if (subject.offsets().contains(offset)) {
-                others.add(read(event, "read " + named.apply(value) + " at offset " + offset), event.process());
+                others.add(read(event, "read " + describeValue.apply(value) + " at offset " + offset), event.process());
             }
-            passing(event, position, offset, i > first);
+            checkSkip(event, position, offset, i > first);
             position.last = Math.max(position.last, offset);
         }
         position.event = event.index();
     }
 
-    private static Happening read(Event event, String what) {
+    private static TimelineEntry read(Event event, String what) {
         String ended = event.type() == EventType.FAIL ? ", in a transaction that aborted" : "";
-        return new Happening(event.index(), event.time(), Kind.READ, "process " + event.process() + " " + what + ended);
+        return new TimelineEntry(
+                event.index(), event.time(), Kind.READ, "process " + event.process() + " " + what + ended);
     }
 
-    /** The step from a reader's position to the next offset that it got, if it goes over one of the subject's. */
-    private void passing(Event event, Position position, long next, boolean withinPoll) {
+    /** Records a skip if the step from a reader's position to its next offset passes one of the subject's offsets. */
+    private void checkSkip(Event event, Position position, long next, boolean withinPoll) {
         for (long offset : offsets) {
             if (offset > position.last && offset < next) {
-                String how = how(position, next, withinPoll);
-                if (!how.isEmpty()) {
-                    passes.add(
-                            new Happening(
+                String describeSkip = describeSkip(position, next, withinPoll);
+                if (!describeSkip.isEmpty()) {
+                    skips.add(
+                            new TimelineEntry(
                                     event.index(),
                                     event.time(),
                                     Kind.PASSED,
-                                    "process " + event.process() + " went past offset " + offset + " without it: "
-                                            + how),
+                                    "process " + event.process() + " skipped offset " + offset + ": " + describeSkip),
                             event.process());
                 }
             }
         }
     }
 
-    private static String how(Position position, long next, boolean withinPoll) {
-        if (position.last != Position.NOWHERE) {
+    private static String describeSkip(Position position, long next, boolean withinPoll) {
+        if (position.last != Position.NO_OFFSET) {
             return "it read offset " + position.last + (withinPoll ? "" : " (event " + position.event + ")")
-                    + " and next " + next;
+                    + " and then " + next;
         }
         if (position.fromBeginning) {
-            return "it read from the beginning, and the first offset that it got was " + next;
+            return "it read from the beginning, and the first offset it received was " + next;
         }
-        return position.placed ? "" : "no assignment of it is recorded, and the first offset that it got was " + next;
+        return position.hasAssignment
+                ? ""
+                : "it has no recorded assignment, and the first offset it received was " + next;
     }
 }

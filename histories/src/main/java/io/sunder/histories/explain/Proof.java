@@ -1,9 +1,9 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.Gaps;
 import io.sunder.histories.check.HistoryIndex;
-import io.sunder.histories.check.KeyIndex;
+import io.sunder.histories.check.PartitionIndex;
 import io.sunder.histories.check.Records;
 import io.sunder.histories.explain.Selection.SliceOperation;
 import io.sunder.histories.history.Event;
@@ -17,37 +17,37 @@ import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Optional;
 
 /**
- * The events that prove a finding, as far as a scan knows them: those that the finding names, all that concerns its
- * record and its neighbours, the readers that passed it with the records at which they turned, and the final read.
+ * The events that prove a finding: those that it refers to, all events of its record and the neighbouring records, the
+ * polls that skipped the record together with the records at the edges of their gaps, and the final read.
  */
 final class Proof {
-    /** As many readers that passed a record are convincing. */
-    private static final int MOST_READERS = 8;
+    /** Maximum number of skipping readers to include. */
+    private static final int MAX_READERS = 8;
 
-    private final HistoryIndex scan;
+    private final HistoryIndex historyIndex;
     private final LongOpenHashSet events = new LongOpenHashSet();
-    private final LongOpenHashSet named;
-    private final IntOpenHashSet keys = new IntOpenHashSet();
+    private final LongOpenHashSet referenced;
+    private final IntOpenHashSet partitions = new IntOpenHashSet();
     private final Selection records = new Selection();
     private final LongOpenHashSet readers = new LongOpenHashSet();
-    private Optional<KeyFinalRead> finalRead = Optional.empty();
+    private Optional<PartitionFinalRead> finalRead = Optional.empty();
 
-    Proof(HistoryIndex scan, AnomalyExample example) {
-        this.scan = scan;
-        this.named = new LongOpenHashSet(example.events());
-        events.addAll(named);
-        for (int key = 0; key < scan.keys(); key++) {
-            if (scan.key(key).name().equals(example.key())) {
-                keys.add(key);
-                of(key, example);
+    Proof(HistoryIndex historyIndex, AnomalyExample example) {
+        this.historyIndex = historyIndex;
+        this.referenced = new LongOpenHashSet(example.events());
+        events.addAll(referenced);
+        for (int partition = 0; partition < historyIndex.partitionCount(); partition++) {
+            if (historyIndex.partition(partition).name().equals(example.partition())) {
+                partitions.add(partition);
+                of(partition, example);
             }
         }
         events.remove(Records.NONE);
     }
 
-    private void of(int key, AnomalyExample example) {
-        KeyIndex keyScan = scan.key(key);
-        Records records = keyScan.records();
+    private void of(int partition, AnomalyExample example) {
+        PartitionIndex partitionIndex = historyIndex.partition(partition);
+        Records records = partitionIndex.records();
         IntOpenHashSet rows = new IntOpenHashSet();
         example.value()
                 .map(this::number)
@@ -58,81 +58,81 @@ final class Proof {
         example.offset().ifPresent(offsets::add);
         rows.forEach(row -> offsets.addAll(records.offsetsOf(row)));
         offsets.forEach(offset -> rows.addAll(records.rowsAt(offset)));
-        rows.forEach(row -> seen(key, row));
+        rows.forEach(row -> addWithReads(partition, row));
         for (long offset : offsets) {
-            turn(key, offset - 1);
-            turn(key, offset + 1);
-            passed(key, keyScan.gaps(), offset);
+            addBoundary(partition, offset - 1);
+            addBoundary(partition, offset + 1);
+            addSkips(partition, partitionIndex.gaps(), offset);
         }
-        for (KeyIndex.StepBack back : keyScan.stepsBack()) {
-            if (named.contains(back.event())) {
+        for (PartitionIndex.PollRegression back : partitionIndex.pollRegressions()) {
+            if (referenced.contains(back.event())) {
                 events.add(back.previousEvent());
-                turn(key, back.previousOffset());
-                seen(key, back.row());
+                addBoundary(partition, back.previousOffset());
+                addWithReads(partition, back.row());
             }
         }
-        finalRead = scan.finalRead(key);
+        finalRead = historyIndex.finalRead(partition);
         finalRead.ifPresent(read -> {
-            events.add(read.askedAt());
-            turn(key, read.reached() - 1);
+            events.add(read.requestEvent());
+            addBoundary(partition, read.reached() - 1);
         });
     }
 
     private long number(RecordValue value) {
-        return scan.values().of(value.text(), value.integer());
+        return historyIndex.values().of(value.text(), value.integer());
     }
 
-    /** The record of a row: its send, and the first and last polls that returned it. */
-    private void seen(int key, int row) {
-        Records records = scan.key(key).records();
-        record(key, row);
+    /** Includes a record with its send, and the first and last polls that returned it. */
+    private void addWithReads(int partition, int row) {
+        Records records = historyIndex.partition(partition).records();
+        record(partition, row);
         if (records.wasRead(row)) {
             events.add(records.firstRead(row));
             events.add(records.lastRead(row));
         }
     }
 
-    /** The records at an offset at which a reader turned; their sends are kept, so that the reader's step is. */
-    void turn(int key, long offset) {
-        Records records = scan.key(key).records();
+    /** Includes the record at the edge of a reader's step and its send, so that the step remains in the slice. */
+    void addBoundary(int partition, long offset) {
+        Records records = historyIndex.partition(partition).records();
         int row = offset < 0 ? Records.NONE : records.at(offset);
         if (row != Records.NONE) {
-            record(key, row);
+            record(partition, row);
         }
     }
 
-    private void record(int key, int row) {
-        Records records = scan.key(key).records();
-        keepRecord(key, records.value(row));
+    private void record(int partition, int row) {
+        Records records = historyIndex.partition(partition).records();
+        keepRecord(partition, records.value(row));
         if (records.sent(row)) {
             events.add(records.invoked(row));
         }
     }
 
-    private void passed(int key, Gaps gaps, long offset) {
+    private void addSkips(int partition, Gaps gaps, long offset) {
         LongOpenHashSet readers = new LongOpenHashSet();
-        for (int gap = 0; gap < gaps.size() && readers.size() < MOST_READERS; gap++) {
+        for (int gap = 0; gap < gaps.size() && readers.size() < MAX_READERS; gap++) {
             if (gaps.from(gap) < offset && offset < gaps.to(gap) && readers.add(gaps.process(gap))) {
                 events.add(gaps.before(gap));
                 events.add(gaps.completed(gap));
-                turn(key, gaps.from(gap));
-                turn(key, gaps.to(gap));
+                addBoundary(partition, gaps.from(gap));
+                addBoundary(partition, gaps.to(gap));
             }
         }
     }
 
-    private void keepRecord(int key, long value) {
-        records.keepRecord(key, value);
+    private void keepRecord(int partition, long value) {
+        records.keepRecord(partition, value);
     }
 
-    /** A process whose poll is part of it. */
+    /** Adds a process that has a poll in the proof. */
     void addReader(long process) {
         readers.add(process);
     }
 
     /**
-     * Whether a poll returned one of its records to one of its readers: all of these are kept, or a reader would seem to
-     * have passed over what it had read in a poll that was left out.
+     * Returns whether a poll returned one of the proof's records to one of its readers. All such polls must be kept, or
+     * the reader would appear to have skipped the record.
      */
     boolean returned(Event event) {
         if (!readers.contains(event.process())) {
@@ -140,7 +140,7 @@ final class Proof {
         }
         for (int group = 0; group < event.groups(); group++) {
             for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
-                if (records.keepsRecord(event.groupKey(group), event.recordValue(i))) {
+                if (records.keepsRecord(event.groupPartition(group), event.recordValue(i))) {
                     return true;
                 }
             }
@@ -148,66 +148,66 @@ final class Proof {
         return false;
     }
 
-    /** Whether an event is part of it. */
+    /** Returns whether the proof includes an event. */
     boolean hasEvent(long index) {
         return events.contains(index);
     }
 
-    /** Whether an operation is part of it. */
+    /** Returns whether the proof includes an operation. */
     boolean has(SliceOperation operation) {
         return events.contains(operation.invoke()) || events.contains(operation.complete());
     }
 
-    /** Whether the finding itself names an operation. */
-    boolean names(long invoke, long complete) {
-        return named.contains(invoke) || named.contains(complete);
+    /** Returns whether the finding itself refers to an operation. */
+    boolean references(long invoke, long complete) {
+        return referenced.contains(invoke) || referenced.contains(complete);
     }
 
-    /** The keys that it is about. */
-    IntOpenHashSet keys() {
-        return keys;
+    /** Returns the ids of the affected partitions. */
+    IntOpenHashSet partitions() {
+        return partitions;
     }
 
     void addEvent(long index) {
         events.add(index);
     }
 
-    /** Whether an event is the poll with which the final read reached its end. */
-    boolean endsFinalRead(Event event, int key, long offset) {
-        return keys.contains(key)
+    /** Returns whether an event is the poll with which the final read reached its end. */
+    boolean endsFinalRead(Event event, int partition, long offset) {
+        return partitions.contains(partition)
                 && finalRead
                         .filter(read -> read.process() == event.process()
-                                && event.index() > read.askedAt()
+                                && event.index() > read.requestEvent()
                                 && offset == read.reached() - 1)
                         .isPresent();
     }
 
-    /** Takes in what was read and never sent, anywhere: no operation brings it along. */
+    /** Includes all values that were read but never sent, in any partition. No send would include them. */
     void addUnsent() {
-        for (int key = 0; key < scan.keys(); key++) {
-            Records records = scan.key(key).records();
+        for (int partition = 0; partition < historyIndex.partitionCount(); partition++) {
+            Records records = historyIndex.partition(partition).records();
             for (int row = 0; row < records.size(); row++) {
                 if (!records.sent(row)) {
-                    keepRecord(key, records.value(row));
+                    keepRecord(partition, records.value(row));
                 }
             }
         }
     }
 
-    /** Keeps its records, sent or not, in a selection. */
+    /** Adds the proof's records to a selection, whether or not they were sent. */
     void keepRecords(Selection selection) {
         selection.keepRecords(records);
     }
 
     /**
-     * A pass that completes a proof: the first and last records of each poll that the finding names, or all of them; and the
-     * poll with which the final read reached its end; and who its readers are.
+     * A pass that completes a proof. It adds the first and last records (or all records) of each poll that the finding
+     * refers to, the last poll of the final read, and the reading processes.
      */
-    static final class Turns implements HistoryVisitor {
+    static final class PollBoundaries implements HistoryVisitor {
         private final Proof proof;
         private final boolean all;
 
-        Turns(Proof proof, boolean all) {
+        PollBoundaries(Proof proof, boolean all) {
             this.proof = proof;
             this.all = all;
         }
@@ -217,17 +217,17 @@ final class Proof {
             if (event.type() != EventType.OK || event.groups() == 0) {
                 return;
             }
-            boolean named = proof.names(operation.invokeIndex(), event.index());
+            boolean referenced = proof.references(operation.invokeIndex(), event.index());
             for (int group = 0; group < event.groups(); group++) {
-                int key = event.groupKey(group);
+                int partition = event.groupPartition(group);
                 int first = event.groupStart(group);
                 int last = event.groupEnd(group) - 1;
                 for (int i = first; i <= last; i++) {
                     long offset = event.recordOffset(i);
-                    if (named && (all || i == first || i == last)) {
-                        proof.turn(key, offset);
+                    if (referenced && (all || i == first || i == last)) {
+                        proof.addBoundary(partition, offset);
                     }
-                    if (proof.endsFinalRead(event, key, offset)) {
+                    if (proof.endsFinalRead(event, partition, offset)) {
                         proof.addEvent(event.index());
                     }
                 }

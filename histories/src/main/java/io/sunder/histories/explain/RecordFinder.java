@@ -4,7 +4,7 @@ import io.sunder.histories.check.HistoryIndex;
 import io.sunder.histories.check.Records;
 import io.sunder.histories.explain.Explainer.NoSuchRecordException;
 import io.sunder.histories.history.Event;
-import io.sunder.histories.history.ValueNumbers;
+import io.sunder.histories.history.ValueIds;
 import it.unimi.dsi.fastutil.ints.IntLinkedOpenHashSet;
 import it.unimi.dsi.fastutil.longs.LongArrays;
 import it.unimi.dsi.fastutil.longs.LongLinkedOpenHashSet;
@@ -13,118 +13,124 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the record that a question is about in what a scan collected, or says what comes near. */
+/** Resolves a query to a record in the history's index, or reports the closest matches. */
 final class RecordFinder {
-    private static final int MOST_NAMED = 8;
+    private static final int MAX_LISTED = 8;
 
-    private final HistoryIndex scan;
-    private final ValueNumbers values;
+    private final HistoryIndex historyIndex;
+    private final ValueIds values;
 
-    RecordFinder(HistoryIndex scan) {
-        this.scan = scan;
-        this.values = scan.values();
+    RecordFinder(HistoryIndex historyIndex) {
+        this.historyIndex = historyIndex;
+        this.values = historyIndex.values();
     }
 
     /**
-     * What was seen at an offset.
+     * Returns the records observed at an offset.
      *
-     * @throws NoSuchRecordException if nothing was
+     * @throws NoSuchRecordException if there are none
      */
-    Subject at(String keyName, long offset) {
-        int key = key(keyName);
-        Records records = scan.key(key).records();
+    Subject at(String partitionName, long offset) {
+        int partition = partition(partitionName);
+        Records records = historyIndex.partition(partition).records();
         IntLinkedOpenHashSet rows = records.rowsAt(offset);
         if (rows.isEmpty()) {
-            throw new NoSuchRecordException("nothing was acknowledged or read at offset " + offset + " of " + keyName
-                    + "; " + nearest(records, offset));
+            throw new NoSuchRecordException("nothing was acknowledged or read at offset " + offset + " of "
+                    + partitionName + "; " + nearest(records, offset));
         }
         LongOpenHashSet offsets = new LongOpenHashSet();
         offsets.add(offset);
         for (int row : rows.toIntArray()) {
             offsets.addAll(records.offsetsOf(row));
         }
-        return subject(key, rows, offsets);
+        return subject(partition, rows, offsets);
     }
 
     /**
-     * A value by its text.
+     * Returns the record with the given value text.
      *
-     * @throws NoSuchRecordException if it was neither sent to nor read from that key, or to and from several
+     * @throws NoSuchRecordException if the value does not occur in the partition, or is ambiguous
      */
-    Subject value(String text, Optional<String> keyName) {
-        List<Integer> keys = new ArrayList<>();
-        for (int key = 0; key < scan.keys(); key++) {
-            if (row(key, text) != Records.NONE) {
-                keys.add(key);
+    Subject value(String text, Optional<String> partitionName) {
+        List<Integer> partitions = new ArrayList<>();
+        for (int partition = 0; partition < historyIndex.partitionCount(); partition++) {
+            if (row(partition, text) != Records.NONE) {
+                partitions.add(partition);
             }
         }
-        if (keyName.isPresent()) {
-            int key = key(keyName.get());
-            if (!keys.contains(key)) {
-                throw new NoSuchRecordException(
-                        "value " + text + " was neither sent to " + keyName.get() + " nor read from it"
-                                + (keys.isEmpty() ? ", nor anywhere else" : "; it was sent to " + names(keys)));
+        if (partitionName.isPresent()) {
+            int partition = partition(partitionName.get());
+            if (!partitions.contains(partition)) {
+                throw new NoSuchRecordException("value " + text + " was neither sent to " + partitionName.get()
+                        + " nor read from it"
+                        + (partitions.isEmpty() ? ", nor anywhere else" : "; it was sent to " + names(partitions)));
             }
-            return value(key, scan.key(key).records().value(row(key, text)));
+            return value(partition, historyIndex.partition(partition).records().value(row(partition, text)));
         }
-        if (keys.isEmpty()) {
+        if (partitions.isEmpty()) {
+            throw new NoSuchRecordException("value " + text
+                    + " was neither sent nor read; the history's partitions are " + names(allPartitions()));
+        }
+        if (partitions.size() > 1) {
             throw new NoSuchRecordException(
-                    "value " + text + " was neither sent nor read; the history's keys are " + names(allKeys()));
+                    "value " + text + " is in " + names(partitions) + "; select one with --partition");
         }
-        if (keys.size() > 1) {
-            throw new NoSuchRecordException(
-                    "value " + text + " is in " + names(keys) + "; name one of them with --partition");
-        }
-        return value(keys.get(0), scan.key(keys.get(0)).records().value(row(keys.get(0), text)));
+        return value(
+                partitions.get(0),
+                historyIndex.partition(partitions.get(0)).records().value(row(partitions.get(0), text)));
     }
 
-    /** A value of a key, with whatever else was seen at its offsets. */
-    Subject value(int key, long value) {
-        Records records = scan.key(key).records();
+    /** Returns a record together with all other records observed at its offsets. */
+    Subject value(int partition, long value) {
+        Records records = historyIndex.partition(partition).records();
         IntLinkedOpenHashSet rows = new IntLinkedOpenHashSet();
         rows.add(records.rowOf(value));
         for (long offset : records.offsetsOf(rows.firstInt())) {
             rows.addAll(records.rowsAt(offset));
         }
-        return subject(key, rows, records.offsetsOf(rows.firstInt()));
+        return subject(partition, rows, records.offsetsOf(rows.firstInt()));
     }
 
-    private Subject subject(int key, IntLinkedOpenHashSet rows, LongOpenHashSet offsets) {
+    private Subject subject(int partition, IntLinkedOpenHashSet rows, LongOpenHashSet offsets) {
         LongLinkedOpenHashSet found = new LongLinkedOpenHashSet();
         for (int row : rows.toIntArray()) {
-            found.add(scan.key(key).records().value(row));
+            found.add(historyIndex.partition(partition).records().value(row));
         }
-        return new Subject(key, scan.key(key).name(), found, offsets);
+        return new Subject(partition, historyIndex.partition(partition).name(), found, offsets);
     }
 
-    private int key(String name) {
-        for (int key = 0; key < scan.keys(); key++) {
-            if (scan.key(key).name().equals(name)) {
-                return key;
+    private int partition(String name) {
+        for (int partition = 0; partition < historyIndex.partitionCount(); partition++) {
+            if (historyIndex.partition(partition).name().equals(name)) {
+                return partition;
             }
         }
-        String there = scan.keys() == 0 ? "it has no keys" : "its keys are " + names(allKeys());
-        throw new NoSuchRecordException("the history has no key " + name + "; " + there);
+        String available = historyIndex.partitionCount() == 0
+                ? "it has no partitions"
+                : "its partitions are " + names(allPartitions());
+        throw new NoSuchRecordException("the history has no partition " + name + "; " + available);
     }
 
-    private List<Integer> allKeys() {
-        List<Integer> keys = new ArrayList<>();
-        for (int key = 0; key < scan.keys(); key++) {
-            keys.add(key);
+    private List<Integer> allPartitions() {
+        List<Integer> partitions = new ArrayList<>();
+        for (int partition = 0; partition < historyIndex.partitionCount(); partition++) {
+            partitions.add(partition);
         }
-        return keys;
+        return partitions;
     }
 
-    private String names(List<Integer> keys) {
-        List<String> names =
-                keys.stream().limit(MOST_NAMED).map(key -> scan.key(key).name()).toList();
-        String more = keys.size() > MOST_NAMED ? " and " + (keys.size() - MOST_NAMED) + " more" : "";
+    private String names(List<Integer> partitions) {
+        List<String> names = partitions.stream()
+                .limit(MAX_LISTED)
+                .map(partition -> historyIndex.partition(partition).name())
+                .toList();
+        String more = partitions.size() > MAX_LISTED ? " and " + (partitions.size() - MAX_LISTED) + " more" : "";
         return String.join(", ", names) + more;
     }
 
-    /** The row of a value; the integer where an integer and a string look alike. */
-    private int row(int key, String text) {
-        Records records = scan.key(key).records();
+    /** Returns the row of a value. An integer takes precedence over a string with the same text. */
+    private int row(int partition, String text) {
+        Records records = historyIndex.partition(partition).records();
         int found = Records.NONE;
         for (int row = 0; row < records.size(); row++) {
             long value = records.value(row);
@@ -139,15 +145,15 @@ final class RecordFinder {
     }
 
     private boolean same(long value, String text) {
-        return ValueNumbers.isPlain(value)
+        return ValueIds.isPlain(value)
                 ? isNumber(value, text)
                 : values.text(value).equals(text);
     }
 
     private static boolean isNumber(long value, String text) {
         int last = text.length() - 1;
-        boolean may = last >= 0 && last < 20 && text.charAt(last) == '0' + Math.abs(value % 10);
-        return may && Long.toString(value).equals(text);
+        boolean lastDigitMatches = last >= 0 && last < 20 && text.charAt(last) == '0' + Math.abs(value % 10);
+        return lastDigitMatches && Long.toString(value).equals(text);
     }
 
     private String nearest(Records records, long offset) {
@@ -165,32 +171,32 @@ final class RecordFinder {
             }
         }
         if (below == Records.NONE && above == Records.NONE) {
-            return "no offset of that key is known";
+            return "no offset of that partition is known";
         }
         if (above == Records.NONE) {
-            return "the highest offset that is known is " + named(records, below);
+            return "the highest known offset is " + describe(records, below);
         }
         if (below == Records.NONE) {
-            return "the lowest offset that is known is " + named(records, above);
+            return "the lowest known offset is " + describe(records, above);
         }
-        return "the nearest ones are " + named(records, below) + " and " + named(records, above)
+        return "the nearest ones are " + describe(records, below) + " and " + describe(records, above)
                 + " (transaction markers and lost records leave gaps)";
     }
 
-    private String named(Records records, int row) {
+    private String describe(Records records, int row) {
         return records.offset(row) + " (value " + values.text(records.value(row)) + ")";
     }
 
     /**
-     * What the second pass looks out for: the values asked about, and the offsets that they were seen at.
+     * The values and offsets that the second pass traces.
      *
-     * @param key number of the key
-     * @param keyName its name
-     * @param values numbers of the values: the one asked about, and others that were seen at its offsets
-     * @param offsets where they were seen, and the offset asked about
+     * @param partition the partition's id
+     * @param partitionName the partition's name
+     * @param values the ids of the requested value and of other values observed at its offsets
+     * @param offsets the offsets of these values, and the requested offset
      */
-    record Subject(int key, String keyName, LongLinkedOpenHashSet values, LongOpenHashSet offsets) {
-        /** The offsets, ascending. */
+    record Subject(int partition, String partitionName, LongLinkedOpenHashSet values, LongOpenHashSet offsets) {
+        /** Returns the offsets, ascending. */
         long[] sortedOffsets() {
             long[] sorted = offsets.toLongArray();
             LongArrays.quickSort(sorted);

@@ -1,6 +1,6 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.explain.Explanation.Happening;
+import io.sunder.histories.explain.Explanation.TimelineEntry;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -8,73 +8,73 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 
-/** Keeps the first and the last of happenings of one sort, and counts those between. */
+/** Keeps the first and last timeline entries of one type, and counts those in between. */
 final class Sample {
-    /** Beyond this many different processes nobody wants to know their exact number. */
-    private static final int MOST_PROCESSES = 10_000;
+    /** Maximum number of distinct processes to count. */
+    private static final int MAX_PROCESSES = 10_000;
 
-    private final int most;
-    private final int mostLast;
+    private final int maxFirst;
+    private final int maxLast;
     private final String noun;
-    private final List<Happening> first = new ArrayList<>();
-    private final Deque<Happening> last = new ArrayDeque<>();
+    private final List<TimelineEntry> first = new ArrayList<>();
+    private final Deque<TimelineEntry> last = new ArrayDeque<>();
     private final LongOpenHashSet processes = new LongOpenHashSet();
     private long between;
     private long betweenFrom;
     private long betweenTo;
     private long betweenTime;
-    private Happening.Kind betweenKind = Happening.Kind.READ;
+    private TimelineEntry.Kind betweenKind = TimelineEntry.Kind.READ;
 
     /**
-     * A sample.
+     * Creates an empty sample.
      *
-     * @param noun what is counted, for instance {@code polls that returned it}
+     * @param noun a plural description of the entries, for example {@code polls that returned the record}
      */
     Sample(int first, int last, String noun) {
-        this.most = first;
-        this.mostLast = last;
+        this.maxFirst = first;
+        this.maxLast = last;
         this.noun = noun;
     }
 
-    void add(Happening happening, long process) {
-        if (first.size() < most) {
-            first.add(happening);
+    void add(TimelineEntry timelineEntry, long process) {
+        if (first.size() < maxFirst) {
+            first.add(timelineEntry);
             return;
         }
-        last.addLast(happening);
-        if (processes.size() < MOST_PROCESSES) {
+        last.addLast(timelineEntry);
+        if (processes.size() < MAX_PROCESSES) {
             processes.add(process);
         }
-        if (last.size() > mostLast) {
-            leaveOut(last.removeFirst());
+        if (last.size() > maxLast) {
+            omit(last.removeFirst());
         }
     }
 
-    private void leaveOut(Happening happening) {
+    private void omit(TimelineEntry timelineEntry) {
         if (between == 0) {
-            betweenFrom = happening.event();
-            betweenTime = happening.time();
-            betweenKind = happening.kind();
+            betweenFrom = timelineEntry.event();
+            betweenTime = timelineEntry.time();
+            betweenKind = timelineEntry.kind();
         }
         between++;
-        betweenTo = happening.event();
+        betweenTo = timelineEntry.event();
     }
 
-    List<Happening> happenings() {
-        List<Happening> all = new ArrayList<>(first);
+    List<TimelineEntry> timelineEntries() {
+        List<TimelineEntry> all = new ArrayList<>(first);
         if (between > 0) {
-            String who = processes.size() == 1 ? "one process" : processes.size() + " processes";
-            all.add(new Happening(
+            String sources = processes.size() == 1 ? "one process" : processes.size() + " processes";
+            all.add(new TimelineEntry(
                     betweenFrom,
                     betweenTime,
                     betweenKind,
                     String.format(
                             Locale.ROOT,
-                            "... %,d more %s, up to event %d; by %s together with those below",
+                            "... %,d %s omitted (up to event %d; these and the following are from %s)",
                             between,
                             noun,
                             betweenTo,
-                            who)));
+                            sources)));
         }
         all.addAll(last);
         return all;

@@ -5,7 +5,7 @@ import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.List;
 
-/** What a slice keeps: events by index, and records by key and value. */
+/** The contents of a slice: events by index, and records by partition and value. */
 final class Selection {
     private final LongOpenHashSet events = new LongOpenHashSet();
     private final Int2ObjectOpenHashMap<LongOpenHashSet> records = new Int2ObjectOpenHashMap<>();
@@ -14,17 +14,17 @@ final class Selection {
         events.add(index);
     }
 
-    void keepRecord(int key, long value) {
-        records.computeIfAbsent(key, k -> new LongOpenHashSet()).add(value);
+    void keepRecord(int partition, long value) {
+        records.computeIfAbsent(partition, k -> new LongOpenHashSet()).add(value);
     }
 
-    /** Keeps the records of another selection. */
+    /** Adds the records of another selection. */
     void keepRecords(Selection other) {
-        other.records.forEach((key, values) ->
-                records.computeIfAbsent(key, k -> new LongOpenHashSet()).addAll(values));
+        other.records.forEach((partition, values) ->
+                records.computeIfAbsent(partition, k -> new LongOpenHashSet()).addAll(values));
     }
 
-    /** Keeps operations with all that they send. */
+    /** Adds operations and the records that they send. */
     void keep(List<SliceOperation> operations) {
         for (SliceOperation operation : operations) {
             events.add(operation.invoke());
@@ -32,7 +32,7 @@ final class Selection {
                 events.add(operation.complete());
             }
             for (int i = 0; i < operation.sends(); i++) {
-                keepRecord(operation.key(i), operation.value(i));
+                keepRecord(operation.partition(i), operation.value(i));
             }
         }
     }
@@ -41,54 +41,54 @@ final class Selection {
         return events.contains(index);
     }
 
-    boolean keepsRecord(int key, long value) {
-        LongOpenHashSet values = records.get(key);
+    boolean keepsRecord(int partition, long value) {
+        LongOpenHashSet values = records.get(partition);
         return values != null && values.contains(value);
     }
 
-    /** An operation that a slice may keep, with all that it sends. */
+    /** An operation that a slice may include, with the records that it sends. */
     static final class SliceOperation {
-        /** Completion of an operation that has none. */
+        /** The completion index of an operation that never completed. */
         static final long NEVER = -1;
 
         private final long invoke;
         private final long complete;
-        private final int[] keys;
+        private final int[] partitions;
         private final long[] values;
 
         /**
-         * A copy of an operation whose notes are the keys of its sends, with the values as marks.
+         * Copies an operation whose notes hold the partitions of its sends, with the values as marks.
          *
-         * @param complete index of the completion, {@link #NEVER} if there is none
+         * @param complete index of the completion, or {@link #NEVER}
          */
         SliceOperation(OpenOperation open, long complete) {
             this.invoke = open.invokeIndex();
             this.complete = complete;
-            this.keys = new int[open.notes()];
+            this.partitions = new int[open.notes()];
             this.values = new long[open.notes()];
-            for (int note = 0; note < keys.length; note++) {
-                keys[note] = open.key(note);
+            for (int note = 0; note < partitions.length; note++) {
+                partitions[note] = open.partition(note);
                 values[note] = open.mark(note);
             }
         }
 
-        /** Index of the invocation. */
+        /** Returns the index of the invocation. */
         long invoke() {
             return invoke;
         }
 
-        /** Index of the completion, or {@link #NEVER}. */
+        /** Returns the index of the completion, or {@link #NEVER}. */
         long complete() {
             return complete;
         }
 
-        /** Number of records that it sends. */
+        /** Returns the number of records that the operation sends. */
         int sends() {
-            return keys.length;
+            return partitions.length;
         }
 
-        int key(int send) {
-            return keys[send];
+        int partition(int send) {
+            return partitions[send];
         }
 
         long value(int send) {

@@ -2,8 +2,8 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.check.HistoryIndex;
 import io.sunder.histories.history.HistoryLines;
-import io.sunder.histories.history.Keys;
-import io.sunder.histories.history.ValueNumbers;
+import io.sunder.histories.history.PartitionIds;
+import io.sunder.histories.history.ValueIds;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes the lines of a history that a selection keeps, as they were but for the records that it leaves out. */
+/** Writes the selected events of a history, unchanged except for the records that the selection omits. */
 final class SliceWriter implements HistoryLines.Visitor {
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -25,23 +25,23 @@ final class SliceWriter implements HistoryLines.Visitor {
     private final Projection projection;
     private final ObjectNode origin;
 
-    private SliceWriter(OutputStream out, Selection selection, HistoryIndex scan, ObjectNode origin) {
+    private SliceWriter(OutputStream out, Selection selection, HistoryIndex historyIndex, ObjectNode origin) {
         this.out = out;
         this.selection = selection;
-        this.projection = new Projection(selection, scan.keyNumbers(), scan.values());
+        this.projection = new Projection(selection, historyIndex.partitionIds(), historyIndex.values());
         this.origin = origin;
     }
 
     /**
      * Writes a slice.
      *
-     * @param origin what the slice was cut from and for; goes into the header, if the history has one: a history without
-     *     a header is judged differently from one with it
+     * @param origin describes the source history and the finding; it is added to the header only if there is one,
+     *     because a history without a header is checked differently
      */
-    static void write(Path history, HistoryIndex scan, Selection selection, ObjectNode origin, Path slice)
+    static void write(Path history, HistoryIndex historyIndex, Selection selection, ObjectNode origin, Path slice)
             throws IOException {
         try (OutputStream out = HistoryLines.create(slice)) {
-            HistoryLines.read(history, new SliceWriter(out, selection, scan, origin));
+            HistoryLines.read(history, new SliceWriter(out, selection, historyIndex, origin));
         }
     }
 
@@ -77,25 +77,25 @@ final class SliceWriter implements HistoryLines.Visitor {
     }
 
     /**
-     * Leaves out of an event the records that a slice does not keep: from the micro-operations of sends, and from what polls
-     * returned. The shape of the event stays; how many records went is written into its field {@code left-out}.
+     * Removes unselected records from the sends and poll results of an event. The event keeps its shape, and its
+     * {@code left-out} field counts the removed records.
      */
     static final class Projection {
-        /** The field of an event that tells how many records a slice left out of it. */
+        /** The event field that counts the records that a slice omitted. */
         static final String LEFT_OUT = "left-out";
 
         private final Selection selection;
-        private final Keys keys;
-        private final ValueNumbers values;
+        private final PartitionIds partitions;
+        private final ValueIds values;
         private long leftOut;
 
-        Projection(Selection selection, Keys keys, ValueNumbers values) {
+        Projection(Selection selection, PartitionIds partitions, ValueIds values) {
             this.selection = selection;
-            this.keys = keys;
+            this.partitions = partitions;
             this.values = values;
         }
 
-        /** Takes an event of a send, poll or transaction apart; returns whether anything was left out. */
+        /** Filters a send, poll or transaction event, and returns whether any record was removed. */
         boolean apply(ObjectNode event) {
             leftOut = 0;
             if (event.get("value") instanceof ArrayNode microOps) {
@@ -131,11 +131,11 @@ final class SliceWriter implements HistoryLines.Visitor {
             kept.add(microOp);
         }
 
-        /** Returns whether nothing is left of a key's records. */
-        private boolean records(String key, ArrayNode records) {
+        /** Filters the records of one partition, and returns whether none remain. */
+        private boolean records(String partition, ArrayNode records) {
             List<JsonNode> kept = new ArrayList<>();
             for (JsonNode polled : records) {
-                if (keeps(key, polled.path(1))) {
+                if (keeps(partition, polled.path(1))) {
                     kept.add(polled);
                 }
             }
@@ -145,8 +145,9 @@ final class SliceWriter implements HistoryLines.Visitor {
             return kept.isEmpty();
         }
 
-        private boolean keeps(String key, JsonNode value) {
-            return selection.keepsRecord(keys.id(key), values.of(value.asString(""), value.isIntegralNumber()));
+        private boolean keeps(String partition, JsonNode value) {
+            return selection.keepsRecord(
+                    partitions.id(partition), values.of(value.asString(""), value.isIntegralNumber()));
         }
     }
 }

@@ -1,14 +1,13 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.history.SunderException;
-
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.HistoryIndex;
-import io.sunder.histories.explain.Proof.Turns;
+import io.sunder.histories.explain.Proof.PollBoundaries;
 import io.sunder.histories.explain.Selection.SliceOperation;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
+import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
@@ -30,139 +29,144 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Cuts slices. The first attempt takes what proves the finding and nothing else. If the checkers do not find the same in
- * it, it grows: by all records of the polls that the finding names, by what was read and never sent, then by everything that happened near its events;
- * what it grew by is then reduced as far as the finding stays.
+ * Extracts a slice: a small history that reproduces one finding. The first attempt contains only the finding's proof.
+ * If that does not reproduce the finding, the slice grows in steps: all records of the referenced polls, then values
+ * that were read but never sent, then all operations near the finding's events. The operations added last are then
+ * minimized.
  */
 public final class Slicer {
-    /** How far around the finding's events a slice grows, in events, one step after the other. */
+    /** The successive distances from the finding's events, in events, within which operations are added. */
     private static final long[] WINDOWS = {100, 2_000, 40_000};
 
-    private static final int MOST_TESTS = 200;
+    private static final int MAX_TESTS = 200;
 
     private final Path history;
     private final Path slice;
-    private final CheckedHistory whole;
+    private final CheckedHistory original;
     private final Finding finding;
 
-    private Slicer(Path history, Path slice, CheckedHistory whole, Finding finding) {
+    private Slicer(Path history, Path slice, CheckedHistory original, Finding finding) {
         this.history = history;
         this.slice = slice;
-        this.whole = whole;
+        this.original = original;
         this.finding = finding;
     }
 
-    /** What a slice consists of. */
-    private record Parts(Proof proof, List<SliceOperation> fixed, List<SliceOperation> extra, LongArrayList rows) {}
+    /** The contents of a candidate slice. */
+    private record Parts(
+            Proof proof, List<SliceOperation> fixed, List<SliceOperation> extra, LongArrayList contextEvents) {}
 
     /**
-     * Cuts a slice.
+     * Extracts a slice and writes it to a file.
      *
-     * @param slice the file to write, {@code .jsonl}, {@code .jsonl.gz} or {@code .jsonl.zst}; replaced if it is there
-     * @throws SliceException if there is no such finding, or no small part of the history shows it
+     * @param slice the output file ({@code .jsonl}, {@code .jsonl.gz} or {@code .jsonl.zst}); an existing file is
+     *     replaced
+     * @throws SliceException if there is no such finding, or no small slice reproduces it
      * @throws io.sunder.histories.history.HistoryException if the history is missing, unreadable or malformed
-     * @throws IOException if the slice can't be written
+     * @throws IOException if the slice cannot be written
      */
     public static HistorySlice cut(Path history, FindingChoice choice, Path slice) throws IOException {
-        CheckedHistory whole = HistoryCheck.examine(history, choice::fits);
-        Slicer slicer = new Slicer(history, slice, whole, chosen(whole, choice));
-        Finding shown = slicer.cut();
+        CheckedHistory original = HistoryCheck.examine(history, choice::matches);
+        Slicer slicer = new Slicer(history, slice, original, chosen(original, choice));
+        Finding reproduced = slicer.cut();
         return new HistorySlice(
                 slicer.finding,
-                shown,
+                reproduced,
                 HistoryCheck.check(slice),
-                whole.verdict().events(),
+                original.verdict().events(),
                 Files.size(slice),
                 Files.size(history));
     }
 
-    private static Finding chosen(CheckedHistory whole, FindingChoice choice) {
-        List<Finding> fitting = new ArrayList<>(whole.wanted());
-        fitting.sort(Comparator.comparing(Finding::anomalyClass).reversed());
-        if (fitting.size() < choice.number()) {
-            Verdict verdict = whole.verdict();
-            String there = verdict.findings().isEmpty()
+    private static Finding chosen(CheckedHistory original, FindingChoice choice) {
+        List<Finding> candidates = new ArrayList<>(original.matches());
+        candidates.sort(Comparator.comparing(Finding::anomalyClass).reversed());
+        if (candidates.size() < choice.number()) {
+            Verdict verdict = original.verdict();
+            String available = verdict.findings().isEmpty()
                     ? "no findings at all"
                     : verdict.findings().stream().map(Slicer::counted).collect(Collectors.joining(", "));
-            throw SliceException.noSuchFinding(choice.missing(verdict.history(), fitting.size()) + "; it has " + there);
+            throw SliceException.noSuchFinding(
+                    choice.notFoundMessage(verdict.history(), candidates.size()) + "; it has " + available);
         }
-        return fitting.get(choice.number() - 1);
+        return candidates.get(choice.number() - 1);
     }
 
     private static String counted(Findings findings) {
         AnomalyExample first = findings.examples().get(0);
-        return findings.count() + " " + findings.kind().json() + " (the first names events "
+        return findings.count() + " " + findings.kind().json() + " (the first refers to events "
                 + first.events().stream().map(String::valueOf).collect(Collectors.joining(", ")) + ")";
     }
 
     private Finding cut() throws IOException {
-        Parts small = parts(new Proof(scan(), finding.example()), false, 0);
-        Optional<Finding> shown = shown(history, small, small.extra());
-        if (shown.isPresent()) {
-            return shown.get();
+        Parts small = parts(new Proof(historyIndex(), finding.example()), false, 0);
+        Optional<Finding> reproduced = reproduced(history, small, small.extra());
+        if (reproduced.isPresent()) {
+            return reproduced.get();
         }
-        Proof larger = new Proof(scan(), finding.example());
+        Proof larger = new Proof(historyIndex(), finding.example());
         Parts complete = parts(larger, true, 0);
-        shown = shown(history, complete, complete.extra());
-        if (shown.isEmpty()) {
+        reproduced = reproduced(history, complete, complete.extra());
+        if (reproduced.isEmpty()) {
             larger.addUnsent();
-            shown = shown(history, complete, complete.extra());
+            reproduced = reproduced(history, complete, complete.extra());
         }
-        for (int i = 0; i < WINDOWS.length && shown.isEmpty(); i++) {
+        for (int i = 0; i < WINDOWS.length && reproduced.isEmpty(); i++) {
             Parts wide = parts(larger, true, WINDOWS[i]);
-            if (wide.fixed().size() + wide.extra().size() > Collector.MOST_OPERATIONS) {
+            if (wide.fixed().size() + wide.extra().size() > Collector.MAX_OPERATIONS) {
                 break;
             }
-            shown = shown(history, wide, wide.extra());
-            if (shown.isPresent()) {
-                shown = reduced(wide);
+            reproduced = reproduced(history, wide, wide.extra());
+            if (reproduced.isPresent()) {
+                reproduced = reduced(wide);
             }
         }
-        return shown.orElseThrow(() -> SliceException.notFound("no small part of "
-                + whole.verdict().history()
-                + " shows " + finding.kind().json() + " of " + finding.example().key()
-                + " by itself; the whole file is needed"));
+        return reproduced.orElseThrow(() -> SliceException.notFound("no small slice of "
+                + original.verdict().history()
+                + " reproduces " + finding.kind().json() + " of "
+                + finding.example().partition()
+                + "; the whole file is needed"));
     }
 
-    private HistoryIndex scan() {
-        return whole.history();
+    private HistoryIndex historyIndex() {
+        return original.history();
     }
 
-    /** Reduces what is in the slice's file now, which is far smaller to read again and again than the history. */
+    /** Minimizes the extra operations, reading from a temporary slice because that is much smaller than the history. */
     private Optional<Finding> reduced(Parts wide) throws IOException {
         Path source = Files.createTempFile(slice.toAbsolutePath().getParent(), "wide", ".jsonl");
         try {
             select(history, wide, wide.extra(), source);
             List<SliceOperation> left = DeltaDebugging.minimal(
-                    wide.extra(), extra -> shown(source, wide, extra).isPresent(), MOST_TESTS);
-            return shown(source, wide, left);
+                    wide.extra(), extra -> reproduced(source, wide, extra).isPresent(), MAX_TESTS);
+            return reproduced(source, wide, left);
         } finally {
             Files.deleteIfExists(source);
         }
     }
 
     /**
-     * Gathers the parts of a slice.
+     * Collects the contents of a candidate slice.
      *
-     * @param allPolled whether to keep all records of the polls that the finding names, not just the first and last
-     * @param window how many events around the finding's to take along
+     * @param allPolled whether to keep all records of the referenced polls, and not only the first and last
+     * @param window the distance from the finding's events, in events, within which to add operations
      */
     private Parts parts(Proof proof, boolean allPolled, long window) {
-        pass(new Turns(proof, allPolled));
-        Collector needed = new Collector(proof::has, proof, scan());
+        pass(new PollBoundaries(proof, allPolled));
+        Collector needed = new Collector(proof::has, proof, historyIndex());
         pass(needed);
         if (window == 0) {
-            return new Parts(proof, needed.operations(), List.of(), needed.rows());
+            return new Parts(proof, needed.operations(), List.of(), needed.contextEvents());
         }
         Set<Long> fixed = new HashSet<>();
         needed.operations().forEach(operation -> fixed.add(operation.invoke()));
-        Collector around =
-                new Collector(near(window).and(operation -> !fixed.contains(operation.invoke())), proof, scan());
+        Collector around = new Collector(
+                near(window).and(operation -> !fixed.contains(operation.invoke())), proof, historyIndex());
         pass(around);
         List<SliceOperation> extra = around.operations().stream()
                 .filter(operation -> !fixed.contains(operation.invoke()))
                 .toList();
-        return new Parts(proof, needed.operations(), extra, needed.rows());
+        return new Parts(proof, needed.operations(), extra, needed.contextEvents());
     }
 
     private Predicate<SliceOperation> near(long window) {
@@ -174,32 +178,35 @@ public final class Slicer {
     }
 
     private void pass(HistoryVisitor visitor) {
-        HistoryReader.read(history, scan().keyNumbers(), scan().values(), visitor);
+        HistoryReader.read(
+                history, historyIndex().partitionIds(), historyIndex().values(), visitor);
     }
 
-    /** Writes a slice and checks it: the same finding as the slice shows it, if it does and shows nothing new. */
-    private Optional<Finding> shown(Path source, Parts parts, List<SliceOperation> extra) throws IOException {
+    /**
+     * Writes and checks a slice. Returns the reproduced finding, or empty if it is missing or there are new violations.
+     */
+    private Optional<Finding> reproduced(Path source, Parts parts, List<SliceOperation> extra) throws IOException {
         select(source, parts, extra, slice);
         CheckedHistory checked = HistoryCheck.examine(slice, other -> same(finding, other));
-        return nothingNew(checked.verdict(), whole.verdict())
-                ? checked.wanted().stream().findFirst()
+        return hasNoNewViolations(checked.verdict(), original.verdict())
+                ? checked.matches().stream().findFirst()
                 : Optional.empty();
     }
 
-    /** Whether a finding is of the same kind and class, and about the same record. */
+    /** Returns whether two findings have the same kind, class and record. */
     private static boolean same(Finding one, Finding other) {
         return one.kind() == other.kind()
                 && one.anomalyClass() == other.anomalyClass()
-                && one.example().key().equals(other.example().key())
+                && one.example().partition().equals(other.example().partition())
                 && one.example().offset().equals(other.example().offset())
                 && one.example().value().equals(other.example().value());
     }
 
-    /** Whether a slice has no kind of violation more often than the whole history, as it had if it were torn apart. */
-    private static boolean nothingNew(Verdict slice, Verdict whole) {
+    /** Returns whether slicing introduced no violations: no kind occurs more often than in the whole history. */
+    private static boolean hasNoNewViolations(Verdict slice, Verdict original) {
         return slice.findings().stream()
                 .filter(findings -> findings.anomalyClass() == AnomalyClass.VIOLATION)
-                .allMatch(findings -> findings.count() <= whole.count(findings.kind(), AnomalyClass.VIOLATION));
+                .allMatch(findings -> findings.count() <= original.count(findings.kind(), AnomalyClass.VIOLATION));
     }
 
     private void select(Path source, Parts parts, List<SliceOperation> extra, Path to) throws IOException {
@@ -207,38 +214,46 @@ public final class Slicer {
         parts.proof().keepRecords(selection);
         selection.keep(parts.fixed());
         selection.keep(extra);
-        parts.rows().forEach(selection::keepEvent);
-        SliceWriter.write(source, scan(), selection, origin(), to);
+        parts.contextEvents().forEach(selection::keepEvent);
+        SliceWriter.write(source, historyIndex(), selection, origin(), to);
     }
 
     private ObjectNode origin() {
         ObjectNode origin = JsonNodeFactory.instance.objectNode();
-        origin.put("of", whole.verdict().history());
-        origin.put("events", whole.verdict().events());
+        origin.put("of", original.verdict().history());
+        origin.put("events", original.verdict().events());
         origin.put("anomaly", finding.kind().json());
-        origin.put("key", finding.example().key());
+        origin.put("key", finding.example().partition());
         finding.example().offset().ifPresent(offset -> origin.put("offset", offset));
         return origin;
     }
 
     /**
-     * A slice that was cut and checked.
+     * A slice that was extracted and checked.
      *
-     * @param finding the finding that it was cut for, as the whole history shows it
-     * @param shown the same finding as the slice shows it
+     * @param finding the finding in the whole history
+     * @param reproduced the same finding in the slice
      * @param verdict the verdict on the slice
-     * @param wholeEvents number of events in the whole history
-     * @param bytes size of the slice's file
-     * @param wholeBytes size of the whole history's file
+     * @param originalEvents the number of events in the whole history
+     * @param bytes the size of the slice file
+     * @param originalBytes the size of the history file
      */
     public record HistorySlice(
-            Finding finding, Finding shown, Verdict verdict, long wholeEvents, long bytes, long wholeBytes) {}
+            Finding finding,
+            Finding reproduced,
+            Verdict verdict,
+            long originalEvents,
+            long bytes,
+            long originalBytes) {}
 
-    /** There is no such finding, or no slice could be cut that shows it. The message says which, and what there is instead. */
+    /**
+     * Thrown if the finding does not exist or no slice reproduces it. The message lists the available findings in the
+     * first case.
+     */
     public static final class SliceException extends SunderException {
         private static final long serialVersionUID = 1L;
 
-        /** Whether the arguments named no finding of the history; else no slice was found within the bounds. */
+        /** True if the requested finding does not exist, false if no slice within the size limit reproduces it. */
         private final boolean noSuchFinding;
 
         private SliceException(String message, boolean noSuchFinding) {
@@ -254,7 +269,7 @@ public final class Slicer {
             return new SliceException(message, false);
         }
 
-        /** Whether the arguments named no finding of the history; else no slice was found within the bounds. */
+        /** True if the requested finding does not exist, false if no slice within the size limit reproduces it. */
         public boolean noSuchFinding() {
             return noSuchFinding;
         }

@@ -1,72 +1,72 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
-import io.sunder.histories.explain.Explanation.Happening;
-import io.sunder.histories.explain.Explanation.Happening.Kind;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
+import io.sunder.histories.explain.Explanation.TimelineEntry;
+import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.explain.RecordFinder.Subject;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.histories.history.ValueNumbers;
+import io.sunder.histories.history.ValueIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** The second pass: collects what happened to the values and at the offsets of a {@link Subject}. */
+/** The second pass: collects the timeline of the values and offsets of a {@link Subject}. */
 final class Trace implements HistoryVisitor {
-    /** A value is sent once, so only a history full of values at one offset has more of these. */
-    private static final int MOST_SENDS = 40;
+    /** Maximum number of send events to keep at each end. Only many values at one offset can exceed it. */
+    private static final int MAX_SENDS = 40;
 
     private final Subject subject;
-    private final ValueNumbers values;
+    private final ValueIds values;
     private final PollTrace polls;
     private final ClusterTrace cluster;
-    private final Sample sends = new Sample(MOST_SENDS, MOST_SENDS, "events of sends");
-    private final Sample endOffsets = new Sample(2, 1, "answers with end offsets beyond it");
-    private final Sample shortEndOffsets = new Sample(3, 2, "answers with end offsets that do not cover it");
+    private final Sample sends = new Sample(MAX_SENDS, MAX_SENDS, "send events");
+    private final Sample endOffsets = new Sample(2, 1, "end-offset responses that include the record");
+    private final Sample shortEndOffsets = new Sample(3, 2, "end-offset responses that exclude the record");
     private final long highestOffset;
-    private final Optional<KeyFinalRead> finalRead;
+    private final Optional<PartitionFinalRead> finalRead;
     private long finalReadTime;
     private long lastTime;
 
-    Trace(Subject subject, ValueNumbers values, Optional<KeyFinalRead> finalRead) {
+    Trace(Subject subject, ValueIds values, Optional<PartitionFinalRead> finalRead) {
         this.subject = subject;
         this.values = values;
-        this.polls = new PollTrace(subject, this::named, finalRead);
+        this.polls = new PollTrace(subject, this::describeValue, finalRead);
         this.finalRead = finalRead;
-        this.cluster = new ClusterTrace(subject.keyName());
+        this.cluster = new ClusterTrace(subject.partitionName());
         long[] offsets = subject.sortedOffsets();
         this.highestOffset = offsets.length == 0 ? Event.UNKNOWN_OFFSET : offsets[offsets.length - 1];
     }
 
-    /** Everything, in no order. */
-    List<Happening> happenings() {
-        List<Happening> all = new ArrayList<>(sends.happenings());
-        all.addAll(polls.happenings());
-        all.addAll(endOffsets.happenings());
-        all.addAll(shortEndOffsets.happenings());
+    /** Returns all entries, unsorted. */
+    List<TimelineEntry> timelineEntries() {
+        List<TimelineEntry> all = new ArrayList<>(sends.timelineEntries());
+        all.addAll(polls.timelineEntries());
+        all.addAll(endOffsets.timelineEntries());
+        all.addAll(shortEndOffsets.timelineEntries());
         return all;
     }
 
-    /** What the observer saw of the key, in order. */
-    List<Happening> cluster() {
-        return cluster.happenings();
+    /** Returns the observed state changes of the partition, in order. */
+    List<TimelineEntry> cluster() {
+        return cluster.timelineEntries();
     }
 
-    /** The values that the final read returned, in words. */
-    String finallyRead() {
-        return polls.finallyRead();
+    /** Describes the subject's values that the final read returned. */
+    String finalReadValues() {
+        return polls.finalReadValues();
     }
 
-    /** When the final read got the end offset that it had to reach, nanoseconds since start. */
+    /** Returns when the final read received its end offset, in nanoseconds since start. */
     long finalReadTime() {
         return finalReadTime;
     }
 
-    private String named(long value) {
+    private String describeValue(long value) {
         return "value " + (values.isInteger(value) ? values.text(value) : '"' + values.text(value) + '"');
     }
 
@@ -74,19 +74,20 @@ final class Trace implements HistoryVisitor {
     public void invoked(Event event, OpenOperation operation) {
         lastTime = event.time();
         for (int i = 0; i < event.sends(); i++) {
-            if (event.sendKey(i) == subject.key() && subject.values().contains(event.sendValue(i))) {
-                operation.note(event.sendKey(i), i, event.sendValue(i));
+            if (event.sendPartition(i) == subject.partition()
+                    && subject.values().contains(event.sendValue(i))) {
+                operation.note(event.sendPartition(i), i, event.sendValue(i));
                 String txn = event.kind() == OperationKind.TXN
                         ? " in a transaction" + (event.sends() == 1 ? "" : " with " + (event.sends() - 1) + " more")
                         : "";
-                send(event, Kind.INVOKED, "sends " + named(event.sendValue(i)) + txn);
+                send(event, Kind.INVOKED, "sends " + describeValue(event.sendValue(i)) + txn);
             }
         }
     }
 
     private void send(Event event, Kind kind, String what) {
         sends.add(
-                new Happening(event.index(), event.time(), kind, "process " + event.process() + " " + what),
+                new TimelineEntry(event.index(), event.time(), kind, "process " + event.process() + " " + what),
                 event.process());
     }
 
@@ -97,7 +98,7 @@ final class Trace implements HistoryVisitor {
             completedSend(event, operation, operation.mark(note));
         }
         if (event.kind() == OperationKind.END_OFFSETS && event.type() == EventType.OK) {
-            answered(event);
+            completedEndOffsets(event);
         }
         if (event.kind().polls()) {
             polls.completed(event, operation);
@@ -114,52 +115,53 @@ final class Trace implements HistoryVisitor {
                 send(
                         event,
                         Kind.COMPLETED,
-                        "got " + named(value) + (txn ? " committed" : " acknowledged")
+                        (txn ? "committed " : "received the acknowledgement of ")
+                                + describeValue(value)
                                 + (offset == Event.UNKNOWN_OFFSET ? ", without an offset" : " at offset " + offset));
             }
             case FAIL ->
                 send(
                         event,
                         Kind.COMPLETED,
-                        (txn ? "aborted the transaction with " : "failed to send ") + named(value)
-                                + ": it certainly has no effect");
+                        (txn ? "aborted the transaction with " : "failed to send ") + describeValue(value)
+                                + ": the write certainly had no effect");
             case INFO ->
                 send(
                         event,
                         Kind.COMPLETED,
-                        "does not know what became of " + named(value)
+                        "received no definite result for " + describeValue(value)
                                 + ": it may have been written, or be written later");
-            case INVOKE -> throw new IllegalStateException("an invocation completes nothing");
+            case INVOKE -> throw new IllegalStateException("an invocation is not a completion");
         }
     }
 
     private long offset(Event event, long value) {
         for (int i = 0; i < event.sends(); i++) {
-            if (event.sendKey(i) == subject.key() && event.sendValue(i) == value) {
+            if (event.sendPartition(i) == subject.partition() && event.sendValue(i) == value) {
                 return event.sendOffset(i);
             }
         }
         return Event.UNKNOWN_OFFSET;
     }
 
-    private void answered(Event event) {
-        if (finalRead.isPresent() && finalRead.get().answeredAt() == event.index()) {
+    private void completedEndOffsets(Event event) {
+        if (finalRead.isPresent() && finalRead.get().responseEvent() == event.index()) {
             finalReadTime = event.time();
-            return; // told as the beginning of the final read
+            return; // reported as the start of the final read
         }
-        for (int i = 0; i < event.keys(); i++) {
+        for (int i = 0; i < event.partitionCount(); i++) {
             long end = event.endOffset(i);
-            if (event.key(i) != subject.key() || end == Event.UNKNOWN_OFFSET || highestOffset < 0) {
+            if (event.partition(i) != subject.partition() || end == Event.UNKNOWN_OFFSET || highestOffset < 0) {
                 continue;
             }
             boolean covered = end > highestOffset;
-            Happening told = new Happening(
+            TimelineEntry response = new TimelineEntry(
                     event.index(),
                     event.time(),
                     Kind.END_OFFSET,
-                    "process " + event.process() + " was told that the log ends at " + end
-                            + (covered ? "" : ", which does not cover offset " + highestOffset));
-            (covered ? endOffsets : shortEndOffsets).add(told, event.process());
+                    "process " + event.process() + " received end offset " + end
+                            + (covered ? "" : ", which does not include offset " + highestOffset));
+            (covered ? endOffsets : shortEndOffsets).add(response, event.process());
         }
     }
 
@@ -176,63 +178,63 @@ final class Trace implements HistoryVisitor {
     @Override
     public void observed(Event event) {
         lastTime = event.time();
-        cluster.row(event);
+        cluster.onEvent(event);
     }
 
     @Override
     public void neverCompleted(OpenOperation operation) {
         for (int note = 0; note < operation.notes(); note++) {
             sends.add(
-                    new Happening(
+                    new TimelineEntry(
                             operation.invokeIndex(),
                             lastTime,
                             Kind.COMPLETED,
-                            "the send of " + named(operation.mark(note)) + " never completed"),
+                            "the send of " + describeValue(operation.mark(note)) + " never completed"),
                     operation.process());
         }
     }
 
-    /** What the observer saw of one key: each row in which its leader, epoch or ISR differ from the row before. */
+    /** Collects each observer event in which a partition's leader, epoch or ISR changed. */
     static final class ClusterTrace {
-        /** More changes than this are not kept; a partition that changes so often is past explaining by them. */
-        private static final int MOST_CHANGES = 10_000;
+        /** Maximum number of changes to keep. */
+        private static final int MAX_CHANGES = 10_000;
 
-        private final String key;
-        private final List<Happening> changes = new ArrayList<>();
+        private final String partition;
+        private final List<TimelineEntry> changes = new ArrayList<>();
         private String state = "";
 
-        ClusterTrace(String key) {
-            this.key = key;
+        ClusterTrace(String partition) {
+            this.partition = partition;
         }
 
-        void row(Event event) {
-            JsonNode row = event.partitions().get(key);
-            if (row == null || !row.has("leader")) {
+        void onEvent(Event event) {
+            JsonNode entry = event.partitions().get(partition);
+            if (entry == null || !entry.has("leader")) {
                 return;
             }
-            String seen = words(row);
-            if (!seen.equals(state) && changes.size() < MOST_CHANGES) {
-                changes.add(new Happening(event.index(), event.time(), Kind.CLUSTER, "cluster: " + seen));
+            String seen = description(entry);
+            if (!seen.equals(state) && changes.size() < MAX_CHANGES) {
+                changes.add(new TimelineEntry(event.index(), event.time(), Kind.CLUSTER, "cluster: " + seen));
                 state = seen;
             }
         }
 
-        private static String words(JsonNode row) {
-            JsonNode leader = row.get("leader");
+        private static String description(JsonNode entry) {
+            JsonNode leader = entry.get("leader");
             boolean led = leader.isIntegralNumber() && leader.asLong() >= 0;
-            StringBuilder words = new StringBuilder(led ? "leader " + leader.asLong() : "no leader");
-            if (row.path("epoch").isIntegralNumber()) {
-                words.append(", epoch ").append(row.get("epoch").asLong());
+            StringBuilder description = new StringBuilder(led ? "leader " + leader.asLong() : "no leader");
+            if (entry.path("epoch").isIntegralNumber()) {
+                description.append(", epoch ").append(entry.get("epoch").asLong());
             }
-            if (row.path("isr").isArray()) {
+            if (entry.path("isr").isArray()) {
                 List<String> isr = new ArrayList<>();
-                row.get("isr").forEach(replica -> isr.add(replica.asString("?")));
-                words.append(", ISR ").append(isr.isEmpty() ? "empty" : String.join(",", isr));
+                entry.get("isr").forEach(replica -> isr.add(replica.asString("?")));
+                description.append(", ISR ").append(isr.isEmpty() ? "empty" : String.join(",", isr));
             }
-            return words.toString();
+            return description.toString();
         }
 
-        List<Happening> happenings() {
+        List<TimelineEntry> timelineEntries() {
             return changes;
         }
     }

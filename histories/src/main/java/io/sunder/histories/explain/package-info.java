@@ -1,7 +1,8 @@
 /**
- * Tells the story of one record: everything in a history that concerns it, in order, with the faults and elections around
- * it and what the checkers found. The first pass over the file checks it and finds the record, the second collects what
- * happened to it; of what happened very often, the first and last are kept and the rest is counted.
+ * Explains one record of a history: all events that concern it, in order, with the nearby faults and elections and the
+ * checkers' findings. The first pass over the file checks it and finds the record, and the second collects the
+ * timeline. Frequent entries are reduced to the first few, the last few and a count. The package also extracts slices:
+ * small histories that reproduce one finding.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.histories.explain;

@@ -1,6 +1,5 @@
 package io.sunder.histories.history;
 
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
@@ -9,12 +8,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads a JSON value into a tree, as long as the tree stays small. A line of a few megabytes such as {@code [[],[],[]...]}
- * would take fifty times its length in memory.
+ * Reads a JSON value into a tree of limited size. Without the limit, a line of a few megabytes such as
+ * {@code [[],[],[]...]} would use fifty times its length in memory.
  */
 public final class BoundedTree {
     private static final int NODE_COST = 16;
-    private static final int MOST_COST = 1 << 23;
+    private static final int MAX_COST = 1 << 23;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private int cost;
@@ -24,22 +23,22 @@ public final class BoundedTree {
     /**
      * Reads one value.
      *
-     * @param parser stands at the value's first token, and afterwards at its last
+     * @param parser positioned at the value's first token; on return, at its last token
      * @throws MalformedEventException if the value is too large
      */
     public static JsonNode read(JsonParser parser) {
         return new BoundedTree().value(parser);
     }
 
-    /** Depth is bounded by the parser's own limit. */
+    /** The parser's nesting limit bounds the recursion. */
     private JsonNode value(JsonParser parser) {
-        spend(NODE_COST);
+        addCost(NODE_COST);
         JsonToken token = parser.currentToken();
         return switch (token) {
             case START_OBJECT -> object(parser);
             case START_ARRAY -> array(parser);
             case VALUE_STRING -> {
-                spend(parser.getStringLength());
+                addCost(parser.getStringLength());
                 yield NODES.stringNode(parser.getString());
             }
             case VALUE_NUMBER_INT -> integer(parser);
@@ -60,7 +59,7 @@ public final class BoundedTree {
     private JsonNode object(JsonParser parser) {
         ObjectNode node = NODES.objectNode();
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
-            spend(NODE_COST + name.length());
+            addCost(NODE_COST + name.length());
             parser.nextToken();
             node.set(name, value(parser));
         }
@@ -75,12 +74,11 @@ public final class BoundedTree {
         return node;
     }
 
-    private void spend(int amount) {
+    private void addCost(int amount) {
         cost += amount;
-        if (cost > MOST_COST) {
-            throw new MalformedEventException(
-                    "the header, the value of a row of the nemesis or the observer, or a value"
-                            + " that comes before its row's f and process is too large");
+        if (cost > MAX_COST) {
+            throw new MalformedEventException("the header, the value of a nemesis or observer event, or a value"
+                    + " that precedes the f and process of its event is too large");
         }
     }
 }

@@ -15,27 +15,27 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** How a history file is compressed. A writer goes by the file's name, a reader by its first bytes. */
+/** The compression of a history file. Writers choose it by the file name, readers by the magic bytes. */
 public enum Compression {
     PLAIN(""),
     GZIP("1f8b"),
     ZSTD("28b52ffd");
 
-    /** Most memory, as a power of two, that a zstd frame may ask for: 128 MiB, which is what the zstd program allows. */
+    /** Maximum window of a zstd frame, as a power of two: 128 MiB, the default limit of the zstd program. */
     static final int ZSTD_WINDOW_LOG = 27;
 
     private static final int GZIP_BUFFER = 1 << 16;
 
-    private static final int LONGEST_MAGIC = 4;
+    private static final int MAX_MAGIC_BYTES = 4;
 
-    /** The first bytes, in hexadecimal. */
+    /** The magic bytes, in hexadecimal. */
     private final String magic;
 
     Compression(String magic) {
         this.magic = magic;
     }
 
-    /** By the name: {@code .gz}, {@code .zst}, or neither. */
+    /** Returns the compression for a file name that ends in {@code .gz}, {@code .zst}, or neither. */
     public static Compression of(Path file) {
         String name = file.toString();
         if (name.endsWith(".gz")) {
@@ -44,7 +44,7 @@ public enum Compression {
         return name.endsWith(".zst") ? ZSTD : PLAIN;
     }
 
-    /** A stream whose {@code flush} makes everything written so far readable, even if nothing follows. */
+    /** Returns a compressing stream whose {@code flush} makes all data so far readable, even if nothing follows. */
     public OutputStream compress(OutputStream out) throws IOException {
         return switch (this) {
             case PLAIN -> out;
@@ -54,12 +54,12 @@ public enum Compression {
     }
 
     /**
-     * Decompresses what its first bytes say is compressed.
+     * Returns a decompressing stream if the input starts with known magic bytes, otherwise the input itself.
      *
-     * @throws EOFException if it ends within those bytes
+     * @throws EOFException if the input ends within the magic bytes
      */
     static InputStream open(PeekStream in) throws IOException {
-        String start = HexFormat.of().formatHex(in.peek(LONGEST_MAGIC));
+        String start = HexFormat.of().formatHex(in.peek(MAX_MAGIC_BYTES));
         if (start.startsWith(GZIP.magic)) {
             return new GZIPInputStream(in, GZIP_BUFFER);
         }
@@ -72,7 +72,7 @@ public enum Compression {
         return in;
     }
 
-    /** Clients must not wait for the compressor: its default level is five times slower. */
+    /** Uses the fastest level, so that clients do not wait for the compressor. The default is five times slower. */
     private static final class FastGzip extends GZIPOutputStream {
         FastGzip(OutputStream out) throws IOException {
             super(out, GZIP_BUFFER, true);
@@ -81,13 +81,14 @@ public enum Compression {
     }
 
     /**
-     * A stream decompressed if its first bytes say that it is compressed. Where the compressed bytes end before their time,
-     * which is what a killed recorder leaves, what could be decompressed is all there is, and {@link #isCut()} says so.
+     * Decompresses a stream if it starts with known magic bytes. If the compressed data is truncated, as after a
+     * recorder was killed, the stream ends after the last byte that can be decompressed and {@link #isTruncated()} returns
+     * true.
      */
     static final class Decompressed extends InputStream {
         private final PeekStream raw;
         private final InputStream in;
-        private boolean cut;
+        private boolean truncated;
 
         Decompressed(PeekStream raw) throws IOException {
             this.raw = raw;
@@ -98,14 +99,13 @@ public enum Compression {
             try {
                 return Compression.open(compressed);
             } catch (EOFException e) {
-                cut = true;
+                truncated = true;
                 return InputStream.nullInputStream();
             }
         }
 
-        /** Whether the compressed bytes ended before their time. */
-        boolean isCut() {
-            return cut;
+        boolean isTruncated() {
+            return truncated;
         }
 
         @Override
@@ -116,18 +116,18 @@ public enum Compression {
 
         @Override
         public int read(byte[] target, int offset, int length) throws IOException {
-            if (cut) {
+            if (truncated) {
                 return -1;
             }
             try {
                 return in.read(target, offset, length);
             } catch (EOFException e) {
-                cut = true;
+                truncated = true;
             } catch (ZstdIOException e) {
                 if (!raw.ended()) {
-                    throw e; // the bytes are wrong; there is no lack of them
+                    throw e; // the data is corrupt, not truncated
                 }
-                cut = true;
+                truncated = true;
             }
             return -1;
         }
@@ -140,9 +140,9 @@ public enum Compression {
     }
 
     /**
-     * A stream whose first bytes can be looked at before they are read. Where looking ahead fails, the bytes that came before
-     * are still given out, and the failure after them. {@link #available()} is 0 only at the end, as {@link
-     * java.util.zip.GZIPInputStream} needs it to find the next member of a file that comes through a pipe.
+     * A stream with lookahead. If reading ahead fails, the bytes before the failure are returned first and the
+     * exception is thrown afterwards. {@link #available()} is 0 only at the end, which
+     * {@link java.util.zip.GZIPInputStream} requires to find the next member of a piped file.
      */
     static final class PeekStream extends InputStream {
         private static final int BUFFER_BYTES = 1 << 16;
@@ -158,25 +158,24 @@ public enum Compression {
             this.in = in;
         }
 
-        /** The first bytes of what is left, as many as asked for unless the stream ends before. */
+        /** Returns the next {@code count} bytes without consuming them, or fewer if the stream ends. */
         byte[] peek(int count) {
             if (limit - position < count) {
                 System.arraycopy(buffer, position, buffer, 0, limit - position);
                 limit -= position;
                 position = 0;
                 while (limit < count && failure.isEmpty() && !ended) {
-                    more();
+                    readMore();
                 }
             }
             return Arrays.copyOfRange(buffer, position, Math.min(limit, position + count));
         }
 
-        /** Whether the stream was read to its end. */
         boolean ended() {
             return ended;
         }
 
-        private void more() {
+        private void readMore() {
             try {
                 int count = in.read(buffer, limit, buffer.length - limit);
                 ended = count < 0;
@@ -186,13 +185,13 @@ public enum Compression {
             }
         }
 
-        /** Whether there are bytes to give out; waits for them. */
-        private boolean filled() throws IOException {
+        /** Blocks until bytes are buffered. Returns false at the end of the stream. */
+        private boolean ensureBuffered() throws IOException {
             if (position == limit) {
                 position = 0;
                 limit = 0;
                 while (limit == 0 && failure.isEmpty() && !ended) {
-                    more();
+                    readMore();
                 }
                 if (limit == 0 && failure.isPresent()) {
                     throw failure.get();
@@ -203,7 +202,7 @@ public enum Compression {
 
         @Override
         public int read() throws IOException {
-            return filled() ? buffer[position++] & 0xFF : -1;
+            return ensureBuffered() ? buffer[position++] & 0xFF : -1;
         }
 
         @Override
@@ -211,7 +210,7 @@ public enum Compression {
             if (length == 0) {
                 return 0;
             }
-            if (!filled()) {
+            if (!ensureBuffered()) {
                 return -1;
             }
             int count = Math.min(length, limit - position);
@@ -222,7 +221,7 @@ public enum Compression {
 
         @Override
         public int available() throws IOException {
-            return filled() ? limit - position : 0;
+            return ensureBuffered() ? limit - position : 0;
         }
 
         @Override

@@ -8,42 +8,42 @@ import java.util.function.BooleanSupplier;
 import tools.jackson.core.JsonParser;
 
 /**
- * Feeds a parser the rows of a history in EDN, each made a line of JSON. One read never crosses the end of a row, so that
- * the parser stands in the row that was read last.
+ * Supplies the rows of an EDN history to a JSON parser, each converted to one line of JSON. A read never crosses the
+ * end of a row, so the parser is always in the row that was read last.
  */
 final class EdnFeed extends RowFeed {
-    /** A run that ended early costs little; a parser for every row of a foreign file would. */
-    private static final int MOST_RUN_ROWS = 1 << 12;
+    /** Limits the length of a chunk. Long chunks avoid a new parser for every row of a file from another tool. */
+    private static final int MAX_CHUNK_ROWS = 1 << 12;
 
     private final String where;
     private final EdnRows rows;
-    private final BooleanSupplier cut;
+    private final BooleanSupplier truncated;
     private int position;
     private int length;
     private long row;
-    private int runRows = 1;
-    private int runLeft;
+    private int chunkRows = 1;
+    private int chunkRowsLeft;
     private boolean ended;
 
-    EdnFeed(String where, EdnRows rows, BooleanSupplier cut) {
+    EdnFeed(String where, EdnRows rows, BooleanSupplier truncated) {
         this.where = where;
         this.rows = rows;
-        this.cut = cut;
+        this.truncated = truncated;
     }
 
-    /** A run is a row, or more of them where row after row went to a parser. */
+    /** A chunk is one row, and doubles in length while consecutive rows need the JSON parser. */
     @Override
-    boolean nextRun(ByteTaker taker) throws IOException, InterruptedException {
-        EdnRows.Taker asItIs = taker::take;
-        boolean taken = false;
-        boolean more = next(asItIs);
-        while (more && (rows.isTaken() || taker.take(rows.json(), 0) == length - 1)) {
-            taker.taken(rows.line());
-            taken = true;
-            more = next(asItIs);
+    boolean nextChunk(FastPath fastPath) throws IOException, InterruptedException {
+        EdnRows.EdnFastPath ednFastPath = fastPath::tryParse;
+        boolean consumed = false;
+        boolean more = next(ednFastPath);
+        while (more && (rows.wasConsumed() || fastPath.tryParse(rows.json(), 0) == length - 1)) {
+            fastPath.accepted(rows.line());
+            consumed = true;
+            more = next(ednFastPath);
         }
-        runRows = taken ? 1 : Math.min(2 * runRows, MOST_RUN_ROWS);
-        runLeft = runRows - 1;
+        chunkRows = consumed ? 1 : Math.min(2 * chunkRows, MAX_CHUNK_ROWS);
+        chunkRowsLeft = chunkRows - 1;
         return more;
     }
 
@@ -57,21 +57,15 @@ final class EdnFeed extends RowFeed {
         return rows.line();
     }
 
-    /** A torn map never becomes a row. */
+    /** A truncated map is never returned as a row. */
     @Override
-    boolean inTornRow() {
+    boolean inTruncatedRow() {
         return false;
     }
 
     @Override
-    Optional<String> cutOff() {
-        return cut.getAsBoolean() ? Optional.of("the compressed stream is cut off") : rows.cutOff();
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+    Optional<String> truncation() {
+        return truncated.getAsBoolean() ? Optional.of("the compressed stream is truncated") : rows.truncation();
     }
 
     @Override
@@ -79,29 +73,29 @@ final class EdnFeed extends RowFeed {
         if (count == 0) {
             return 0;
         }
-        if (position == length && !nextOfRun()) {
+        if (position == length && !nextRowOfChunk()) {
             return -1;
         }
-        int given = Math.min(count, length - position);
-        System.arraycopy(rows.json(), position, target, offset, given);
-        position += given;
-        return given;
+        int copied = Math.min(count, length - position);
+        System.arraycopy(rows.json(), position, target, offset, copied);
+        position += copied;
+        return copied;
     }
 
-    private boolean nextOfRun() throws IOException {
-        if (runLeft == 0) {
+    private boolean nextRowOfChunk() throws IOException {
+        if (chunkRowsLeft == 0) {
             return false;
         }
-        runLeft--;
+        chunkRowsLeft--;
         return next((buffer, from) -> -1);
     }
 
-    private boolean next(EdnRows.Taker taker) throws IOException {
+    private boolean next(EdnRows.EdnFastPath fastPath) throws IOException {
         try {
-            boolean more = !ended && rows.next(taker);
+            boolean more = !ended && rows.next(fastPath);
             ended = !more;
             position = 0;
-            length = more && !rows.isTaken() ? rows.length() : 0;
+            length = more && !rows.wasConsumed() ? rows.length() : 0;
             row += more ? 1 : 0;
             return more;
         } catch (EdnRowException e) {

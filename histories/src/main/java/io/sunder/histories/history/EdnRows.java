@@ -20,17 +20,18 @@ import us.bpsm.edn.parser.Parser;
 import us.bpsm.edn.parser.Parsers;
 
 /**
- * Reads a history in EDN map by map: one map after the other, or all in one vector or list, plain or tagged ({@code
- * #jepsen.history.Op{...}}). Holds one map in memory at a time. Plain rows, as Jepsen writes them, never pass through the
- * parser, which takes ten times as long.
+ * Reads an EDN history one map at a time. The maps are either consecutive or enclosed in one vector or list, and may be
+ * tagged ({@code #jepsen.history.Op{...}}). Simple maps, as Jepsen writes them, bypass the EDN parser, which is ten
+ * times slower.
  */
 public final class EdnRows implements Closeable {
     private static final Parser.Config CONFIG = Parsers.newParserConfigBuilder()
             .acceptUnicodeEscapesInStringLiterals(true)
-            // The parser's own maps and sets have another order in each JVM, as a keyword's hash has.
+            // The parser's default maps and sets iterate in a different order in each JVM, because keyword hashes
+            // differ.
             .setMapFactory(() -> collecting(EdnRows::mapInOrder))
             .setSetFactory(() -> collecting(EdnRows::setInOrder))
-            // Times and ids are text in a history, and stay as they are written.
+            // Timestamps and UUIDs are strings in a history, so they are kept as written.
             .putTagHandler(Tag.newTag("inst"), (tag, value) -> value)
             .putTagHandler(Tag.newTag("uuid"), (tag, value) -> value)
             .build();
@@ -41,18 +42,18 @@ public final class EdnRows implements Closeable {
     private final PlainEdn plain = new PlainEdn();
     private byte[] json = {};
     private int length;
-    private int closing;
-    private boolean begun;
-    private boolean taken;
+    private int closingBracket;
+    private boolean started;
+    private boolean consumed;
     private long rows;
     private long line = 1;
-    private Optional<String> cutOff = Optional.empty();
+    private Optional<String> truncation = Optional.empty();
 
     public EdnRows(InputStream in) {
         source = new EdnSource(in);
     }
 
-    private static CollectionBuilder collecting(Function<List<Object>, Object> made) {
+    private static CollectionBuilder collecting(Function<List<Object>, Object> factory) {
         List<Object> elements = new ArrayList<>();
         return new CollectionBuilder() {
             @Override
@@ -62,7 +63,7 @@ public final class EdnRows implements Closeable {
 
             @Override
             public Object build() {
-                return made.apply(elements);
+                return factory.apply(elements);
             }
         };
     }
@@ -92,39 +93,39 @@ public final class EdnRows implements Closeable {
         return set;
     }
 
-    /** The line at which the latest row begins, counted from 1. */
+    /** Returns the line at which the current row starts, counted from 1. */
     public long line() {
         return line;
     }
 
-    /** Why the file is known to end before its time, if it is. Call it after the last row. */
-    public Optional<String> cutOff() {
-        return cutOff;
+    /** Returns the evidence that the file is truncated, if any. Call this after the last row. */
+    public Optional<String> truncation() {
+        return truncation;
     }
 
-    /** Reads a row in EDN from its bytes, if it can. */
-    public interface Taker {
+    /** A fast path that parses an EDN row directly from its bytes. */
+    public interface EdnFastPath {
         /**
-         * Takes a row that is on one line.
+         * Tries to parse a row that occupies one line.
          *
-         * @param buffer holds rows, and a byte 0 behind the last of them
-         * @param from where the row begins, behind its tag if it has one
-         * @return where it ends, or a negative number if it is wanted as JSON
+         * @param buffer contains rows, followed by a zero byte
+         * @param from the start of the row, after its tag if it has one
+         * @return the end of the row, or a negative number if the row must be converted to JSON
          */
-        int take(byte[] buffer, int from);
+        int tryParse(byte[] buffer, int from);
     }
 
-    /** Whether the taker read the latest row; then there is no JSON of it. */
-    public boolean isTaken() {
-        return taken;
+    /** Returns whether the fast path parsed the current row, in which case {@link #json} is not valid. */
+    public boolean wasConsumed() {
+        return consumed;
     }
 
-    /** The latest row as a line of JSON, with a byte 0 behind it; good until the next one is read. */
+    /** Returns the current row as a line of JSON, followed by a zero byte. Valid until the next row is read. */
     public byte[] json() {
         return json;
     }
 
-    /** Length of that line with its newline. */
+    /** Returns the length of the JSON line in bytes, including the newline. */
     public int length() {
         return length;
     }
@@ -132,45 +133,45 @@ public final class EdnRows implements Closeable {
     /**
      * Reads the next row.
      *
-     * @param taker is asked first
-     * @return whether there was one
-     * @throws EdnRowException if what comes next is no row
+     * @param fastPath is tried first
+     * @return false at the end of the history
+     * @throws EdnRowException if the next value is not a valid row
      * @throws IOException if reading fails
      */
-    public boolean next(Taker taker) throws IOException {
+    public boolean next(EdnFastPath fastPath) throws IOException {
         try {
             int first = source.peekValue();
-            if (!begun) {
-                begun = true;
+            if (!started) {
+                started = true;
                 first = begin(first);
             }
             line = source.line();
-            boolean last = first == EdnSource.END_OF_INPUT || first == closing;
-            taken = !last && source.take(taker);
-            rows += taken ? 1 : 0;
-            return last ? end(first) : taken || row(first);
+            boolean last = first == EdnSource.END_OF_INPUT || first == closingBracket;
+            consumed = !last && source.tryParse(fastPath);
+            rows += consumed ? 1 : 0;
+            return last ? end(first) : consumed || row(first);
         } catch (CharacterCodingException e) {
             throw new EdnRowException(source.line(), "is not valid UTF-8");
         }
     }
 
-    /** Enters the vector or list around all rows, if there is one. */
+    /** Enters the vector or list that encloses all rows, if there is one. */
     private int begin(int first) throws IOException {
         if (first != '[' && first != '(') {
             return first;
         }
-        closing = first == '[' ? ']' : ')';
+        closingBracket = first == '[' ? ']' : ')';
         source.read();
         return source.peekValue();
     }
 
     private boolean end(int last) throws IOException {
-        if (last == EdnSource.END_OF_INPUT && closing != 0) {
-            cutOff = Optional.of("the bracket that closes the history is missing");
+        if (last == EdnSource.END_OF_INPUT && closingBracket != 0) {
+            truncation = Optional.of("the closing bracket of the history is missing");
         } else if (last != EdnSource.END_OF_INPUT) {
             source.read();
             if (source.peekValue() != EdnSource.END_OF_INPUT) {
-                throw new EdnRowException(source.line(), "something follows the end of the history");
+                throw new EdnRowException(source.line(), "unexpected content after the end of the history");
             }
         }
         return false;
@@ -180,7 +181,7 @@ public final class EdnRows implements Closeable {
         if (first != '{' && first != '#') {
             throw new EdnRowException(line, "expected a map, found '" + (char) first + "'");
         }
-        if (source.take(plain, rows)) {
+        if (source.tryParse(plain, rows)) {
             rows++;
             json = plain.json();
             length = plain.length();
@@ -206,11 +207,13 @@ public final class EdnRows implements Closeable {
         } catch (EdnIOException e) {
             throw e.getCause();
         } catch (StackOverflowError e) {
-            // A chain of tags needs no brackets, and the parser recurs for each; it is done for anyway.
-            throw new EdnRowException(line, "the value is nested too deep");
-        } catch (RuntimeException e) { // EdnException, but also NumberFormatException and the like
+            // The parser recurses for each tag, and chained tags evade the bracket depth limit. The parser is not
+            // reused.
+            throw new EdnRowException(line, "the value is nested too deeply");
+        } catch (RuntimeException e) { // EdnException, NumberFormatException and others
             if (source.isExhausted()) {
-                cutOff = Optional.of("the map that begins in line " + line + ", the last, is torn and was left out");
+                truncation =
+                        Optional.of("the map that starts in line " + line + ", the last, is truncated and was ignored");
                 return Optional.empty();
             }
             throw new EdnRowException(line, "is not valid EDN: " + e.getMessage());
@@ -222,7 +225,7 @@ public final class EdnRows implements Closeable {
         source.close();
     }
 
-    /** Something that is no row of a history in EDN. The reader adds the file. */
+    /** Signals an invalid row in an EDN history. The reader adds the file name. */
     public static final class EdnRowException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -233,7 +236,7 @@ public final class EdnRows implements Closeable {
             this.line = line;
         }
 
-        /** The line, counted from 1. */
+        /** Returns the line number, counted from 1. */
         public long line() {
             return line;
         }

@@ -10,21 +10,21 @@ import java.nio.charset.StandardCharsets;
 import us.bpsm.edn.parser.Parseable;
 
 /**
- * The bytes of an EDN file on their way to whoever can read them: {@link PlainEdn} takes plain rows as they are, the parser
- * gets the rest as characters. Counts lines, and holds each value to a length and a depth, so that neither a huge value nor a
- * tower of brackets reaches the parser, which recurs.
+ * Buffers the bytes of an EDN file. {@link PlainEdn} reads simple rows directly from the buffer, and the EDN parser
+ * reads all others as characters. Counts lines, and limits the length and depth of each value to protect the recursive
+ * parser.
  */
 final class EdnSource implements Parseable {
-    /** Longest value in characters: a poll of some fifty thousand records. Parsed, it may take thirty times as much memory. */
-    static final int MOST_CHARACTERS = 1 << 20;
+    /** Maximum length of a value: a poll of about 50,000 records. The parsed form can be thirty times larger. */
+    static final int MAX_CHARACTERS = 1 << 20;
 
-    static final int MOST_DEPTH = 200;
-    private static final int FIRST_BYTES = 1 << 17;
-    private static final int MOST_ROWS_NEED = 1 << 12;
-    private static final int NOTHING = Integer.MIN_VALUE;
+    static final int MAX_DEPTH = 200;
+    private static final int INITIAL_BUFFER_BYTES = 1 << 17;
+    private static final int MIN_LOOKAHEAD_BYTES = 1 << 12;
+    private static final int NO_CHARACTER = Integer.MIN_VALUE;
 
-    /** Where the source stands: within brackets it counts them, elsewhere they mean nothing. */
-    private enum In {
+    /** The lexical state. Brackets count towards the depth only in {@code CODE}. */
+    private enum LexerState {
         CODE,
         STRING,
         STRING_ESCAPE,
@@ -33,21 +33,21 @@ final class EdnSource implements Parseable {
     }
 
     private final InputStream in;
-    private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder(); // reports what is malformed
-    /** What was read, and a byte 0 behind it. */
-    private byte[] buffer = new byte[FIRST_BYTES + 1];
+    private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder(); // reports malformed input
+    /** The buffered input, followed by a zero byte. */
+    private byte[] buffer = new byte[INITIAL_BUFFER_BYTES + 1];
 
     private int position;
     private int limit;
-    /** Bytes of the latest character, and the second half of one that is a surrogate pair. */
-    private int latestBytes;
+    /** The length in bytes of the last character read, and its low surrogate if that is still to be returned. */
+    private int lastCharacterBytes;
 
-    private int secondHalf = NOTHING;
-    private int unread = NOTHING;
+    private int lowSurrogate = NO_CHARACTER;
+    private int unread = NO_CHARACTER;
     private boolean ended;
     private boolean exhausted;
     private long line = 1;
-    private In state = In.CODE;
+    private LexerState state = LexerState.CODE;
     private int depth;
     private int characters;
 
@@ -55,19 +55,19 @@ final class EdnSource implements Parseable {
         this.in = in;
     }
 
-    /** The line of the next character, counted from 1. */
+    /** Returns the line of the next character, counted from 1. */
     long line() {
         return line;
     }
 
-    /** Whether a value was looked for beyond the end. */
+    /** Returns whether a read was attempted beyond the end of the input. */
     boolean isExhausted() {
         return exhausted;
     }
 
-    /** The next character that is no blank, comma or comment, not taken yet; {@link #END_OF_INPUT} if there is none. */
+    /** Skips white space, commas and comments. Returns the next character, unconsumed, or {@link #END_OF_INPUT}. */
     int peekValue() throws IOException {
-        giveBack();
+        pushBack();
         beginValue();
         boolean comment = false;
         int next = read();
@@ -78,7 +78,7 @@ final class EdnSource implements Parseable {
         }
         if (next != END_OF_INPUT) {
             unread = next;
-            giveBack();
+            pushBack();
         }
         beginValue();
         return next;
@@ -87,42 +87,42 @@ final class EdnSource implements Parseable {
     private void beginValue() {
         depth = 0;
         characters = 0;
-        state = In.CODE;
+        state = LexerState.CODE;
     }
 
-    /** Puts a character that was not wanted back among the bytes. */
-    private void giveBack() {
-        if (unread != NOTHING && unread != END_OF_INPUT) {
-            position -= latestBytes;
+    /** Moves the position back over a character that was unread. */
+    private void pushBack() {
+        if (unread != NO_CHARACTER && unread != END_OF_INPUT) {
+            position -= lastCharacterBytes;
             line -= unread == '\n' ? 1 : 0;
-            secondHalf = NOTHING;
+            lowSurrogate = NO_CHARACTER;
         }
-        unread = NOTHING;
+        unread = NO_CHARACTER;
     }
 
-    /** Lets a row that begins here be read as it is; false if it is still to be read. */
-    boolean take(EdnRows.Taker taker) throws IOException {
-        if (limit - position < MOST_ROWS_NEED) {
+    /** Offers the row at the current position to a fast path. Returns whether the row was consumed. */
+    boolean tryParse(EdnRows.EdnFastPath fastPath) throws IOException {
+        if (limit - position < MIN_LOOKAHEAD_BYTES) {
             fill();
         }
-        int end = taker.take(buffer, PlainEdn.afterTag(buffer, position));
-        boolean taken = end >= 0 && end - position <= MOST_CHARACTERS;
-        position = taken ? end : position;
-        return taken;
+        int end = fastPath.tryParse(buffer, PlainEdn.afterTag(buffer, position));
+        boolean consumed = end >= 0 && end - position <= MAX_CHARACTERS;
+        position = consumed ? end : position;
+        return consumed;
     }
 
     /**
-     * Lets a plain row that begins here be read from its bytes.
+     * Converts the row at the current position directly from its bytes, if it is a simple row.
      *
-     * @param count number of rows before it
-     * @return whether it was; else it is still to be read
+     * @param count the number of preceding rows
+     * @return whether the row was consumed
      */
-    boolean take(PlainEdn plain, long count) throws IOException {
+    boolean tryParse(PlainEdn plain, long count) throws IOException {
         int end = plain.read(buffer, position, count);
-        while (end < 0 && plain.ranOutAt(limit) && fill()) {
+        while (end < 0 && plain.reachedLimit(limit) && fill()) {
             end = plain.read(buffer, position, count);
         }
-        if (end < 0 || end - position > MOST_CHARACTERS) {
+        if (end < 0 || end - position > MAX_CHARACTERS) {
             return false;
         }
         position = end;
@@ -132,19 +132,19 @@ final class EdnSource implements Parseable {
 
     @Override
     public int read() throws IOException {
-        if (unread != NOTHING) {
+        if (unread != NO_CHARACTER) {
             int next = unread;
-            unread = NOTHING;
+            unread = NO_CHARACTER;
             return next;
         }
-        int next = secondHalf;
-        if (next != NOTHING) {
-            secondHalf = NOTHING;
+        int next = lowSurrogate;
+        if (next != NO_CHARACTER) {
+            lowSurrogate = NO_CHARACTER;
         } else if (position == limit && !fill()) {
             exhausted = true;
             return END_OF_INPUT;
         } else if (buffer[position] >= 0) {
-            latestBytes = 1;
+            lastCharacterBytes = 1;
             next = buffer[position++];
         } else {
             next = decode();
@@ -153,23 +153,23 @@ final class EdnSource implements Parseable {
         return next;
     }
 
-    /** A character of several bytes. */
+    /** Decodes a multi-byte character. */
     private char decode() throws IOException {
         int length = Math.max(1, Integer.numberOfLeadingZeros(~(buffer[position] << 24)));
         while (limit - position < length && fill()) {
-            // the rest of it is in the next block
+            // the character continues in the next block
         }
         CharBuffer decoded = decoder.decode(ByteBuffer.wrap(buffer, position, Math.min(length, limit - position)));
-        latestBytes = length;
+        lastCharacterBytes = length;
         position += length;
-        secondHalf = decoded.length() > 1 ? decoded.get(1) : NOTHING;
+        lowSurrogate = decoded.length() > 1 ? decoded.get(1) : NO_CHARACTER;
         return decoded.get(0);
     }
 
-    /** Reads more behind what was not taken yet; false at the end, or if a value of that length is none to hold. */
+    /** Appends input to the unconsumed bytes. Returns false at the end of the input or if the value is too long. */
     private boolean fill() throws IOException {
         int kept = limit - position;
-        if (ended || kept >= MOST_CHARACTERS) {
+        if (ended || kept >= MAX_CHARACTERS) {
             return false;
         }
         byte[] target = kept < buffer.length - 1 ? buffer : new byte[2 * buffer.length - 1];
@@ -184,33 +184,33 @@ final class EdnSource implements Parseable {
     }
 
     private void count(char next) {
-        if (++characters > MOST_CHARACTERS) {
-            throw new EdnRowException(line, "the value is longer than " + (MOST_CHARACTERS >> 20) + " Mi characters");
+        if (++characters > MAX_CHARACTERS) {
+            throw new EdnRowException(line, "the value is longer than " + (MAX_CHARACTERS >> 20) + " Mi characters");
         }
         line += next == '\n' ? 1 : 0;
         state = switch (state) {
             case CODE -> code(next);
-            case STRING -> next == '"' ? In.CODE : next == '\\' ? In.STRING_ESCAPE : In.STRING;
-            case STRING_ESCAPE -> In.STRING;
-            case CHARACTER -> In.CODE;
-            case COMMENT -> next == '\n' ? In.CODE : In.COMMENT;
+            case STRING -> next == '"' ? LexerState.CODE : next == '\\' ? LexerState.STRING_ESCAPE : LexerState.STRING;
+            case STRING_ESCAPE -> LexerState.STRING;
+            case CHARACTER -> LexerState.CODE;
+            case COMMENT -> next == '\n' ? LexerState.CODE : LexerState.COMMENT;
         };
     }
 
-    private In code(char next) {
+    private LexerState code(char next) {
         switch (next) {
             case '(', '[', '{' -> depth++;
             case ')', ']', '}' -> depth--;
             default -> {}
         }
-        if (depth > MOST_DEPTH) {
-            throw new EdnRowException(line, "the value is nested deeper than " + MOST_DEPTH + " levels");
+        if (depth > MAX_DEPTH) {
+            throw new EdnRowException(line, "the value is nested deeper than " + MAX_DEPTH + " levels");
         }
         return switch (next) {
-            case '"' -> In.STRING;
-            case '\\' -> In.CHARACTER;
-            case ';' -> In.COMMENT;
-            default -> In.CODE;
+            case '"' -> LexerState.STRING;
+            case '\\' -> LexerState.CHARACTER;
+            case ';' -> LexerState.COMMENT;
+            default -> LexerState.CODE;
         };
     }
 

@@ -17,31 +17,31 @@ import us.bpsm.edn.Keyword;
 import us.bpsm.edn.TaggedValue;
 
 /**
- * Writes a map of EDN as a row of JSON: keywords and symbols become strings, keys of maps the strings that stand for them
- * ({@code :f} and {@code f}, {@code 5} and {@code "5"}), sets arrays, a value with a tag {@code {"#tag":value}}. The fields
- * that a reader wants first come first.
+ * Converts an EDN map to a line of JSON. Keywords and symbols become strings, map keys become their string form
+ * ({@code :f} becomes {@code f}, {@code 5} becomes {@code "5"}), sets become arrays, and a tagged value becomes
+ * {@code {"#tag":value}}. The standard event fields are written first.
  */
 final class EdnToJson {
     private static final JsonMapper MAPPER = JsonMapper.builder()
-            .enable(JsonWriteFeature.ESCAPE_NON_ASCII) // also half a surrogate pair, which is no UTF-8
+            .enable(JsonWriteFeature.ESCAPE_NON_ASCII) // also escapes unpaired surrogates, which UTF-8 cannot encode
             .build();
-    static final String RECORD = "jepsen.history.Op";
-    static final List<String> FIRST = List.of("index", "time", "process", "type", "f", "value");
+    static final String OP_TAG = "jepsen.history.Op";
+    static final List<String> LEADING_FIELDS = List.of("index", "time", "process", "type", "f", "value");
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
     /**
-     * Writes a row as a line, with a byte 0 behind its newline.
+     * Returns a row as a line of JSON, followed by a newline and a zero byte.
      *
-     * @param count number of rows before it: its index if it has none, as in old histories
-     * @param line for errors
+     * @param count the number of preceding rows; used as the index if the row has none, as in old histories
+     * @param line the line number for error messages
      */
     byte[] row(Map<?, ?> map, long count, long line) {
         bytes.reset();
         try (JsonGenerator out = MAPPER.createGenerator(bytes)) {
             row(map, count, out);
         } catch (JacksonException e) {
-            throw new EdnRowException(line, "cannot be told in JSON: " + e.getOriginalMessage());
+            throw new EdnRowException(line, "cannot be converted to JSON: " + e.getOriginalMessage());
         } catch (DuplicateNameException e) {
             throw new EdnRowException(line, e.getMessage());
         }
@@ -54,7 +54,7 @@ final class EdnToJson {
         Set<String> written = new HashSet<>();
         out.writeStartObject();
         boolean header = map.containsKey(Keyword.newKeyword("format"));
-        for (String name : FIRST) {
+        for (String name : LEADING_FIELDS) {
             Keyword key = Keyword.newKeyword(name);
             if (map.containsKey(key)) {
                 field(name, map.get(key), written, out);
@@ -64,7 +64,7 @@ final class EdnToJson {
         }
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             String name = name(entry.getKey());
-            if (!(FIRST.contains(name) && entry.getKey() instanceof Keyword)) {
+            if (!(LEADING_FIELDS.contains(name) && entry.getKey() instanceof Keyword)) {
                 field(name, entry.getValue(), written, out);
             }
         }
@@ -79,9 +79,9 @@ final class EdnToJson {
         value(value, out);
     }
 
-    /** What a tag around a row stands for, without it. */
+    /** Removes the tag {@code #jepsen.history.Op}, if present. */
     static @Nullable Object untagged(@Nullable Object value) {
-        return value instanceof TaggedValue tagged && tag(tagged).equals(RECORD) ? tagged.getValue() : value;
+        return value instanceof TaggedValue tagged && tag(tagged).equals(OP_TAG) ? tagged.getValue() : value;
     }
 
     private static String tag(TaggedValue tagged) {
@@ -126,9 +126,9 @@ final class EdnToJson {
         out.writeEndObject();
     }
 
-    /** A key or a word as a string. */
+    /** Returns the string form of a map key, keyword or symbol. */
     private static String name(@Nullable Object key) {
-        return key instanceof Keyword word ? word.toString().substring(1) : String.valueOf(key);
+        return key instanceof Keyword keyword ? keyword.toString().substring(1) : String.valueOf(key);
     }
 
     private static final class DuplicateNameException extends RuntimeException {

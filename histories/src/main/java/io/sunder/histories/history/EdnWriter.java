@@ -8,9 +8,9 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * Writes rows of JSON as EDN, in the shape that Jepsen gives its histories: one map a line, field names, {@code :type},
- * {@code :f}, named processes and the names of micro-operations as keywords, integer keys of polled maps as integers.
- * {@link EdnRows} makes the same JSON of it again. Never builds a tree.
+ * Streams JSON rows as EDN in the format of Jepsen histories, one map per line. Field names, {@code :type}, {@code :f},
+ * named processes and micro-operation names become keywords; numeric keys of polled maps become integers.
+ * {@link EdnRows} converts the output back to the same JSON.
  */
 public final class EdnWriter {
     private static final Pattern KEYWORD = Pattern.compile("[A-Za-z_][A-Za-z0-9_.*!?-]*");
@@ -19,8 +19,8 @@ public final class EdnWriter {
     /** How the keys of an object are written. */
     private enum Names {
         KEYWORDS,
-        /** Keys of a history: integers where they are, else strings. */
-        KEYS
+        /** Partition names: integers if they are numeric, otherwise strings. */
+        PARTITIONS
     }
 
     private final Writer out;
@@ -30,12 +30,12 @@ public final class EdnWriter {
     }
 
     /**
-     * Writes one row and ends its line.
+     * Writes one row and a newline.
      *
-     * @param row stands at the row's START_OBJECT, and afterwards at its END_OBJECT
+     * @param row positioned at the row's START_OBJECT; on return, at its END_OBJECT
      */
     public void row(JsonParser row) throws IOException {
-        Names valueNames = Names.KEYS;
+        Names valueNames = Names.PARTITIONS;
         String separator = "{";
         for (String name = row.nextName(); name != null; name = row.nextName()) {
             out.write(separator);
@@ -43,11 +43,11 @@ public final class EdnWriter {
             name(name, Names.KEYWORDS);
             out.write(' ');
             JsonToken token = row.nextToken();
-            boolean word = token == JsonToken.VALUE_STRING
+            boolean keyword = token == JsonToken.VALUE_STRING
                     && (name.equals("type") || name.equals("f") || name.equals("process"));
-            if (word) {
+            if (keyword) {
                 valueNames = name.equals("process") ? Names.KEYWORDS : valueNames; // the nemesis or the observer
-                word(row.getString());
+                keyword(row.getString());
             } else if (name.equals("value") && token == JsonToken.START_ARRAY) {
                 operations(row);
             } else {
@@ -78,15 +78,15 @@ public final class EdnWriter {
             out.write(separator);
             separator = " ";
             if (first && row.currentToken() == JsonToken.VALUE_STRING) {
-                word(row.getString());
+                keyword(row.getString());
             } else {
-                value(row, Names.KEYS);
+                value(row, Names.PARTITIONS);
             }
         }
         out.write(separator.equals("[") ? "[]" : "]");
     }
 
-    /** Depth is bounded by the parser. */
+    /** The parser's nesting limit bounds the recursion. */
     private void value(JsonParser row, Names names) throws IOException {
         switch (row.currentToken()) {
             case START_OBJECT -> object(row, names);
@@ -127,7 +127,7 @@ public final class EdnWriter {
         out.write(big ? row.getBigIntegerValue() + "N" : Long.toString(row.getLongValue()));
     }
 
-    /** As a double where that is exact, so that other tools get what they are used to; else exact. */
+    /** Writes a double if that is exact, because other tools expect doubles, and a BigDecimal otherwise. */
     private void decimal(BigDecimal number) throws IOException {
         double rounded = number.doubleValue();
         boolean exact = Double.isFinite(rounded)
@@ -137,7 +137,7 @@ public final class EdnWriter {
 
     private void name(String name, Names names) throws IOException {
         if (names == Names.KEYWORDS) {
-            word(name);
+            keyword(name);
         } else if (INTEGER.matcher(name).matches()) {
             out.write(name);
         } else {
@@ -145,12 +145,12 @@ public final class EdnWriter {
         }
     }
 
-    private void word(String word) throws IOException {
-        if (KEYWORD.matcher(word).matches()) {
+    private void keyword(String keyword) throws IOException {
+        if (KEYWORD.matcher(keyword).matches()) {
             out.write(':');
-            out.write(word);
+            out.write(keyword);
         } else {
-            string(word);
+            string(keyword);
         }
     }
 

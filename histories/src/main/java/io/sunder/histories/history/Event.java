@@ -8,32 +8,33 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * One event, in a form that the reader fills anew for each row: whoever wants to keep something copies it. Micro-operations
- * lie flat: {@link #sends()} sends, and {@link #groups()} groups of polled records, each of one key. Keys and values are
- * numbers of {@link Keys} and {@link ValueNumbers}. A new field is also packed by {@link HistoryPacker}.
+ * One event of a history. The reader reuses the instance, so callers must copy any data that they keep.
+ * Micro-operations are flattened into {@link #sends()} sends and {@link #groups()} groups of polled records, each from
+ * one partition. Partitions and values are ids from {@link PartitionIds} and {@link ValueIds}. A new field must also be
+ * added to {@link HistoryPacker}.
  */
 public final class Event {
-    /** Where an acknowledged send came back without an offset. */
+    /** The offset of a send that was acknowledged without an offset. */
     public static final long UNKNOWN_OFFSET = -1;
-    /** {@link #process()} of the nemesis. */
+    /** The {@link #process()} of the nemesis. */
     public static final long NEMESIS = -1;
-    /** {@link #process()} of the observer. */
+    /** The {@link #process()} of the observer. */
     public static final long OBSERVER = -2;
-    /** {@link #commitInvoked()} where the row says nothing. */
+    /** The value of {@link #commitInvoked()} if the field is absent. */
     public static final long UNKNOWN_COMMIT = -1;
-    /** {@link #producer()} where the row says nothing. */
+    /** The value of {@link #producer()} if the field is absent. */
     public static final long UNKNOWN_PRODUCER = -1;
-    /** {@link #recordKey} where the row says nothing; no value has this number. */
+    /** The value of {@link #recordKey} if the field is absent. No value has this id. */
     public static final long NO_RECORD_KEY = Long.MAX_VALUE;
-    /** {@link #endOffset} of a key that a rebalance took from a member. */
-    public static final long TAKEN_AWAY = -2;
+    /** The {@link #endOffset} of a partition that a member lost or had revoked in a rebalance. */
+    public static final long REVOKED = -2;
 
-    /** {@link #sendValue} where a {@link PackedHistory} is replayed for other keys; no value has this number. */
-    public static final long LEFT_OUT = Long.MIN_VALUE / 2 - 1;
+    /** The {@link #sendValue} for a partition that a {@link PackedHistory} replay omits. No value has this id. */
+    public static final long OMITTED = Long.MIN_VALUE / 2 - 1;
 
-    private static final long[] NONE_TOLD = {};
-    private static final int FIRST_RECORDS = 16;
-    private static final int MOST_KEPT = 1024;
+    private static final long[] NO_RECORD_KEYS = {};
+    private static final int INITIAL_RECORD_CAPACITY = 16;
+    private static final int MAX_RETAINED_RECORD_CAPACITY = 1024;
 
     long index;
     long time;
@@ -45,9 +46,9 @@ public final class Event {
     long commitInvoked = UNKNOWN_COMMIT;
 
     boolean polls;
-    boolean pollsTold;
+    boolean hasPollResults;
     long producer = UNKNOWN_PRODUCER;
-    long within = -1;
+    long enclosingInvokeIndex = -1;
     String groupName = "";
 
     @Nullable
@@ -59,24 +60,24 @@ public final class Event {
     Optional<JsonNode> value = Optional.empty();
     final ReplicaLogs logs = new ReplicaLogs();
     private int sends;
-    private int[] sendKeys = new int[4];
+    private int[] sendPartitions = new int[4];
     private long[] sendOffsets = new long[4];
     private long[] sendValues = new long[4];
     private int groups;
-    private int[] groupKeys = new int[4];
+    private int[] groupPartitions = new int[4];
     private int[] groupEnds = new int[4];
     private int records;
-    private long[] recordOffsets = new long[FIRST_RECORDS];
-    private long[] recordValues = new long[FIRST_RECORDS];
-    private int keys;
-    private int[] keyIds = new int[4];
+    private long[] recordOffsets = new long[INITIAL_RECORD_CAPACITY];
+    private long[] recordValues = new long[INITIAL_RECORD_CAPACITY];
+    private int partitionCount;
+    private int[] partitionIds = new int[4];
     private long[] endOffsets = new long[4];
-    /** By micro-operation, sends and polls alike. */
-    private long[] recordKeys = NONE_TOLD;
+    /** Indexed by micro-operation, counting both sends and polls. */
+    private long[] recordKeys = NO_RECORD_KEYS;
 
-    private int[] sendPlaces = {};
+    private int[] sendPositions = {};
     private int ranges;
-    private int[] rangeKeys = {};
+    private int[] rangePartitions = {};
     private long[] rangeBounds = {};
 
     void clear() {
@@ -86,36 +87,37 @@ public final class Event {
         commitInvoked = UNKNOWN_COMMIT;
         acks = null;
         polls = false;
-        pollsTold = true;
+        hasPollResults = true;
         producer = UNKNOWN_PRODUCER;
-        within = -1;
+        enclosingInvokeIndex = -1;
         groupName = "";
         error = null;
         value = Optional.empty();
-        recordKeys = NONE_TOLD;
+        recordKeys = NO_RECORD_KEYS;
         ranges = 0;
         sends = 0;
         groups = 0;
         records = 0;
-        keys = 0;
+        partitionCount = 0;
         logs.clear();
-        if (recordOffsets.length > MOST_KEPT) {
-            recordOffsets = new long[FIRST_RECORDS]; // many events wait at once: none may sit on a huge poll's arrays
-            recordValues = new long[FIRST_RECORDS];
+        if (recordOffsets.length > MAX_RETAINED_RECORD_CAPACITY) {
+            // many events are queued at once, so release the arrays of a large poll
+            recordOffsets = new long[INITIAL_RECORD_CAPACITY];
+            recordValues = new long[INITIAL_RECORD_CAPACITY];
         }
     }
 
-    /** Its place in the total order. */
+    /** Returns the event's position in the total order. */
     public long index() {
         return index;
     }
 
-    /** Nanoseconds since the start of the run. */
+    /** Returns the time in nanoseconds since the start of the run. */
     public long time() {
         return time;
     }
 
-    /** The process, or {@link #NEMESIS} or {@link #OBSERVER}. */
+    /** Returns the client process, {@link #NEMESIS} or {@link #OBSERVER}. */
     public long process() {
         return process;
     }
@@ -128,63 +130,63 @@ public final class Event {
         return kind;
     }
 
-    /** The operation's name as written, also where {@link #kind()} is {@code OTHER}. */
+    /** Returns the operation name as written in the file, even if {@link #kind()} is {@code OTHER}. */
     public String f() {
         return f;
     }
 
-    /** Of an assignment: whether the process starts from the beginning of its keys. */
+    /** For an assignment, returns whether the process seeks to the beginning of its partitions. */
     public boolean seekToBeginning() {
         return seekToBeginning;
     }
 
     /**
-     * Of a transaction's completion: the index that the next event was going to get when the commit was requested, so that
-     * all events before it were over by then; {@link #UNKNOWN_COMMIT} if the row does not tell.
+     * For a transaction's completion, returns the next unused event index at the time the commit was requested, or
+     * {@link #UNKNOWN_COMMIT}. All events with a lower index preceded the commit.
      */
     public long commitInvoked() {
         return commitInvoked;
     }
 
-    /** Of a send's invocation: what its producer waits for, if the row tells; else the contract does. */
+    /** For a send's invocation, returns the producer's {@code acks} setting. If it is empty, the contract applies. */
     public Optional<Acks> acks() {
         return Optional.ofNullable(acks);
     }
 
-    /** Of a send's invocation: the producer instance that sends, {@link #UNKNOWN_PRODUCER} if the row does not tell. */
+    /** For a send's invocation, returns the id of the producer instance, or {@link #UNKNOWN_PRODUCER}. */
     public long producer() {
         return producer;
     }
 
-    /** Of a rebalance: the invocation of the operation in which it came to its process, its own index if there was none. */
-    public long within() {
-        return within < 0 ? index : within;
-    }
-
-    /** Whether the row says whose producer sends, or with which record keys; most say neither. */
-    public boolean tellsMoreOfSends() {
-        return producer != UNKNOWN_PRODUCER || recordKeys != NONE_TOLD;
-    }
-
     /**
-     * The consumer group that a subscription, a commit, a rebalance or what a transaction consumed belongs to; empty if
-     * not told.
+     * For a rebalance, returns the invocation index of the enclosing operation, or the event's own index if there is
+     * none.
      */
+    public long enclosingInvokeIndex() {
+        return enclosingInvokeIndex < 0 ? index : enclosingInvokeIndex;
+    }
+
+    /** Returns whether the event has a producer id or record keys. Most events have neither. */
+    public boolean hasSendDetails() {
+        return producer != UNKNOWN_PRODUCER || recordKeys != NO_RECORD_KEYS;
+    }
+
+    /** Returns the consumer group of a subscription, commit, rebalance or consuming transaction; empty if absent. */
     public String groupName() {
         return groupName;
     }
 
-    /** Why an operation failed, or why nobody knows whether it did, as the row tells it. */
+    /** Returns the recorded reason why the operation failed or has an unknown outcome. */
     public Optional<String> error() {
         return Optional.ofNullable(error);
     }
 
-    /** The value of a row of the nemesis or the observer. */
+    /** Returns the value of a nemesis or observer event. */
     public Optional<JsonNode> value() {
         return value;
     }
 
-    /** Of a row of the observer: what it saw, a field for each topic-partition; no fields where it says nothing. */
+    /** For an observer event, returns an object with one field per observed partition, or a missing node. */
     public JsonNode partitions() {
         JsonNode seen = value.filter(JsonNode::isObject).orElse(MissingNode.getInstance());
         return seen.path("partitions").isObject() ? seen.path("partitions") : seen;
@@ -194,11 +196,11 @@ public final class Event {
         return sends;
     }
 
-    public int sendKey(int i) {
-        return sendKeys[i];
+    public int sendPartition(int i) {
+        return sendPartitions[i];
     }
 
-    /** The acknowledged offset or {@link #UNKNOWN_OFFSET}. */
+    /** Returns the acknowledged offset, or {@link #UNKNOWN_OFFSET}. */
     public long sendOffset(int i) {
         return sendOffsets[i];
     }
@@ -207,63 +209,63 @@ public final class Event {
         return sendValues[i];
     }
 
-    /** The record's own key, by its number among the values; {@link #NO_RECORD_KEY} if it has none or the row does not tell. */
+    /** Returns the value id of the record's key, or {@link #NO_RECORD_KEY} if it has none or none was recorded. */
     public long recordKey(int i) {
-        int place = i < sendPlaces.length ? sendPlaces[i] : i;
-        return place < recordKeys.length ? recordKeys[place] : NO_RECORD_KEY;
+        int position = i < sendPositions.length ? sendPositions[i] : i;
+        return position < recordKeys.length ? recordKeys[position] : NO_RECORD_KEY;
     }
 
     /**
-     * Of a transaction's completion: how many ranges of offsets of its source it consumed, each of one key. Of an acknowledgement
-     * in a share group: the number of offsets.
+     * For a transaction's completion, returns the number of consumed offset ranges, each in one partition. For a share
+     * group acknowledgement, returns the number of offsets.
      */
     public int ranges() {
         return ranges;
     }
 
-    public int rangeKey(int range) {
-        return rangeKeys[range];
+    public int rangePartition(int range) {
+        return rangePartitions[range];
     }
 
-    /** The first offset that was consumed. */
+    /** Returns the first consumed offset of a range. */
     public long rangeStart(int range) {
         return rangeBounds[2 * range];
     }
 
-    /** One past the last offset that was consumed: where the group goes on. */
+    /** Returns the exclusive end of a range, which is the offset at which the group resumes. */
     public long rangeEnd(int range) {
         return rangeBounds[2 * range + 1];
     }
 
-    /** Whether one of its micro-operations is a poll. */
+    /** Returns whether any micro-operation is a poll. */
     public boolean polls() {
         return polls;
     }
 
-    /** Whether every poll in the row says what it handed out, be it nothing. */
-    public boolean pollsTold() {
-        return pollsTold;
+    /** Returns whether every poll in the event has a result, which may be empty. */
+    public boolean hasPollResults() {
+        return hasPollResults;
     }
 
     public int groups() {
         return groups;
     }
 
-    public int groupKey(int group) {
-        return groupKeys[group];
+    public int groupPartition(int group) {
+        return groupPartitions[group];
     }
 
-    /** First record of a group. */
+    /** Returns the index of a group's first record. */
     public int groupStart(int group) {
         return group == 0 ? 0 : groupEnds[group - 1];
     }
 
-    /** One past the last record of a group. */
+    /** Returns the index after a group's last record. */
     public int groupEnd(int group) {
         return groupEnds[group];
     }
 
-    /** Number of polled records of all groups, or of the records of all logs of a replica's read. */
+    /** Returns the total number of records in all polled groups, or in all logs of a replica read. */
     public int records() {
         return records;
     }
@@ -276,57 +278,58 @@ public final class Event {
         return recordValues[i];
     }
 
-    /** Keys of an assignment, a commit or a rebalance, or of a question for end offsets or a replica's logs. */
-    public int keys() {
-        return keys;
+    /** Returns the number of partitions in an assignment, commit, rebalance, end offsets request or replica read. */
+    public int partitionCount() {
+        return partitionCount;
     }
 
-    public int key(int i) {
-        return keyIds[i];
+    public int partition(int i) {
+        return partitionIds[i];
     }
 
     /**
-     * Of answered end offsets: the offset of the i-th key. Of a commit: where the group goes on. Of a rebalance: where the member
-     * starts the key, {@link #UNKNOWN_OFFSET} if nobody knows, or {@link #TAKEN_AWAY}.
+     * Returns the offset of the i-th partition. In an end offsets response this is the end offset, and in a commit the
+     * committed offset. In a rebalance it is the member's starting offset, {@link #UNKNOWN_OFFSET} or
+     * {@link #REVOKED}.
      */
     public long endOffset(int i) {
         return endOffsets[i];
     }
 
-    /** Of a replica's read: which replica, and the logs that were read. */
+    /** For a replica read, returns the replica's id and logs. */
     public ReplicaLogs replicaLogs() {
         return logs;
     }
 
-    void addSend(int key, long offset, long recordValue) {
-        if (sends == sendKeys.length) {
-            sendKeys = Arrays.copyOf(sendKeys, 2 * sends);
+    void addSend(int partition, long offset, long recordValue) {
+        if (sends == sendPartitions.length) {
+            sendPartitions = Arrays.copyOf(sendPartitions, 2 * sends);
             sendOffsets = Arrays.copyOf(sendOffsets, 2 * sends);
             sendValues = Arrays.copyOf(sendValues, 2 * sends);
         }
-        sendKeys[sends] = key;
+        sendPartitions[sends] = partition;
         sendOffsets[sends] = offset;
         sendValues[sends++] = recordValue;
     }
 
-    /** Says that the latest send is the n-th micro-operation; only rows that name record keys need it. */
-    void placeSend(int place) {
-        if (sends > sendPlaces.length) {
-            sendPlaces = Arrays.copyOf(sendPlaces, Math.max(4, 2 * sends));
+    /** Records the position of the last send among the micro-operations. Needed only to look up record keys. */
+    void setSendPosition(int position) {
+        if (sends > sendPositions.length) {
+            sendPositions = Arrays.copyOf(sendPositions, Math.max(4, 2 * sends));
         }
-        sendPlaces[sends - 1] = place;
+        sendPositions[sends - 1] = position;
     }
 
     void setRecordKeys(long[] byMicroOperation) {
         recordKeys = byMicroOperation;
     }
 
-    void addRange(int key, long from, long to) {
-        if (ranges == rangeKeys.length) {
-            rangeKeys = Arrays.copyOf(rangeKeys, 2 * ranges + 2);
-            rangeBounds = Arrays.copyOf(rangeBounds, 2 * rangeKeys.length);
+    void addRange(int partition, long from, long to) {
+        if (ranges == rangePartitions.length) {
+            rangePartitions = Arrays.copyOf(rangePartitions, 2 * ranges + 2);
+            rangeBounds = Arrays.copyOf(rangeBounds, 2 * rangePartitions.length);
         }
-        rangeKeys[ranges] = key;
+        rangePartitions[ranges] = partition;
         rangeBounds[2 * ranges] = from;
         rangeBounds[2 * ranges++ + 1] = to;
     }
@@ -340,28 +343,28 @@ public final class Event {
         recordValues[records++] = recordValue;
     }
 
-    /** Closes a group over the records added since the last one; none if there are none. */
-    void endGroup(int key) {
+    /** Ends a group with the records added since the previous group. Does nothing if there are none. */
+    void endGroup(int partition) {
         if (records > groupStart(groups)) {
-            addGroup(key);
+            addGroup(partition);
         }
     }
 
-    void addGroup(int key) {
-        if (groups == groupKeys.length) {
-            groupKeys = Arrays.copyOf(groupKeys, 2 * groups);
+    void addGroup(int partition) {
+        if (groups == groupPartitions.length) {
+            groupPartitions = Arrays.copyOf(groupPartitions, 2 * groups);
             groupEnds = Arrays.copyOf(groupEnds, 2 * groups);
         }
-        groupKeys[groups] = key;
+        groupPartitions[groups] = partition;
         groupEnds[groups++] = records;
     }
 
-    void addKey(int key, long endOffset) {
-        if (keys == keyIds.length) {
-            keyIds = Arrays.copyOf(keyIds, 2 * keys);
-            endOffsets = Arrays.copyOf(endOffsets, 2 * keys);
+    void addPartition(int partition, long endOffset) {
+        if (partitionCount == partitionIds.length) {
+            partitionIds = Arrays.copyOf(partitionIds, 2 * partitionCount);
+            endOffsets = Arrays.copyOf(endOffsets, 2 * partitionCount);
         }
-        keyIds[keys] = key;
-        endOffsets[keys++] = endOffset;
+        partitionIds[partitionCount] = partition;
+        endOffsets[partitionCount++] = endOffset;
     }
 }

@@ -1,7 +1,6 @@
 package io.sunder.histories.history;
 
 import io.sunder.histories.history.Contract.Acks;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import io.sunder.histories.history.ReplicaLogs.ReplicaReads;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +10,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Turns the JSON of one row into an {@link Event}, token by token. Only rows of the nemesis and the observer, and rows
- * whose {@code value} comes before their {@code f} and {@code process}, pass through a tree.
+ * Parses the JSON of one row into an {@link Event}, token by token. A tree is built only for nemesis and observer
+ * events, and for events whose {@code value} precedes their {@code f} and {@code process}.
  */
 public final class EventParser {
     private static final Acks[] ACKS = Acks.values();
@@ -22,7 +21,7 @@ public final class EventParser {
     private final JsonMapper mapper;
     private final MicroOps microOps;
     private final ReplicaReads replicaReads;
-    private final Keys keys;
+    private final PartitionIds partitions;
     private final PlainRows plainJson;
     private final PlainRows plainEdn;
     private Event event = new Event();
@@ -31,29 +30,29 @@ public final class EventParser {
     private boolean hasF;
     private long lastTime;
 
-    public EventParser(JsonMapper mapper, Keys keys, ValueNumbers values) {
+    public EventParser(JsonMapper mapper, PartitionIds partitions, ValueIds values) {
         this.mapper = mapper;
-        this.keys = keys;
-        this.plainJson = new PlainRows(PlainRows.Notation.JSON, keys);
-        this.plainEdn = new PlainRows(PlainRows.Notation.EDN, keys);
-        this.microOps = new MicroOps(keys, values);
-        this.replicaReads = new ReplicaReads(keys, microOps);
+        this.partitions = partitions;
+        this.plainJson = new PlainRows(PlainRows.Notation.JSON, partitions);
+        this.plainEdn = new PlainRows(PlainRows.Notation.EDN, partitions);
+        this.microOps = new MicroOps(partitions, values);
+        this.replicaReads = new ReplicaReads(partitions, microOps);
     }
 
-    /** For rows from the middle of a history: until one tells its time, times are negative. */
-    static EventParser ofPiece(Keys keys, ValueNumbers values) {
-        EventParser parser = new EventParser(Rows.MAPPER, keys, values);
+    /** Creates a parser for a piece that starts within a history. Times are negative until an event specifies one. */
+    static EventParser ofPiece(PartitionIds partitions, ValueIds values) {
+        EventParser parser = new EventParser(Rows.MAPPER, partitions, values);
         parser.lastTime = -1;
         return parser;
     }
 
     /**
-     * Reads one row from its bytes, JSON or EDN, if it has the form in which recorders write most rows.
+     * Parses a JSON or EDN row directly from its bytes, if it has the layout that recorders use for most events.
      *
-     * @param buffer holds rows, and a byte 0 behind the last of them
-     * @param from where the row begins
-     * @param target takes the row; what it held before is gone
-     * @return where the row ends, or a negative number if only {@link #parse} can read it
+     * @param buffer contains rows, followed by a zero byte
+     * @param from the start of the row
+     * @param target overwritten with the event
+     * @return the end of the row, or a negative number if the row requires {@link #parse}
      */
     public int parsePlain(byte[] buffer, int from, Event target) {
         target.clear();
@@ -66,11 +65,11 @@ public final class EventParser {
     }
 
     /**
-     * Reads one row.
+     * Parses one row.
      *
-     * @param parser stands at the row's START_OBJECT, and afterwards at its END_OBJECT
-     * @param target takes the row; what it held before is gone
-     * @throws MalformedEventException if the row is no event
+     * @param parser positioned at the row's START_OBJECT; on return, at its END_OBJECT
+     * @param target overwritten with the event
+     * @throws MalformedEventException if the row is not a valid event
      */
     public void parse(JsonParser parser, Event target) {
         event = target;
@@ -78,21 +77,21 @@ public final class EventParser {
         hasProcess = false;
         hasType = false;
         hasF = false;
-        JsonNode early = null;
+        JsonNode deferredValue = null;
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
-            early = field(name, parser, early);
+            deferredValue = field(name, parser, deferredValue);
         }
         requireComplete();
-        if (early != null) {
-            try (JsonParser tokens = mapper.treeAsTokens(early)) {
+        if (deferredValue != null) {
+            try (JsonParser tokens = mapper.treeAsTokens(deferredValue)) {
                 tokens.nextToken();
                 value(tokens);
             }
         }
     }
 
-    private @Nullable JsonNode field(String name, JsonParser parser, @Nullable JsonNode early) {
+    private @Nullable JsonNode field(String name, JsonParser parser, @Nullable JsonNode deferredValue) {
         switch (name) {
             case "index" -> event.index = Tokens.nonNegative(parser, "index");
             case "time" -> event.time = Tokens.integer(parser, "time");
@@ -123,14 +122,14 @@ public final class EventParser {
             }
             default -> parser.skipChildren();
         }
-        return early;
+        return deferredValue;
     }
 
-    /** Only {@code "0"}, {@code "1"} and {@code "all"} say something; a field of that name may be anybody's. */
+    /** Ignores values other than {@code "0"}, {@code "1"} and {@code "all"}: other tools may use the field name. */
     private void acks(JsonParser parser) {
         if (parser.currentToken() == JsonToken.VALUE_STRING) {
             for (Acks candidate : ACKS) {
-                if (Tokens.isWord(parser, candidate.json())) {
+                if (Tokens.isString(parser, candidate.json())) {
                     event.acks = candidate;
                 }
             }
@@ -139,7 +138,7 @@ public final class EventParser {
         }
     }
 
-    /** A field of that name may be anybody's: only an integer says something. */
+    /** Ignores values other than integers: other tools may use the field name. */
     private void producer(JsonParser parser) {
         if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT) {
             event.producer = Tokens.nonNegative(parser, "producer");
@@ -148,7 +147,7 @@ public final class EventParser {
         }
     }
 
-    /** A text, or any JSON: Jepsen writes such as {@code [":timeout","..."]}. */
+    /** Accepts a string or any other JSON value. Jepsen writes errors such as {@code [":timeout","..."]}. */
     private void error(JsonParser parser) {
         if (parser.currentToken() == JsonToken.VALUE_STRING) {
             event.error = parser.getString();
@@ -165,7 +164,7 @@ public final class EventParser {
         }
     }
 
-    /** {@code {"group":"g","orders-0":[1000,1010]}}: what a transaction consumed of its source. */
+    /** Parses the offset ranges that a transaction consumed: {@code {"group":"g","orders-0":[1000,1010]}}. */
     private void consumed(JsonParser parser) {
         if (parser.currentToken() == JsonToken.VALUE_NULL) {
             return;
@@ -180,43 +179,43 @@ public final class EventParser {
                 parser.nextToken();
                 long from = Tokens.nonNegative(parser, "an offset");
                 parser.nextToken();
-                event.addRange(keys.id(name), from, Tokens.nonNegative(parser, "an offset"));
+                event.addRange(partitions.id(name), from, Tokens.nonNegative(parser, "an offset"));
                 Tokens.end(parser, "a range [from,to] of offsets");
             }
         }
     }
 
-    /** {@code {"orders-0":[1000,1001,1007]}}. */
+    /** Parses {@code {"orders-0":[1000,1001,1007]}}. */
     private void acknowledged(JsonParser parser) {
         if (parser.currentToken() == JsonToken.VALUE_NULL) {
             return;
         }
-        Tokens.expect(parser, JsonToken.START_OBJECT, "a map from key to offsets");
+        Tokens.expect(parser, JsonToken.START_OBJECT, "a map from partition to offsets");
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             Tokens.expect(parser, JsonToken.START_ARRAY, "a list of offsets");
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 long offset = Tokens.nonNegative(parser, "an offset");
-                event.addRange(keys.id(name), offset, offset + 1);
+                event.addRange(partitions.id(name), offset, offset + 1);
             }
         }
     }
 
-    /** {@code {"group":"g","assigned":{"orders-0":1010},"revoked":["orders-1"],"lost":[]}}. */
+    /** Parses {@code {"group":"g","assigned":{"orders-0":1010},"revoked":["orders-1"],"lost":[]}}. */
     private void rebalance(JsonParser parser) {
         if (parser.currentToken() == JsonToken.VALUE_NULL) {
             return;
         }
-        Tokens.expect(parser, JsonToken.START_OBJECT, "a map with assigned, revoked and lost keys");
+        Tokens.expect(parser, JsonToken.START_OBJECT, "a map with assigned, revoked and lost partitions");
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
                 case "group" -> group(parser);
                 case "assigned" -> offsets(parser);
                 case "revoked", "lost" -> {
-                    Tokens.expect(parser, JsonToken.START_ARRAY, "a list of keys");
+                    Tokens.expect(parser, JsonToken.START_ARRAY, "a list of partitions");
                     while (parser.nextToken() != JsonToken.END_ARRAY) {
-                        event.addKey(microOps.key(parser), Event.TAKEN_AWAY);
+                        event.addPartition(microOps.partition(parser), Event.REVOKED);
                     }
                 }
                 default -> parser.skipChildren();
@@ -228,14 +227,10 @@ public final class EventParser {
         JsonToken token = parser.currentToken();
         if (token == JsonToken.VALUE_NUMBER_INT) {
             event.process = Tokens.nonNegative(parser, "process");
-        } else if (token == JsonToken.VALUE_STRING) {
-            event.process = switch (parser.getString()) {
-                case "nemesis" -> Event.NEMESIS;
-                case "observer" -> Event.OBSERVER;
-                default ->
-                    throw new MalformedEventException(
-                            "process must be an integer, \"nemesis\" or \"observer\", found " + Tokens.quoted(parser));
-            };
+        } else if (token == JsonToken.VALUE_STRING && Tokens.isString(parser, "nemesis")) {
+            event.process = Event.NEMESIS;
+        } else if (token == JsonToken.VALUE_STRING && Tokens.isString(parser, "observer")) {
+            event.process = Event.OBSERVER;
         } else {
             throw new MalformedEventException(
                     "process must be an integer, \"nemesis\" or \"observer\", found " + Tokens.quoted(parser));
@@ -246,7 +241,7 @@ public final class EventParser {
     private void type(JsonParser parser) {
         Tokens.requireString(parser, "type");
         for (EventType candidate : TYPES) {
-            if (Tokens.isWord(parser, candidate.json())) {
+            if (Tokens.isString(parser, candidate.json())) {
                 event.type = candidate;
                 hasType = true;
                 return;
@@ -259,7 +254,7 @@ public final class EventParser {
         Tokens.requireString(parser, "f");
         hasF = true;
         for (OperationKind candidate : KINDS) {
-            if (candidate != OperationKind.OTHER && Tokens.isWord(parser, candidate.json())) {
+            if (candidate != OperationKind.OTHER && Tokens.isString(parser, candidate.json())) {
                 event.kind = candidate;
                 event.f = candidate.json();
                 return;
@@ -276,7 +271,7 @@ public final class EventParser {
         }
         switch (event.kind) {
             case SEND, POLL, TXN -> microOps.read(parser, event);
-            case ASSIGN, SUBSCRIBE, END_OFFSETS, COMMIT -> keys(parser);
+            case ASSIGN, SUBSCRIBE, END_OFFSETS, COMMIT -> partitions(parser);
             case REBALANCE -> rebalance(parser);
             case ACKNOWLEDGE -> acknowledged(parser);
             case REPLICA_READ -> replicaReads.read(parser, event);
@@ -284,30 +279,31 @@ public final class EventParser {
         }
     }
 
-    /** Either a list of keys or, of answered end offsets and of a commit, a map from key to offset. */
-    private void keys(JsonParser parser) {
+    /** Parses a list of partitions or, for an end offsets response or a commit, a map from partition to offset. */
+    private void partitions(JsonParser parser) {
         JsonToken token = parser.currentToken();
         if (token == JsonToken.START_ARRAY) {
             while (parser.nextToken() != JsonToken.END_ARRAY) {
-                event.addKey(microOps.key(parser), Event.UNKNOWN_OFFSET);
+                event.addPartition(microOps.partition(parser), Event.UNKNOWN_OFFSET);
             }
         } else if (token == JsonToken.START_OBJECT
                 && (event.kind == OperationKind.END_OFFSETS || event.kind == OperationKind.COMMIT)) {
             offsets(parser);
         } else if (token != JsonToken.VALUE_NULL) {
-            throw new MalformedEventException("the value of " + event.f + " must be a list of keys, found " + token);
+            throw new MalformedEventException(
+                    "the value of " + event.f + " must be a list of partitions, found " + token);
         }
     }
 
-    /** A map from key to offset. What is null is left out, but for a rebalance, where the key counts without its offset. */
+    /** Parses a map from partition to offset. Entries with a null offset are ignored, except in a rebalance. */
     private void offsets(JsonParser parser) {
-        Tokens.expect(parser, JsonToken.START_OBJECT, "a map from key to offset");
+        Tokens.expect(parser, JsonToken.START_OBJECT, "a map from partition to offset");
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             if (parser.currentToken() != JsonToken.VALUE_NULL) {
-                event.addKey(keys.id(name), Tokens.nonNegative(parser, "an offset"));
+                event.addPartition(partitions.id(name), Tokens.nonNegative(parser, "an offset"));
             } else if (event.kind == OperationKind.REBALANCE) {
-                event.addKey(keys.id(name), Event.UNKNOWN_OFFSET);
+                event.addPartition(partitions.id(name), Event.UNKNOWN_OFFSET);
             }
         }
     }
@@ -318,7 +314,7 @@ public final class EventParser {
             throw new MalformedEventException("the event has no " + missing);
         }
         if (event.time < 0) {
-            event.time = lastTime; // a history without times can be checked all the same
+            event.time = lastTime; // a history without times can still be checked
         }
         lastTime = event.time;
     }

@@ -3,8 +3,8 @@ package io.sunder.histories.history;
 import java.util.Locale;
 
 /**
- * What an event says about its operation. {@link #FAIL} means that the operation certainly had no effect; {@link #INFO}
- * that it may have had one, now or later.
+ * The type of an event. {@link #FAIL} means that the operation certainly had no effect. {@link #INFO} means that it may
+ * have taken effect, or may still do so.
  */
 public enum EventType {
     INVOKE,
@@ -14,7 +14,7 @@ public enum EventType {
 
     private final String json = name().toLowerCase(Locale.ROOT);
 
-    /** The word used in history files: {@code invoke}, {@code ok}, {@code fail} or {@code info}. */
+    /** Returns the name used in history files: {@code invoke}, {@code ok}, {@code fail} or {@code info}. */
     public String json() {
         return json;
     }

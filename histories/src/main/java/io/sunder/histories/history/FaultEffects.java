@@ -14,32 +14,33 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a fault does to whom, as the row of its begin tells it in {@code does}: {@code {"ends":[2],"takes":[2]}}. Only that can
- * excuse what goes wrong while the fault is on, so it names nobody whom the fault leaves alone.
+ * The effects of a fault and their targets, as recorded in the field {@code effects} of its begin event:
+ * {@code {"crash":[2],"data-loss":[2]}}. Only these effects can excuse an anomaly while the fault is active, so they
+ * must not list unaffected targets.
  */
 public final class FaultEffects {
-    /** One thing that a fault does; its name in files is that of the constant, such as {@code shuts-down}. */
+    /** One effect of a fault. Its name in files is the constant in kebab case, such as {@code data-loss}. */
     public enum Effect {
-        /** Messages on these links, such as {@code 2>1}, are lost, held or late, those of clients too. */
-        PARTS(false),
-        /** These nodes lose touch with a controller, so that they may not hear that another leads. */
-        DEAFENS(true),
-        /** The processes of these nodes are ended at once. */
-        ENDS(true),
-        /** These nodes are asked to end, or will be, and serve until they have. */
-        SHUTS_DOWN(true),
-        /** These nodes stand still. */
-        STILLS(true),
-        /** The disks of these nodes lose what they had. */
-        TAKES(true),
-        /** The disks of these nodes have changed bytes, with which the nodes may come back. */
-        DAMAGES(true),
-        /** The replicas of these partitions are placed elsewhere: a node that is taken off one deletes its log. */
-        MOVES(false),
-        /** The leaders of these partitions are elected by order, within the ISR. */
-        ELECTS(false),
-        /** The leaders of these partitions are elected by order, outside the ISR if need be. */
-        ELECTS_UNCLEAN(false);
+        /** Messages on these links, such as {@code 2>1} or {@code client>1}, are lost, held or delayed. */
+        PARTITION(false),
+        /** These nodes are disconnected from a controller, so they may not learn of a new leader. */
+        CONTROLLER_PARTITION(true),
+        /** The processes of these nodes are killed. */
+        CRASH(true),
+        /** These nodes are, or will be, shut down gracefully, and serve requests until they exit. */
+        SHUTDOWN(true),
+        /** The processes of these nodes are paused. */
+        PAUSE(true),
+        /** These nodes lose data on disk. */
+        DATA_LOSS(true),
+        /** Data on the disks of these nodes is corrupted, and the nodes may restart with it. */
+        CORRUPTION(true),
+        /** These partitions are reassigned. A node that is removed from a partition deletes its log. */
+        REASSIGNMENT(false),
+        /** A leader election within the ISR is requested for these partitions. */
+        ELECTION(false),
+        /** A leader election is requested for these partitions, outside the ISR if necessary. */
+        UNCLEAN_ELECTION(false);
 
         private final boolean onNodes;
 
@@ -51,25 +52,25 @@ public final class FaultEffects {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
-        /** This effect on links, partitions, or nodes by their ids; none at all if there are none. */
-        public FaultEffects on(Collection<?> whom) {
+        /** Returns this effect on the given links, partitions or node ids, or no effect if there are none. */
+        public FaultEffects on(Collection<?> affected) {
             Map<Effect, List<String>> one = new LinkedHashMap<>();
-            if (!whom.isEmpty()) {
-                one.put(this, whom.stream().map(String::valueOf).distinct().toList());
+            if (!affected.isEmpty()) {
+                one.put(this, affected.stream().map(String::valueOf).distinct().toList());
             }
             return new FaultEffects(one);
         }
     }
 
-    /** It changes something, but neither parts, ends, stills nor robs anybody. */
+    /** A fault that does not partition, stop or pause a node, or destroy its data. */
     public static final FaultEffects NONE = new FaultEffects(Map.of());
 
     private static final Pattern ID = Pattern.compile("\\d{1,9}");
     private static final Pattern LINK = Pattern.compile("\\d{1,9}>\\d{1,9}");
 
-    /** What kinds of faults do to their targets whose rows don't tell, as other tools write them. */
+    /** The fault kinds that imply each effect, for events without {@code effects}, as other tools write them. */
     private static final Map<Effect, List<String>> BY_KIND = new EnumMap<>(Map.of(
-            Effect.PARTS,
+            Effect.PARTITION,
             List.of(
                     "cut",
                     "blackhole",
@@ -86,58 +87,61 @@ public final class FaultEffects {
                     "halves",
                     "bridge",
                     "majority-ring"),
-            Effect.ENDS,
+            Effect.CRASH,
             List.of("kill", "lose-unflushed", "wipe", "corrupt"),
-            Effect.SHUTS_DOWN,
+            Effect.SHUTDOWN,
             List.of("stop", "restart", "rolling-restart", "upgrade", "disk-full"),
-            Effect.STILLS,
+            Effect.PAUSE,
             List.of("pause"),
-            Effect.TAKES,
+            Effect.DATA_LOSS,
             List.of("lose-unflushed", "wipe"),
-            Effect.DAMAGES,
+            Effect.CORRUPTION,
             List.of("corrupt"),
-            Effect.MOVES,
+            Effect.REASSIGNMENT,
             List.of("reassign"),
-            Effect.ELECTS_UNCLEAN,
+            Effect.UNCLEAN_ELECTION,
             List.of("elect-unclean")));
 
-    private final Map<Effect, List<String>> whom;
+    private final Map<Effect, List<String>> affected;
 
-    private FaultEffects(Map<Effect, List<String>> whom) {
-        this.whom = Collections.unmodifiableMap(whom);
+    private FaultEffects(Map<Effect, List<String>> affected) {
+        this.affected = Collections.unmodifiableMap(affected);
     }
 
     /**
-     * What a row tells, or what is known of a fault of its kind; a kind that nobody knows does nothing.
+     * Returns the recorded effects or, if the event has none, the default effects of the fault kind. An unknown kind
+     * has no effects.
      *
-     * @param does the row's field of that name, maybe missing
+     * @param recorded the event's field {@code effects}; may be a missing node
      */
-    public static FaultEffects of(String kind, List<String> targets, JsonNode does) {
+    public static FaultEffects of(String kind, List<String> targets, JsonNode recorded) {
         FaultEffects effects = NONE;
         for (Effect effect : Effect.values()) {
-            effects = effects.and(effect.on(does.isObject() ? told(effect, does) : known(effect, kind, targets)));
+            effects = effects.and(effect.on(
+                    recorded.isObject() ? recordedTargets(effect, recorded) : defaultTargets(effect, kind, targets)));
         }
         return effects;
     }
 
-    private static List<String> told(Effect effect, JsonNode does) {
-        List<String> whom = new ArrayList<>();
-        if (does.path(effect.json()).isArray()) {
-            does.path(effect.json()).forEach(word -> whom.add(word.asString("")));
+    private static List<String> recordedTargets(Effect effect, JsonNode recorded) {
+        List<String> affected = new ArrayList<>();
+        JsonNode targets = LegacyNames.FAULT_EFFECT.field(recorded, effect.json());
+        if (targets.isArray()) {
+            targets.forEach(target -> affected.add(target.asString("")));
         }
         return effect.onNodes
-                ? whom.stream()
-                        .filter(word -> ID.matcher(word).matches())
-                        .flatMap(word -> ids(word, 1))
+                ? affected.stream()
+                        .filter(target -> ID.matcher(target).matches())
+                        .flatMap(target -> ids(target, 1))
                         .toList()
-                : whom;
+                : affected;
     }
 
-    private static List<String> known(Effect effect, String kind, List<String> targets) {
-        if (effect
-                == Effect.DEAFENS) { // whoever is at an end of a link may have lost a controller; a client is no node
+    private static List<String> defaultTargets(Effect effect, String kind, List<String> targets) {
+        if (effect == Effect.CONTROLLER_PARTITION) {
+            // A node at either end of a link may have lost a controller. Clients are not nodes.
             return targets.stream()
-                    .filter(target -> BY_KIND.get(Effect.PARTS).contains(kind))
+                    .filter(target -> BY_KIND.get(Effect.PARTITION).contains(kind))
                     .filter(target ->
                             !target.contains(">") || LINK.matcher(target).matches())
                     .flatMap(target -> ids(target, Integer.MAX_VALUE))
@@ -151,48 +155,48 @@ public final class FaultEffects {
                 : targets;
     }
 
-    /** The first ids in a word such as {@code broker-2}. */
-    private static Stream<String> ids(String word, int most) {
-        return ID.matcher(word)
+    /** Returns the first {@code limit} ids in a name such as {@code broker-2}. */
+    private static Stream<String> ids(String target, int limit) {
+        return ID.matcher(target)
                 .results()
-                .limit(most)
+                .limit(limit)
                 .map(found -> Integer.valueOf(found.group()).toString());
     }
 
-    /** Both; they have no effect in common. */
-    public FaultEffects and(FaultEffects more) {
-        Map<Effect, List<String>> both = new LinkedHashMap<>(whom);
-        both.putAll(more.whom);
+    /** Returns the union of two instances that have no effect in common. */
+    public FaultEffects and(FaultEffects other) {
+        Map<Effect, List<String>> both = new LinkedHashMap<>(affected);
+        both.putAll(other.affected);
         return new FaultEffects(both);
     }
 
-    /** As it stands in the row; what applies to nobody is left out. */
+    /** Returns the value of the field {@code effects}. Effects without targets are omitted. */
     public Map<String, List<?>> json() {
         Map<String, List<?>> json = new LinkedHashMap<>();
-        whom.forEach((effect, names) -> json.put(
+        affected.forEach((effect, names) -> json.put(
                 effect.json(),
                 effect.onNodes ? names.stream().map(Integer::valueOf).toList() : names));
         return json;
     }
 
-    /** Whether it has one of some effects on anybody. */
+    /** Returns whether any of the given effects applies to any target. */
     public boolean any(Effect... effects) {
-        return Arrays.stream(effects).anyMatch(whom::containsKey);
+        return Arrays.stream(effects).anyMatch(affected::containsKey);
     }
 
-    /** Whether it has one of some effects on a node. */
+    /** Returns whether any of the given effects applies to a node. */
     public boolean on(int node, Effect... effects) {
         return Arrays.stream(effects).anyMatch(effect -> on(Integer.toString(node), effect));
     }
 
-    /** Whether it has an effect on a partition or a link. */
+    /** Returns whether an effect applies to a partition or a link. */
     public boolean on(String name, Effect effect) {
-        return whom.getOrDefault(effect, List.of()).contains(name);
+        return affected.getOrDefault(effect, List.of()).contains(name);
     }
 
-    /** The ids of the nodes on which it has an effect. */
+    /** Returns the ids of the nodes to which an effect applies. */
     public List<Integer> nodes(Effect effect) {
-        return whom.getOrDefault(effect, List.of()).stream()
+        return affected.getOrDefault(effect, List.of()).stream()
                 .map(Integer::valueOf)
                 .toList();
     }

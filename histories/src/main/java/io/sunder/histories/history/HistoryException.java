@@ -3,8 +3,8 @@ package io.sunder.histories.history;
 import java.nio.file.Path;
 
 /**
- * A history file that can't be read: missing, unreadable, malformed or not well-formed. The message names the file, the
- * line where there is one, and the reason. It is an error of the input (exit 254), never of the target.
+ * Signals that a history is missing, unreadable or malformed. The message names the file, the line if there is one, and
+ * the reason. This is an input error (exit code 254), never a failure of the system under test.
  */
 public final class HistoryException extends SunderException {
     private static final long serialVersionUID = 1L;
@@ -12,36 +12,27 @@ public final class HistoryException extends SunderException {
     private final long line;
 
     /**
-     * An error at a line.
+     * Creates an exception for a line of a file.
      *
-     * @param line counted from 1; 0 where the error belongs to no line
+     * @param line counted from 1, or 0 if the error is not specific to a line
      */
     public HistoryException(Path file, long line, String reason) {
         this(file.toString(), line, reason);
     }
 
     /**
-     * An error in something that need not be a file.
+     * Creates an exception for a line of any source.
      *
-     * @param where a file's path, or for instance {@code standard input}
-     * @param line counted from 1; 0 where the error belongs to no line
+     * @param where a file path or a description such as {@code standard input}
+     * @param line counted from 1, or 0 if the error is not specific to a line
      */
     public HistoryException(String where, long line, String reason) {
         super(where + (line > 0 ? ", line " + line : "") + ": " + reason);
         this.line = line;
     }
 
-    /** The line, counted from 1; 0 where the error belongs to no line. */
+    /** Returns the line, counted from 1, or 0 if the error is not specific to a line. */
     public long line() {
         return line;
-    }
-
-    /** A row that is no event, or one that can't follow the rows before it. The reader adds file and line. */
-    public static final class MalformedEventException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        public MalformedEventException(String reason) {
-            super(reason);
-        }
     }
 }

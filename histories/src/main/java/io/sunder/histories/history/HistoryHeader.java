@@ -14,16 +14,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The first line of a history: what was run, and by which promises it is judged.
+ * The first line of a history. It describes the run and the guarantees against which the run is checked.
  *
- * @param run the run's name, for instance {@code leader-killed/20261202T054000.000Z}
- * @param seed the run's seed
- * @param target the broker under test, for instance {@code kafka:4.4.0}
- * @param contract what the effective configuration promises
- * @param claim a stricter contract that is claimed instead; where present it decides
+ * @param run the run's name, such as {@code leader-killed/20261202T054000.000Z}
+ * @param seed the run's random seed
+ * @param target the system under test, such as {@code kafka:4.4.0}
+ * @param contract the guarantees of the effective configuration
+ * @param claim a stricter contract that, if present, is checked instead
  * @param topics the run's topics
- * @param expectations what the run must show before it may be called valid
- * @param started the wall clock at the history's time 0, if it is known
+ * @param expectations the requirements for a valid verdict
+ * @param started the wall-clock time that corresponds to time 0, if known
  */
 public record HistoryHeader(
         String run,
@@ -42,7 +42,7 @@ public record HistoryHeader(
         topics = List.copyOf(topics);
     }
 
-    /** The header of a history whose start is not known. */
+    /** Creates a header without a start time. */
     public HistoryHeader(
             String run,
             long seed,
@@ -54,19 +54,19 @@ public record HistoryHeader(
         this(run, seed, target, contract, claim, topics, expectations, Optional.empty());
     }
 
-    /** The same for a history whose time 0 is at this time of the wall clock. */
+    /** Returns a copy with the given wall-clock time as time 0. */
     public HistoryHeader startedAt(Instant start) {
         return new HistoryHeader(run, seed, target, contract, claim, topics, expectations, Optional.of(start));
     }
 
-    /** The contract by which anomalies are judged: the claimed one where there is a claim. */
+    /** Returns the contract to check against: the claim if there is one, otherwise the effective contract. */
     public Contract judgedBy() {
         return claim.orElse(contract);
     }
 
     /**
-     * As JSON: {@code {"format":"sunder-history/1","run":"...","seed":42,"target":"kafka:4.4.0","contract":{...},"claim":{...},
-     * "topics":[{"name":"orders","partitions":2,"replication-factor":3}],
+     * Returns the JSON form: {@code {"format":"sunder-history/1","run":"...","seed":42,"target":"kafka:4.4.0",
+     * "contract":{...},"claim":{...},"topics":[{"name":"orders","partitions":2,"replication-factor":3}],
      * "expect":{"min-acknowledged":10000,"unavailable-limit-ms":10000,"final-read":true}}}.
      */
     public ObjectNode toJson() {
@@ -76,8 +76,8 @@ public record HistoryHeader(
         node.put("seed", seed);
         node.put("target", target);
         started.ifPresent(start -> node.put("started", start.toString()));
-        node.set("contract", contract.toJson());
-        claim.ifPresent(stricter -> node.set("claim", stricter.toJson()));
+        node.set("contract", ContractJson.write(contract));
+        claim.ifPresent(stricter -> node.set("claim", ContractJson.write(stricter)));
         ArrayNode all = node.putArray("topics");
         for (HeaderTopic topic : topics) {
             all.addObject()
@@ -98,10 +98,11 @@ public record HistoryHeader(
     }
 
     /**
-     * Reads a header from JSON. Only {@code format} must be there; a claim may name only the fields in which it is stricter than
-     * the contract.
+     * Reads a header from JSON. Only {@code format} is required. A claim needs to list only the fields in which it
+     * differs from the contract.
      *
-     * @throws IllegalArgumentException if the header can't be understood; the message names the field */
+     * @throws IllegalArgumentException if the header is invalid; the message names the field
+     */
     public static HistoryHeader ofJson(JsonNode node) {
         JsonNode format = node.get("format");
         if (format == null || !format.isString() || !format.asString().equals(FORMAT)) {
@@ -111,7 +112,7 @@ public record HistoryHeader(
         JsonNode claimNode = node.get("claim");
         Optional<Contract> claim = claimNode == null || claimNode.isNull()
                 ? Optional.empty()
-                : Optional.of(Contract.ofJson(claimNode, contract));
+                : Optional.of(ContractJson.read(claimNode, contract));
         return new HistoryHeader(
                 text(node, "run"),
                 number(node, "seed", 0),
@@ -123,7 +124,7 @@ public record HistoryHeader(
                 started(node));
     }
 
-    /** Other tools may mean something else by the field, and no verdict depends on it. */
+    /** Ignores an invalid value: other tools may use the field differently, and no verdict depends on it. */
     private static Optional<Instant> started(JsonNode node) {
         try {
             return Optional.of(Instant.parse(node.path("started").asString("")))
@@ -176,11 +177,11 @@ public record HistoryHeader(
         return found == null || found.asBoolean();
     }
 
-    /** Kafka's verifiable producer sends each record once (it sets retries=0); earlier imports of its output did not say so. */
+    /** Kafka's verifiable producer sets retries=0, but earlier imports of its output did not record that. */
     private static Contract contract(JsonNode node) {
         Contract contract = node.get("contract") == null
                 ? Contract.strictest()
-                : Contract.ofJson(node.get("contract"), Contract.strictest());
+                : ContractJson.read(node.get("contract"), Contract.strictest());
         boolean sentOnce = node.path("imported").path("from").asString("").equals("kafka-verifiable")
                 && !node.path("contract").has("retries");
         return sentOnce ? contract.withoutRetries() : contract;
@@ -197,10 +198,10 @@ public record HistoryHeader(
         return found.asString();
     }
 
-    private static long number(JsonNode node, String field, long otherwise) {
+    private static long number(JsonNode node, String field, long defaultValue) {
         JsonNode found = node.get(field);
         if (found == null || found.isNull()) {
-            return otherwise;
+            return defaultValue;
         }
         if (!found.isIntegralNumber() || !found.canConvertToLong()) {
             throw new IllegalArgumentException("the header's " + field + " must be an integer, found " + found);
@@ -211,42 +212,42 @@ public record HistoryHeader(
     /**
      * A topic of a run.
      *
-     * @param name the topic's name
-     * @param partitions number of partitions
-     * @param replicationFactor replicas of each partition
+     * @param name the topic name
+     * @param partitions the number of partitions
+     * @param replicationFactor the number of replicas of each partition
      */
     public record HeaderTopic(String name, int partitions, int replicationFactor) {}
 
     /**
-     * What a run must show before it may be called valid; part of the header, so that checking the file alone gives the same
-     * verdict as the run did.
+     * The requirements for a valid verdict. They are part of the header, so that checking the file alone gives the same
+     * verdict as the run.
      *
-     * @param minAcknowledged acknowledged sends below which the verdict is unknown, at least 1
-     * @param unavailableLimitMs longest time in milliseconds that a key may go without an acknowledged send while sends are
-     *     attempted; windows beyond it are listed. Empty: windows of one second and more are listed.
-     * @param finalRead whether a complete final read is demanded; an imported history has none that could be recognised
-     * @param sends whether the sends are recorded; where they are not, a value that nobody sent is no phantom
-     * @param whole whether all operations are there; a slice leaves out most, and any of them may explain something
+     * @param minAcknowledged the minimum number of acknowledged sends, at least 1; with fewer, the verdict is unknown
+     * @param unavailableLimitMs the maximum time that a partition may go without an acknowledgement while sends are
+     *     attempted; longer windows are reported. If empty, windows of at least one second are reported.
+     * @param finalRead whether a complete final read is required; an imported history has no recognizable one
+     * @param sends whether sends are recorded; if not, a value without a send is not a phantom
+     * @param complete whether all operations are present; a slice omits most, and any of them could explain an anomaly
      */
     public record Expectations(
-            long minAcknowledged, OptionalLong unavailableLimitMs, boolean finalRead, boolean sends, boolean whole) {
+            long minAcknowledged, OptionalLong unavailableLimitMs, boolean finalRead, boolean sends, boolean complete) {
         public Expectations {
             if (minAcknowledged < 1) {
                 throw new IllegalArgumentException("min-acknowledged must be at least 1, got " + minAcknowledged);
             }
         }
 
-        /** The same with all operations recorded. */
+        /** Creates expectations for a history in which all operations are recorded. */
         public Expectations(long minAcknowledged, OptionalLong unavailableLimitMs, boolean finalRead) {
             this(minAcknowledged, unavailableLimitMs, finalRead, true, true);
         }
 
-        /** The same with a final read demanded. */
+        /** Creates expectations for a history in which all operations are recorded and a final read is required. */
         public Expectations(long minAcknowledged, OptionalLong unavailableLimitMs) {
             this(minAcknowledged, unavailableLimitMs, true);
         }
 
-        /** One acknowledged send, no limit of unavailability, a final read. */
+        /** Returns the defaults: one acknowledged send, no unavailability limit, and a final read. */
         public static Expectations none() {
             return new Expectations(1, OptionalLong.empty());
         }

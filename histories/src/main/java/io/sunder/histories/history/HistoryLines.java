@@ -11,19 +11,19 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The lines of a history file as they were written, for whoever copies some of them. Only for files that {@link
- * HistoryReader} has read before: nothing but the index is looked at, and what the reader took for torn is left out.
+ * Reads the raw lines of a history file, in order to copy some of them. The file must already have been validated by
+ * {@link HistoryReader}: only the index is parsed, and a truncated last line is skipped.
  */
 public final class HistoryLines {
     private static final JsonMapper MAPPER = new JsonMapper();
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /** Gets one line after the other; the bytes are used again for the next. */
+    /** Receives the lines in order. The byte array is reused for the next line. */
     public interface Visitor {
-        /** The header, if there is one. */
+        /** Receives the header, if there is one. */
         void header(byte[] bytes, int length) throws IOException;
 
-        /** An event; the bytes are its line without the newline. */
+        /** Receives an event's line, without the newline. */
         void event(long index, byte[] bytes, int length) throws IOException;
     }
 
@@ -32,7 +32,7 @@ public final class HistoryLines {
     /**
      * Reads all lines.
      *
-     * @throws IOException if the file can't be read, or the visitor throws it
+     * @throws IOException if the file cannot be read or the visitor fails
      */
     public static void read(Path file, Visitor visitor) throws IOException {
         try (RowFeed feed = HistorySource.of(file).open()) {
@@ -45,7 +45,7 @@ public final class HistoryLines {
         }
     }
 
-    /** Visits the lines that end in a chunk, and keeps what it has of the next one. */
+    /** Visits the lines that end in a chunk, and buffers the start of the next line. */
     private static void lines(byte[] chunk, int count, LineBuffer line, Visitor visitor) throws IOException {
         int from = 0;
         while (from < count) {
@@ -53,7 +53,7 @@ public final class HistoryLines {
             while (to < count && chunk[to] != '\n') {
                 to++;
             }
-            line.put(chunk, line.length() == 0 ? afterBlanks(chunk, from, to) : from, to);
+            line.put(chunk, line.length() == 0 ? skipSpaces(chunk, from, to) : from, to);
             if (to < count) {
                 visit(line, visitor, false);
                 line.clear();
@@ -62,7 +62,7 @@ public final class HistoryLines {
         }
     }
 
-    private static int afterBlanks(byte[] chunk, int from, int to) {
+    private static int skipSpaces(byte[] chunk, int from, int to) {
         int i = from;
         while (i < to && chunk[i] == ' ') {
             i++;
@@ -70,7 +70,7 @@ public final class HistoryLines {
         return i;
     }
 
-    /** A stream to a new history file, compressed as its name says. */
+    /** Opens a new history file for writing, with the compression that its name implies. */
     public static OutputStream create(Path file) throws IOException {
         return Compression.of(file).compress(Files.newOutputStream(file));
     }
@@ -86,7 +86,7 @@ public final class HistoryLines {
                     visitor.header(line.array(), line.length());
                     return;
                 }
-                if (name.equals("index") && token == JsonToken.VALUE_NUMBER_INT && (!last || whole(line))) {
+                if (name.equals("index") && token == JsonToken.VALUE_NUMBER_INT && (!last || isCompleteObject(line))) {
                     visitor.event(parser.getLongValue(), line.array(), line.length());
                     return;
                 }
@@ -94,13 +94,13 @@ public final class HistoryLines {
             }
         } catch (JacksonException e) {
             if (!last) {
-                throw new IOException("not the history that was read before: " + e.getOriginalMessage(), e);
+                throw new IOException("the history has changed since it was first read: " + e.getOriginalMessage(), e);
             }
         }
     }
 
-    /** Whether a last line without a newline is an object all the same. */
-    private static boolean whole(LineBuffer line) {
+    /** Returns whether a last line without a newline is a complete JSON object. */
+    private static boolean isCompleteObject(LineBuffer line) {
         try (JsonParser parser = MAPPER.createParser(line.array(), 0, line.length())) {
             parser.nextToken();
             parser.skipChildren();

@@ -13,22 +13,23 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Parses a history, or a piece of one, and packs it so that {@link PackedHistory} can replay it for some keys, much faster than it
- * was parsed. Pieces know nothing of each other, so they can be packed side by side.
+ * Parses a history, or a piece of one, into a binary form that {@link PackedHistory} can replay for selected
+ * partitions much faster than it was parsed. Pieces are independent, so they can be packed in parallel.
  *
- * <p>The bytes are blocks. Each has an outline, which tells of every event who did what to which key and when, and a column for each
- * key with its offsets and values. They last for one check, and are no format to keep.
+ * <p>The output is a sequence of blocks. Each block has an outline with the process, operation, partitions and time of
+ * every event, and one column of offsets and values per partition. The format is temporary and valid only within one
+ * check.
  */
-@SuppressWarnings("EnumOrdinal") // the build that wrote them reads them
+@SuppressWarnings("EnumOrdinal") // the same build writes and reads the ordinals
 public final class HistoryPacker implements Rows.Handler {
     static final int POLLS = 1;
-    static final int POLLS_TOLD = 2;
+    static final int POLL_RESULTS = 2;
     static final int TO_BEGINNING = 4;
-    static final int MORE_OF_SENDS = 8;
+    static final int SEND_DETAILS = 8;
     static final int RARE_FIELDS = 16;
     static final int FLAG_BITS = 5;
 
-    /** Stands for a text where else a value's distance does. A value that does have this distance is packed as a text. */
+    /** Marks a text in place of a value's delta. A value that happens to have this delta is packed as a text. */
     static final long TEXT = -64;
 
     static final int END = -1;
@@ -38,12 +39,12 @@ public final class HistoryPacker implements Rows.Handler {
     /**
      * A packed piece of a history.
      *
-     * @param where names its source in messages
-     * @param packed names its bytes
-     * @param header its header as JSON, if it has one
-     * @param firstIndex with {@code lastIndex}: of its events; -1 if there are none
-     * @param keys in the order in which they came up
-     * @param cutOff why it is known to end before its time
+     * @param where the name of the source in messages
+     * @param packed the name under which the packed bytes are stored
+     * @param header the header as JSON, if the piece has one
+     * @param firstIndex the index of the first event, or -1 if there are no events; likewise {@code lastIndex}
+     * @param partitions the partitions, in order of first appearance
+     * @param truncation the evidence that the piece is truncated, if any
      */
     public record PackedPiece(
             String where,
@@ -51,43 +52,43 @@ public final class HistoryPacker implements Rows.Handler {
             Optional<String> header,
             long firstIndex,
             long lastIndex,
-            List<KeyLoad> keys,
-            Optional<String> cutOff) {}
+            List<PartitionLoad> partitions,
+            Optional<String> truncation) {}
 
     /**
-     * How much a history has of a key.
+     * The amount of data in a history for one partition.
      *
-     * @param sent records
-     * @param read records, each as often as it was read from a leader or a replica
-     * @param longestText characters of the longest value that is no integer
-     * @param inTransactions whether a transaction may have sent or read any
+     * @param sent the number of records sent
+     * @param read the number of records read from leaders or replicas, counting repeated reads
+     * @param maxTextLength the length in characters of the longest non-integer value
+     * @param inTransactions whether a transaction may have sent or read any of the records
      */
-    public record KeyLoad(String key, long sent, long read, int longestText, boolean inTransactions) {
-        /** The sum over two pieces. */
-        public KeyLoad and(KeyLoad more) {
-            return new KeyLoad(
-                    key,
+    public record PartitionLoad(String partition, long sent, long read, int maxTextLength, boolean inTransactions) {
+        /** Returns the combined load of two pieces. */
+        public PartitionLoad and(PartitionLoad more) {
+            return new PartitionLoad(
+                    partition,
                     sent + more.sent,
                     read + more.read,
-                    Math.max(longestText, more.longestText),
+                    Math.max(maxTextLength, more.maxTextLength),
                     inTransactions || more.inTransactions);
         }
     }
 
-    private static final class PackedKey {
+    private static final class PackedPartition {
         private PackedColumn column = new PackedColumn();
         private long sent;
         private long read;
-        private int longestText;
+        private int maxTextLength;
         private boolean inTransactions;
     }
 
     private final DataOutputStream out;
-    private final Keys keys = new Keys();
-    private final List<PackedKey> byKey = new ArrayList<>();
+    private final PartitionIds partitions = new PartitionIds();
+    private final List<PackedPartition> byPartition = new ArrayList<>();
     private final Event event = new Event();
-    private ValueNumbers values = new ValueNumbers();
-    private EventParser parser = EventParser.ofPiece(keys, values);
+    private ValueIds values = new ValueIds();
+    private EventParser parser = EventParser.ofPiece(partitions, values);
     private PackedColumn outline = new PackedColumn();
     private Optional<String> header = Optional.empty();
     private boolean inHeader;
@@ -106,31 +107,32 @@ public final class HistoryPacker implements Rows.Handler {
     /**
      * Packs all rows of a source into a stream, which is left open.
      *
-     * @param packed the name by which the stream's bytes are found again
-     * @throws HistoryException if the source is missing or unreadable, or a row is no event
-     * @throws IOException if the stream can't be written
+     * @param packed the name under which the stream's bytes are stored
+     * @throws HistoryException if the source is missing or unreadable, or a row is not a valid event
+     * @throws IOException if the stream cannot be written
      */
     public static PackedPiece pack(HistorySource source, String packed, OutputStream out)
             throws IOException, InterruptedException {
         HistoryPacker packer = new HistoryPacker(out);
         try {
-            Optional<String> cutOff = Rows.read(source, packer);
+            Optional<String> truncation = Rows.read(source, packer);
             packer.endBlock();
             packer.out.writeInt(END);
             packer.out.flush();
-            List<KeyLoad> loads = IntStream.range(0, packer.keys.count())
+            List<PartitionLoad> loads = IntStream.range(0, packer.partitions.count())
                     .mapToObj(packer::load)
                     .toList();
             return new PackedPiece(
-                    source.where(), packed, packer.header, packer.firstIndex, packer.index, loads, cutOff);
+                    source.where(), packed, packer.header, packer.firstIndex, packer.index, loads, truncation);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
     }
 
-    private KeyLoad load(int id) {
-        PackedKey key = key(id);
-        return new KeyLoad(keys.name(id), key.sent, key.read, key.longestText, key.inTransactions);
+    private PartitionLoad load(int id) {
+        PackedPartition partition = partition(id);
+        return new PartitionLoad(
+                partitions.name(id), partition.sent, partition.read, partition.maxTextLength, partition.inTransactions);
     }
 
     @Override
@@ -173,25 +175,25 @@ public final class HistoryPacker implements Rows.Handler {
         inTransaction = event.kind == OperationKind.TXN
                 || event.sends() > 1
                 || (event.kind == OperationKind.SEND && event.groups() + event.ranges() > 0);
-        boolean more = event.tellsMoreOfSends() || event.acks != null;
+        boolean more = event.hasSendDetails() || event.acks != null;
         boolean rare = (event.kind != OperationKind.SEND && event.kind != OperationKind.POLL)
                 || event.error != null
                 || event.value.isPresent()
                 || event.commitInvoked != Event.UNKNOWN_COMMIT
                 || !event.groupName.isEmpty()
-                || event.keys() + event.ranges() > 0;
+                || event.partitionCount() + event.ranges() > 0;
         outline.put(event.process);
         outline.put(event.kind.ordinal());
         outline.put((event.type.ordinal() << FLAG_BITS)
                 | (event.polls ? POLLS : 0)
-                | (event.pollsTold ? POLLS_TOLD : 0)
+                | (event.hasPollResults ? POLL_RESULTS : 0)
                 | (event.seekToBeginning ? TO_BEGINNING : 0)
-                | (more ? MORE_OF_SENDS : 0)
+                | (more ? SEND_DETAILS : 0)
                 | (rare ? RARE_FIELDS : 0));
         sends(more);
         outline.put(event.groups());
         for (int group = 0; group < event.groups(); group++) {
-            records(named(event.groupKey(group)), event.groupStart(group), event.groupEnd(group));
+            records(selectPartition(event.groupPartition(group)), event.groupStart(group), event.groupEnd(group));
         }
         if (rare) {
             rareFields();
@@ -206,18 +208,18 @@ public final class HistoryPacker implements Rows.Handler {
             outline.put(event.acks == null ? -1 : event.acks.ordinal());
         }
         for (int i = 0; i < event.sends(); i++) {
-            PackedKey key = named(event.sendKey(i));
-            key.sent += event.type == EventType.INVOKE ? 1 : 0;
+            PackedPartition partition = selectPartition(event.sendPartition(i));
+            partition.sent += event.type == EventType.INVOKE ? 1 : 0;
             long offset = event.sendOffset(i);
-            key.column.put(offset == Event.UNKNOWN_OFFSET ? 0 : 1);
+            partition.column.put(offset == Event.UNKNOWN_OFFSET ? 0 : 1);
             if (offset != Event.UNKNOWN_OFFSET) {
-                offset(key, offset);
+                offset(partition, offset);
             }
-            value(key, event.sendValue(i));
+            value(partition, event.sendValue(i));
             if (more) {
-                key.column.put(event.recordKey(i) == Event.NO_RECORD_KEY ? 0 : 1);
+                partition.column.put(event.recordKey(i) == Event.NO_RECORD_KEY ? 0 : 1);
                 if (event.recordKey(i) != Event.NO_RECORD_KEY) {
-                    value(key, event.recordKey(i));
+                    value(partition, event.recordKey(i));
                 }
             }
         }
@@ -231,15 +233,15 @@ public final class HistoryPacker implements Rows.Handler {
             outline.put(text.isPresent() ? 1 : 0);
             text.ifPresent(outline::put);
         }
-        outline.put(event.keys());
-        for (int i = 0; i < event.keys(); i++) {
-            offset(named(event.key(i)), event.endOffset(i));
+        outline.put(event.partitionCount());
+        for (int i = 0; i < event.partitionCount(); i++) {
+            offset(selectPartition(event.partition(i)), event.endOffset(i));
         }
         outline.put(event.ranges());
         for (int range = 0; range < event.ranges(); range++) {
-            PackedKey key = named(event.rangeKey(range));
-            offset(key, event.rangeStart(range));
-            offset(key, event.rangeEnd(range));
+            PackedPartition partition = selectPartition(event.rangePartition(range));
+            offset(partition, event.rangeStart(range));
+            offset(partition, event.rangeEnd(range));
         }
     }
 
@@ -247,7 +249,7 @@ public final class HistoryPacker implements Rows.Handler {
         outline.put(logs.replica());
         outline.put(logs.logs());
         for (int log = 0; log < logs.logs(); log++) {
-            records(named(logs.key(log)), logs.recordStart(log), logs.recordEnd(log));
+            records(selectPartition(logs.partition(log)), logs.recordStart(log), logs.recordEnd(log));
             outline.put(logs.epochEnd(log) - logs.epochFirst(log));
             for (int i = logs.epochFirst(log); i < logs.epochEnd(log); i++) {
                 outline.put(logs.epoch(i));
@@ -259,60 +261,60 @@ public final class HistoryPacker implements Rows.Handler {
         }
     }
 
-    private void records(PackedKey key, int first, int end) {
-        key.read += end - first;
-        key.column.put(end - first);
+    private void records(PackedPartition partition, int first, int end) {
+        partition.read += end - first;
+        partition.column.put(end - first);
         for (int i = first; i < end; i++) {
-            offset(key, event.recordOffset(i));
-            value(key, event.recordValue(i));
+            offset(partition, event.recordOffset(i));
+            value(partition, event.recordValue(i));
         }
     }
 
-    private void offset(PackedKey key, long offset) {
-        key.column.put(offset - key.column.offset);
-        key.column.offset = offset;
-        columnBytes += 2; // with its value, about
+    private void offset(PackedPartition partition, long offset) {
+        partition.column.put(offset - partition.column.offset);
+        partition.column.offset = offset;
+        columnBytes += 2; // an estimate that includes the value
     }
 
-    private void value(PackedKey key, long value) {
-        if (ValueNumbers.isPlain(value) && value - key.column.value != TEXT) {
-            key.column.put(value - key.column.value);
-            key.column.value = value;
+    private void value(PackedPartition partition, long value) {
+        if (ValueIds.isPlain(value) && value - partition.column.value != TEXT) {
+            partition.column.put(value - partition.column.value);
+            partition.column.value = value;
             return;
         }
         String text = values.text(value);
-        key.column.put(TEXT);
-        key.column.put(text);
-        key.column.put(values.isInteger(value) ? 1 : 0);
-        key.longestText = Math.max(key.longestText, ValueNumbers.isPlain(value) ? 0 : text.length());
+        partition.column.put(TEXT);
+        partition.column.put(text);
+        partition.column.put(values.isInteger(value) ? 1 : 0);
+        partition.maxTextLength = Math.max(partition.maxTextLength, ValueIds.isPlain(value) ? 0 : text.length());
         columnBytes += text.length();
     }
 
-    /** Says in the outline whose column comes next. */
-    private PackedKey named(int id) {
+    /** Writes the id of the partition whose column is used next to the outline. */
+    private PackedPartition selectPartition(int id) {
         outline.put(id);
-        PackedKey key = key(id);
-        key.inTransactions |= inTransaction;
-        return key;
+        PackedPartition partition = partition(id);
+        partition.inTransactions |= inTransaction;
+        return partition;
     }
 
-    private PackedKey key(int id) {
-        while (byKey.size() <= id) {
-            byKey.add(new PackedKey());
+    private PackedPartition partition(int id) {
+        while (byPartition.size() <= id) {
+            byPartition.add(new PackedPartition());
         }
-        return byKey.get(id);
+        return byPartition.get(id);
     }
 
     private void endBlock() {
         try {
             out.writeInt(events);
             outline.write(out);
-            for (int id = 0; id < byKey.size(); id++) {
-                PackedKey key = byKey.get(id);
-                if (key.column.size() > 0) {
+            for (int id = 0; id < byPartition.size(); id++) {
+                PackedPartition partition = byPartition.get(id);
+                if (partition.column.size() > 0) {
                     out.writeInt(id);
-                    key.column.write(out);
-                    key.column = new PackedColumn();
+                    partition.column.write(out);
+                    partition.column = new PackedColumn();
                 }
             }
             out.writeInt(END);
@@ -322,7 +324,7 @@ public final class HistoryPacker implements Rows.Handler {
         events = 0;
         columnBytes = 0;
         outline = new PackedColumn();
-        values = new ValueNumbers(); // else all texts of the history would gather here
-        parser = EventParser.ofPiece(keys, values);
+        values = new ValueIds(); // a new table per block, so that the texts of the history do not accumulate
+        parser = EventParser.ofPiece(partitions, values);
     }
 }

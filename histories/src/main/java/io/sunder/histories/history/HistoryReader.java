@@ -1,6 +1,5 @@
 package io.sunder.histories.history;
 
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import io.sunder.histories.history.RowParser.EventBatch;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
@@ -13,10 +12,9 @@ import java.util.concurrent.BlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams a history file of any size through a visitor, in memory that does not depend on it. A last line without a
- * newline that is no whole event is what a killed recorder leaves: a warning. Any other line that is no event, or no
- * event that can stand there, ends the reading with a {@link HistoryException}; blank lines are skipped. Rows are parsed
- * ahead on another thread; the visitor is called on the caller's.
+ * Streams a history of any size to a visitor in constant memory. An incomplete last line without a newline, as left by
+ * a killed recorder, causes a warning. Any other invalid or inconsistent event causes a {@link HistoryException}. Blank
+ * lines are skipped. A background thread parses ahead; the visitor is called on the caller's thread.
  */
 public final class HistoryReader {
     private static final int BATCHES_AHEAD = 3;
@@ -26,7 +24,7 @@ public final class HistoryReader {
     private final OpenOperations operations = new OpenOperations();
     private final BlockingQueue<EventBatch> free = new ArrayBlockingQueue<>(BATCHES_AHEAD + 2);
     private final BlockingQueue<EventBatch> parsed = new ArrayBlockingQueue<>(BATCHES_AHEAD + 2);
-    private Optional<String> cutOff = Optional.empty();
+    private Optional<String> truncation = Optional.empty();
     private long events;
 
     private HistoryReader(HistorySource source, HistoryVisitor visitor) {
@@ -37,25 +35,26 @@ public final class HistoryReader {
         }
     }
 
-    /** Reads a file; see {@link #read(HistorySource, Keys, ValueNumbers, HistoryVisitor)}. */
-    public static ReadSummary read(Path file, Keys keys, ValueNumbers values, HistoryVisitor visitor) {
-        return read(HistorySource.of(file), keys, values, visitor);
+    /** Reads a file; see {@link #read(HistorySource, PartitionIds, ValueIds, HistoryVisitor)}. */
+    public static ReadSummary read(Path file, PartitionIds partitions, ValueIds values, HistoryVisitor visitor) {
+        return read(HistorySource.of(file), partitions, values, visitor);
     }
 
     /**
      * Reads a history.
      *
-     * @param source JSON Lines or EDN, plain or compressed
-     * @param keys numbers the keys that come up
-     * @param values numbers the values that come up
-     * @throws HistoryException if the file is missing, unreadable or malformed, or the thread was interrupted
+     * @param source JSON Lines or EDN, optionally compressed
+     * @param partitions assigns ids to the partitions
+     * @param values assigns ids to the values
+     * @throws HistoryException if the file is missing, unreadable or malformed, or the thread is interrupted
      */
-    public static ReadSummary read(HistorySource source, Keys keys, ValueNumbers values, HistoryVisitor visitor) {
-        return new HistoryReader(source, visitor).read(keys, values);
+    public static ReadSummary read(
+            HistorySource source, PartitionIds partitions, ValueIds values, HistoryVisitor visitor) {
+        return new HistoryReader(source, visitor).read(partitions, values);
     }
 
-    private ReadSummary read(Keys keys, ValueNumbers values) {
-        Thread parser = new Thread(new RowParser(source, keys, values, free, parsed), "history-parser");
+    private ReadSummary read(PartitionIds partitions, ValueIds values) {
+        Thread parser = new Thread(new RowParser(source, partitions, values, free, parsed), "history-parser");
         parser.setDaemon(true);
         parser.start();
         try {
@@ -69,7 +68,7 @@ public final class HistoryReader {
         for (OpenOperation operation : operations.open()) {
             visitor.neverCompleted(operation);
         }
-        return new ReadSummary(events, cutOff, cutOff.stream().toList());
+        return new ReadSummary(events, truncation, truncation.stream().toList());
     }
 
     private void batches() throws InterruptedException {
@@ -85,14 +84,14 @@ public final class HistoryReader {
                     throw new HistoryException(source.where(), batch.line(i), e.getMessage());
                 }
             }
-            batch.failure().ifPresent(HistoryReader::raise);
-            cutOff = batch.cutOff();
+            batch.failure().ifPresent(HistoryReader::rethrow);
+            truncation = batch.truncation();
             last = batch.last();
             free.put(batch);
         }
     }
 
-    private static void raise(Throwable failure) {
+    private static void rethrow(Throwable failure) {
         if (failure instanceof Error error) {
             throw error;
         }
@@ -118,38 +117,38 @@ public final class HistoryReader {
     }
 
     /**
-     * What reading a file came to.
+     * The result of reading a history.
      *
-     * @param events number of events, the header not counted
-     * @param cutOff why the file is known to end before its time: its last line is torn, or its compressed stream
-     * @param warnings what was odd and no error; being cut off among it
+     * @param events the number of events, excluding the header
+     * @param truncation the evidence that the last line or the compressed stream is truncated, if any
+     * @param warnings irregularities that are not errors, including truncation
      */
-    public record ReadSummary(long events, Optional<String> cutOff, List<String> warnings) {
+    public record ReadSummary(long events, Optional<String> truncation, List<String> warnings) {
         public ReadSummary {
             warnings = List.copyOf(warnings);
         }
     }
 
     /**
-     * Matches completions with invocations, and holds a history to what makes it one: indexes that rise, single-threaded
-     * processes, one completion per invocation, no process that goes on after an operation of unknown effect.
+     * Matches completions with invocations and validates the history: indexes increase, a process has one open
+     * operation at a time, an invocation completes at most once, and no process continues after an {@code info}.
      */
     public static final class OpenOperations {
         private final Long2ObjectOpenHashMap<OpenOperation> byProcess = new Long2ObjectOpenHashMap<>();
-        private final LongOpenHashSet ended = new LongOpenHashSet();
+        private final LongOpenHashSet retiredProcesses = new LongOpenHashSet();
         private long lastIndex = -1;
 
         /**
-         * Takes the next event.
+         * Processes the next event.
          *
-         * @return the operation that it opens or completes; null for rows of the nemesis and the observer, for a rebalance, and for
-         *     a crash that was not invoked
-         * @throws MalformedEventException if the event can't follow those before it
+         * @return the operation that the event invokes or completes; null for a nemesis or observer event, a rebalance,
+         *     or a crash without an invocation
+         * @throws MalformedEventException if the event is inconsistent with earlier events
          */
         public @Nullable OpenOperation accept(Event event) {
             if (event.index() <= lastIndex) {
                 throw new MalformedEventException(
-                        "index " + event.index() + " does not rise: the event before it has index " + lastIndex);
+                        "index " + event.index() + " does not increase: the previous event has index " + lastIndex);
             }
             lastIndex = event.index();
             if (event.process() < 0) {
@@ -157,9 +156,10 @@ public final class HistoryReader {
             }
             if (event.kind() == OperationKind.REBALANCE && event.type() == EventType.INFO) {
                 requireAlive(event);
-                OpenOperation around = byProcess.get(event.process());
-                event.within = around == null || !around.open ? event.index() : around.invokeIndex;
-                return null; // comes while a poll is open, and says nothing of it
+                OpenOperation enclosing = byProcess.get(event.process());
+                event.enclosingInvokeIndex =
+                        enclosing == null || !enclosing.open ? event.index() : enclosing.invokeIndex;
+                return null; // a rebalance occurs during a poll and does not complete it
             }
             return event.type() == EventType.INVOKE ? invoke(event) : complete(event);
         }
@@ -182,7 +182,7 @@ public final class HistoryReader {
             OpenOperation operation = byProcess.get(event.process());
             if (event.kind() == OperationKind.CRASH && (operation == null || !operation.open)) {
                 requireAlive(event);
-                end(event.process());
+                retire(event.process());
                 return null;
             }
             if (operation == null || !operation.open) {
@@ -192,29 +192,31 @@ public final class HistoryReader {
             }
             if (!operation.f.equals(event.f())) {
                 throw new MalformedEventException("process " + event.process() + " completes " + event.f()
-                        + ", but what it invoked at event " + operation.invokeIndex + " was " + operation.f);
+                        + ", but the operation that it invoked at event " + operation.invokeIndex + " was "
+                        + operation.f);
             }
             operation.open = false;
-            operation.tell(event);
+            operation.mergeInto(event);
             if (event.type() == EventType.INFO) {
-                end(event.process());
+                retire(event.process());
             }
             return operation;
         }
 
         private void requireAlive(Event event) {
-            if (ended.contains(event.process())) {
-                throw new MalformedEventException("process " + event.process()
-                        + " goes on after an operation of unknown effect (info); its successor needs a new number");
+            if (retiredProcesses.contains(event.process())) {
+                throw new MalformedEventException(
+                        "process " + event.process()
+                                + " continues after an operation with an unknown outcome (info); it must use a new process number");
             }
         }
 
-        private void end(long process) {
+        private void retire(long process) {
             byProcess.remove(process);
-            ended.add(process);
+            retiredProcesses.add(process);
         }
 
-        /** The operations that never completed, in no order. Call it after the last event. */
+        /** Returns the operations that never completed, in no particular order. Call this after the last event. */
         public Collection<OpenOperation> open() {
             return byProcess.values().stream()
                     .filter(operation -> operation.open)
@@ -223,29 +225,29 @@ public final class HistoryReader {
     }
 
     /**
-     * Gets the rows of a history one after the other, those that it asks for. Events and operations are used again for the next row, so a visitor
-     * copies what it keeps.
+     * Receives the events of a history in order. Event and operation instances are reused, so a visitor must copy any
+     * data that it keeps.
      */
     public interface HistoryVisitor {
-        /** Comes first, if at all. */
+        /** Called before any event, if the history has a header. */
         default void header(HistoryHeader header) {}
 
         default void invoked(Event event, OpenOperation operation) {}
 
-        /** Called with the operation that the event completes; {@code event.type()} is ok, fail or info. */
+        /** Called for an ok, fail or info event, with the operation that it completes. */
         default void completed(Event event, OpenOperation operation) {}
 
-        /** A client that is gone; nothing was invoked. */
+        /** Called when a client crashes without an open operation. */
         default void crashed(Event event) {}
 
-        /** A member of a group was given keys, or lost some; its poll goes on. */
+        /** Called when a group member gains or loses partitions. Its poll remains open. */
         default void rebalanced(Event event) {}
 
         default void nemesis(Event event) {}
 
         default void observed(Event event) {}
 
-        /** Comes last, once for every operation that never completed. */
+        /** Called after the last event, once for every operation that never completed. */
         default void neverCompleted(OpenOperation operation) {}
     }
 }

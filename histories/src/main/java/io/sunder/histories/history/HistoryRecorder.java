@@ -18,31 +18,31 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Records the events of a run, in one total order: a line's index is its place in the file. Thread-safe. Callers record
- * an invocation before its request leaves and a completion after it came back.
+ * Records the events of a run in a total order: an event's index is its position in the file. Thread-safe. Callers must
+ * record an invocation before sending the request, and a completion after receiving the response.
  *
- * <p>Lines are encoded by hand, since encoding alone took 400 ns an event with Jackson's generator and all of the recording takes 260,
- * and outside the lock; only index, time and the copy of the line happen under it. A background
- * thread gives them to the operating system at least every 100 ms, so a killed process leaves a file that is readable
- * up to about then. An error of the disk is thrown by the next call after it and by {@link #close()}, as
- * {@link HistoryWriteException}; {@link #failure()} tells without throwing.
+ * <p>Lines are encoded by hand and outside the lock: Jackson's generator alone took 400 ns per event, while all of
+ * recording now takes 260 ns. The lock covers only assigning the index and time and copying the line. A background
+ * thread flushes to the operating system at least every 100 ms, which bounds the loss if the process is killed. After a
+ * disk error, the next call and {@link #close()} throw {@link HistoryWriteException}; {@link #failure()} returns the
+ * error without throwing.
  *
  * <p>Every recording method returns the index of the event that it wrote.
  */
 public final class HistoryRecorder implements AutoCloseable {
-    /** The offset of an acknowledged send that came back without one; recorded as null. */
+    /** The offset of a send that was acknowledged without an offset. Recorded as null. */
     public static final long UNKNOWN_OFFSET = -1;
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final byte[] HEAD_INDEX = ascii("{\"index\":");
     private static final byte[] HEAD_TIME = ascii(",\"time\":");
     private static final byte[] PROCESS = ascii(",\"process\":");
-    /** By type: what stands behind the process. */
+    /** The encoded {@code type} field for each event type. */
     private static final Map<EventType, byte[]> TYPES =
-            words(EventType.class, type -> ",\"type\":\"" + type.json() + '"');
-    /** By kind of operation: what stands between type and value. */
+            encodeAll(EventType.class, type -> ",\"type\":\"" + type.json() + '"');
+    /** The encoded {@code f} field, and the name of the {@code value} field, for each operation kind. */
     private static final Map<OperationKind, byte[]> KINDS =
-            words(OperationKind.class, kind -> ",\"f\":\"" + kind.json() + "\",\"value\":");
+            encodeAll(OperationKind.class, kind -> ",\"f\":\"" + kind.json() + "\",\"value\":");
 
     private static final byte[] F = ascii(",\"f\":");
     private static final byte[] VALUE = ascii(",\"value\":");
@@ -69,7 +69,7 @@ public final class HistoryRecorder implements AutoCloseable {
 
     private final HistoryWriter writer;
     private final LongSupplier nanosSinceStart;
-    private final Map<String, byte[]> encodedKeys = new ConcurrentHashMap<>();
+    private final Map<String, byte[]> encodedNames = new ConcurrentHashMap<>();
     private final ThreadLocal<LineBuffer> tails = ThreadLocal.withInitial(() -> new LineBuffer(512));
     private long nextIndex;
 
@@ -79,12 +79,12 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /**
-     * Starts a history file; one that is already there is overwritten.
+     * Creates a history file, overwriting any existing file.
      *
-     * @param file named {@code .jsonl}, {@code .jsonl.gz} or {@code .jsonl.zst}, which decides its compression
+     * @param file ends in {@code .jsonl}, {@code .jsonl.gz} or {@code .jsonl.zst}, which selects the compression
      * @param header the first line
-     * @param nanosSinceStart the clock of the run: nanoseconds since its start, never going back
-     * @throws HistoryWriteException if the file can't be created
+     * @param nanosSinceStart the run's monotonic clock
+     * @throws HistoryWriteException if the file cannot be created
      */
     public static HistoryRecorder create(Path file, HistoryHeader header, LongSupplier nanosSinceStart) {
         try {
@@ -108,17 +108,18 @@ public final class HistoryRecorder implements AutoCloseable {
         return recorder;
     }
 
-    public long invokeSend(int process, String key, long value) {
-        return append(sending(process, key, value));
+    public long invokeSend(int process, String partition, long value) {
+        return append(encodeSend(process, partition, value));
     }
 
     /**
-     * The same, and whose send it is.
+     * Records the invocation of a send, with its producer.
      *
-     * @param recordKey the record's own key, if it has one
+     * @param recordKey the record's key, or null
      */
-    public long invokeSend(int process, String key, long value, ProducerNote producer, @Nullable String recordKey) {
-        LineBuffer tail = sending(process, key, value);
+    public long invokeSend(
+            int process, String partition, long value, ProducerInfo producer, @Nullable String recordKey) {
+        LineBuffer tail = encodeSend(process, partition, value);
         tail.put(PRODUCER).put(producer.number());
         producer.acks().ifPresent(acks -> tail.put(ACKS).putString(acks.json()));
         if (recordKey != null) {
@@ -127,21 +128,27 @@ public final class HistoryRecorder implements AutoCloseable {
         return append(tail);
     }
 
-    private LineBuffer sending(int process, String key, long value) {
+    private LineBuffer encodeSend(int process, String partition, long value) {
         LineBuffer tail = begin(process, EventType.INVOKE, OperationKind.SEND);
-        return tail.put(SEND).put(encoded(key)).put(',').put(value).put(']').put(']');
+        return tail.put(SEND)
+                .put(encoded(partition))
+                .put(',')
+                .put(value)
+                .put(']')
+                .put(']');
     }
 
     /**
-     * Completes a send.
+     * Records the completion of a send.
      *
      * @param type {@code OK}, {@code FAIL} or {@code INFO}
-     * @param offset the acknowledged offset, or {@link #UNKNOWN_OFFSET}; only an {@code OK} carries one
+     * @param offset the acknowledged offset, or {@link #UNKNOWN_OFFSET}; recorded only for {@code OK}
      */
-    public long completeSend(EventType type, int process, String key, long offset, long value, @Nullable String error) {
+    public long completeSend(
+            EventType type, int process, String partition, long offset, long value, @Nullable String error) {
         requireCompletion(type);
         LineBuffer tail = begin(process, type, OperationKind.SEND);
-        tail.put(SEND).put(encoded(key)).put(',');
+        tail.put(SEND).put(encoded(partition)).put(',');
         if (type == EventType.OK) {
             offset(tail.put('['), offset).put(',').put(value).put(']');
         } else {
@@ -162,9 +169,9 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /**
-     * Completes a poll without records.
+     * Records the completion of an unsuccessful poll.
      *
-     * @param failOrInfo {@code FAIL}: certainly nothing was consumed; {@code INFO}: something may have been
+     * @param failOrInfo {@code FAIL} if certainly nothing was consumed, {@code INFO} if something may have been
      */
     public long completePoll(EventType failOrInfo, int process, @Nullable String error) {
         requireUnsuccessful(failOrInfo);
@@ -172,44 +179,44 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /**
-     * Records one event of an assignment: its invocation or its completion.
+     * Records the invocation or completion of an assignment.
      *
-     * @param seekToBeginning whether the process starts from the beginning of the keys that it assigns itself
+     * @param seekToBeginning whether the process seeks to the beginning of the assigned partitions
      */
     public long assign(
-            EventType type, int process, List<String> keys, boolean seekToBeginning, @Nullable String error) {
-        LineBuffer tail = keys(begin(process, type, OperationKind.ASSIGN), keys);
+            EventType type, int process, List<String> partitions, boolean seekToBeginning, @Nullable String error) {
+        LineBuffer tail = partitions(begin(process, type, OperationKind.ASSIGN), partitions);
         tail.put(SEEK).put(seekToBeginning ? TRUE : FALSE);
         return append(error(tail, error));
     }
 
-    /** Records one event of a subscription to topics as a member of a group: its invocation or its completion. */
+    /** Records the invocation or completion of a group member's subscription to topics. */
     public long subscribe(EventType type, int process, String group, List<String> topics, @Nullable String error) {
-        return append(error(group(keys(begin(process, type, OperationKind.SUBSCRIBE), topics), group), error));
+        return append(error(group(partitions(begin(process, type, OperationKind.SUBSCRIBE), topics), group), error));
     }
 
-    /** Records one event of a group's commit: the offset by key that the group would go on from. */
+    /** Records the invocation or completion of an offset commit, with the offset to resume from for each partition. */
     public long commit(EventType type, int process, String group, Map<String, Long> offsets, @Nullable String error) {
         return append(error(group(offsets(begin(process, type, OperationKind.COMMIT), offsets), group), error));
     }
 
     /**
-     * The group gives keys to a member or takes them from it. That may happen within a poll of the member's process.
+     * Records a change in a group member's assignment. The member's process may have an open poll.
      *
-     * @param assigned keys that it gets, with the offset at which it starts each, or {@link #UNKNOWN_OFFSET}
-     * @param revoked keys that it gives back
-     * @param lost keys that somebody else may have had already
+     * @param assigned the new partitions, each with its starting offset or {@link #UNKNOWN_OFFSET}
+     * @param revoked the partitions that the member gives up
+     * @param lost the partitions that another member may already own
      */
     public long rebalance(
             int process, String group, Map<String, Long> assigned, List<String> revoked, List<String> lost) {
         LineBuffer tail = begin(process, EventType.INFO, OperationKind.REBALANCE)
                 .put(REBALANCED)
                 .put(encoded(group));
-        keys(offsets(tail.put(ASSIGNED), assigned).put(REVOKED), revoked);
-        return append(keys(tail.put(LOST), lost).put('}'));
+        partitions(offsets(tail.put(ASSIGNED), assigned).put(REVOKED), revoked);
+        return append(partitions(tail.put(LOST), lost).put('}'));
     }
 
-    /** Records one event of a share group's member that says which offsets of each key it has processed. */
+    /** Records the invocation or completion of a share group acknowledgement, with the offsets for each partition. */
     public long acknowledge(EventType type, int process, Map<String, List<Long>> offsets, @Nullable String error) {
         return append(
                 error(begin(process, type, OperationKind.ACKNOWLEDGE).put(JSON.writeValueAsBytes(offsets)), error));
@@ -225,9 +232,9 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /**
-     * Completes a transaction. What its poll handed out and its sends were told is recorded whatever became of it.
+     * Records the completion of a transaction, including its polled records and send offsets for every outcome.
      *
-     * @param type {@code OK}: committed; {@code FAIL}: aborted; {@code INFO}: nobody knows
+     * @param type {@code OK} if committed, {@code FAIL} if aborted, {@code INFO} if the outcome is unknown
      */
     public long completeTransaction(
             EventType type, int process, RecordedTransaction transaction, @Nullable String error) {
@@ -243,7 +250,7 @@ public final class HistoryRecorder implements AutoCloseable {
         return append(error(tail, error));
     }
 
-    /** The index that the next event is going to get; all events below it are recorded. */
+    /** Returns the index that the next event will get. All events with a lower index have been recorded. */
     public long nextIndex() {
         writer.lock().lock();
         try {
@@ -253,22 +260,22 @@ public final class HistoryRecorder implements AutoCloseable {
         }
     }
 
-    public long invokeEndOffsets(int process, List<String> keys) {
-        return append(keys(begin(process, EventType.INVOKE, OperationKind.END_OFFSETS), keys));
+    public long invokeEndOffsets(int process, List<String> partitions) {
+        return append(partitions(begin(process, EventType.INVOKE, OperationKind.END_OFFSETS), partitions));
     }
 
     public long okEndOffsets(int process, Map<String, Long> offsets) {
         return append(offsets(begin(process, EventType.OK, OperationKind.END_OFFSETS), offsets));
     }
 
-    public long completeEndOffsets(EventType failOrInfo, int process, List<String> keys, @Nullable String error) {
+    public long completeEndOffsets(EventType failOrInfo, int process, List<String> partitions, @Nullable String error) {
         requireUnsuccessful(failOrInfo);
-        return append(error(keys(begin(process, failOrInfo, OperationKind.END_OFFSETS), keys), error));
+        return append(error(partitions(begin(process, failOrInfo, OperationKind.END_OFFSETS), partitions), error));
     }
 
-    /** The process asks for a replica's logs. */
-    public long invokeReplicaRead(int process, int replica, List<String> keys) {
-        return append(replicaKeys(process, EventType.INVOKE, replica, keys));
+    /** Records the invocation of a read of one replica's logs. */
+    public long invokeReplicaRead(int process, int replica, List<String> partitions) {
+        return append(replicaPartitions(process, EventType.INVOKE, replica, partitions));
     }
 
     public long okReplicaRead(int process, ReplicaLogRead read) {
@@ -278,84 +285,85 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     public long completeReplicaRead(
-            EventType failOrInfo, int process, int replica, List<String> keys, @Nullable String error) {
+            EventType failOrInfo, int process, int replica, List<String> partitions, @Nullable String error) {
         requireUnsuccessful(failOrInfo);
-        return append(error(replicaKeys(process, failOrInfo, replica, keys), error));
+        return append(error(replicaPartitions(process, failOrInfo, replica, partitions), error));
     }
 
-    private LineBuffer replicaKeys(int process, EventType type, int replica, List<String> keys) {
+    private LineBuffer replicaPartitions(int process, EventType type, int replica, List<String> partitions) {
         LineBuffer tail =
                 begin(process, type, OperationKind.REPLICA_READ).put(REPLICA).put(replica);
-        return keys(tail.put(REPLICA_KEYS), keys).put('}');
+        return partitions(tail.put(REPLICA_KEYS), partitions).put('}');
     }
 
-    /** The process's client is gone; its successor takes a new process number. */
+    /** Records that a process's client crashed. The replacement client must use a new process number. */
     public long crash(int process, @Nullable String error) {
         return append(error(begin(process, EventType.INFO, OperationKind.CRASH).put(NULL), error));
     }
 
     /**
-     * Records one event of an operation that has no method of its own.
+     * Records an event of an operation that has no dedicated method.
      *
-     * @param f the operation's name
-     * @param value its value in the file's shape
+     * @param f the operation name
+     * @param value the value, as it appears in the file
      */
     public long operation(EventType type, int process, String f, JsonNode value, @Nullable String error) {
-        return append(error(any(tail().put(PROCESS).put(process), type, f, value), error));
+        return append(error(encodeGeneric(tail().put(PROCESS).put(process), type, f, value), error));
     }
 
-    /** The same with fields beside the value. */
+    /** Records an event of an operation that has no dedicated method, with additional fields. */
     public long operationWith(Map<String, JsonNode> fields, EventType type, int process, String f, JsonNode value) {
-        LineBuffer tail = any(tail().put(PROCESS).put(process), type, f, value);
+        LineBuffer tail = encodeGeneric(tail().put(PROCESS).put(process), type, f, value);
         fields.forEach((name, field) -> tail.put(',').putString(name).put(':').put(JSON.writeValueAsBytes(field)));
         return append(tail);
     }
 
     /**
-     * Records a step of a fault.
+     * Records a phase of a fault.
      *
-     * @param kind the fault's kind, for instance {@code blackhole}
-     * @param value {@code {"id","targets","phase":"begin|witness|end",...}}: maps, lists, strings, numbers, booleans
+     * @param kind the fault kind, such as {@code blackhole}
+     * @param value {@code {"id","targets","phase":"begin|witness|end",...}}, made of maps, lists, strings, numbers and
+     *     booleans
      */
     public long nemesis(String kind, Map<String, ?> value) {
-        return row("nemesis", kind, value);
+        return appendInfo("nemesis", kind, value);
     }
 
     /**
-     * Records what the observer saw.
+     * Records the partition states that the observer saw.
      *
-     * @param value by partition its leader, epoch, isr and so on: {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3]}}}
+     * @param value the state of each partition: {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3]}}}
      */
     public long observe(Map<String, ?> value) {
-        return row("observer", "cluster", value);
+        return appendInfo("observer", "cluster", value);
     }
 
-    /** Records what one broker's replicas told of themselves, by key. */
+    /** Records the replica states that one broker reported, by partition. */
     public long observeReplicas(Map<String, ?> value) {
-        return row("observer", "replica", value);
+        return appendInfo("observer", "replica", value);
     }
 
-    /** Returns when every event recorded before is with the operating system. */
+    /** Blocks until all recorded events have been written to the operating system. */
     public void flush() {
         writer.flush();
     }
 
-    /** The disk error that stopped the recording, if there was one. */
+    /** Returns the disk error that stopped the recording, if any. */
     public Optional<IOException> failure() {
         return writer.failure();
     }
 
-    /** Writes what is left; throws {@link HistoryWriteException} if anything was lost. Idempotent. */
+    /** Writes the remaining events. Throws {@link HistoryWriteException} if any event was lost. Idempotent. */
     @Override
     public void close() {
         writer.close();
     }
 
-    private long row(String process, String f, Map<String, ?> value) {
-        return append(any(tail().put(PROCESS).putString(process), EventType.INFO, f, value));
+    private long appendInfo(String process, String f, Map<String, ?> value) {
+        return append(encodeGeneric(tail().put(PROCESS).putString(process), EventType.INFO, f, value));
     }
 
-    private static LineBuffer any(LineBuffer tail, EventType type, String f, Object value) {
+    private static LineBuffer encodeGeneric(LineBuffer tail, EventType type, String f, Object value) {
         tail.put(TYPES.get(type)).put(F).putString(f);
         return tail.put(VALUE).put(JSON.writeValueAsBytes(value));
     }
@@ -370,15 +378,16 @@ public final class HistoryRecorder implements AutoCloseable {
         return tail;
     }
 
-    private LineBuffer keys(LineBuffer tail, List<String> keys) {
+    private LineBuffer partitions(LineBuffer tail, List<String> partitions) {
         tail.put('[');
-        keys.forEach(key -> tail.next().put(encoded(key)));
+        partitions.forEach(partition -> tail.next().put(encoded(partition)));
         return tail.put(']');
     }
 
     private LineBuffer offsets(LineBuffer tail, Map<String, Long> offsets) {
         tail.put('{');
-        offsets.forEach((key, offset) -> offset(tail.next().put(encoded(key)).put(':'), offset));
+        offsets.forEach((partition, offset) ->
+                offset(tail.next().put(encoded(partition)).put(':'), offset));
         return tail.put('}');
     }
 
@@ -409,20 +418,20 @@ public final class HistoryRecorder implements AutoCloseable {
         }
     }
 
-    private byte[] encoded(String key) {
-        byte[] known = encodedKeys.get(key);
-        if (known != null) {
-            return known;
+    private byte[] encoded(String partition) {
+        byte[] cached = encodedNames.get(partition);
+        if (cached != null) {
+            return cached;
         }
-        LineBuffer buffer = new LineBuffer(key.length() + 2).putString(Objects.requireNonNull(key));
+        LineBuffer buffer = new LineBuffer(partition.length() + 2).putString(Objects.requireNonNull(partition));
         byte[] bytes = Arrays.copyOf(buffer.array(), buffer.length());
-        encodedKeys.put(key, bytes);
+        encodedNames.put(partition, bytes);
         return bytes;
     }
 
     private static void requireCompletion(EventType type) {
         if (type == EventType.INVOKE) {
-            throw new IllegalArgumentException("a completion can't be of type invoke");
+            throw new IllegalArgumentException("a completion cannot be of type invoke");
         }
     }
 
@@ -432,19 +441,19 @@ public final class HistoryRecorder implements AutoCloseable {
         }
     }
 
-    private static <E extends Enum<E>> Map<E, byte[]> words(Class<E> type, Function<E, String> text) {
-        Map<E, byte[]> words = new EnumMap<>(type);
-        for (E one : type.getEnumConstants()) {
-            words.put(one, ascii(text.apply(one)));
+    private static <E extends Enum<E>> Map<E, byte[]> encodeAll(Class<E> type, Function<E, String> text) {
+        Map<E, byte[]> encodeAll = new EnumMap<>(type);
+        for (E constant : type.getEnumConstants()) {
+            encodeAll.put(constant, ascii(text.apply(constant)));
         }
-        return words;
+        return encodeAll;
     }
 
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** The history could not be written, for instance because the disk is full: what follows is not recorded. */
+    /** Signals that the history cannot be written, for example because the disk is full. Later events are lost. */
     public static final class HistoryWriteException extends SunderException {
         private static final long serialVersionUID = 1L;
 
@@ -457,11 +466,11 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /**
-     * What a send's row tells of the producer that it goes through.
+     * Identifies the producer of a send.
      *
-     * @param number the producer's number; every producer that is opened has a new one. Its invocations are recorded in the order
-     *     in which it was given the sends
-     * @param acks what it waits for, where producers differ in that
+     * @param number unique for each producer instance; a producer's invocations are recorded in the order in which the
+     *     sends were passed to it
+     * @param acks the producer's setting, if the producers of the run differ
      */
-    public record ProducerNote(int number, Optional<Acks> acks) {}
+    public record ProducerInfo(int number, Optional<Acks> acks) {}
 }

@@ -13,11 +13,11 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Where a history comes from: a file, or a stream such as standard input. Compression (gzip, zstd) and form (JSON Lines,
- * EDN) are told from the content. A file can be read again and again, a stream once.
+ * The source of a history: a file, or a stream such as standard input. The compression (gzip, zstd) and the format
+ * (JSON Lines, EDN) are detected from the content. A file can be read repeatedly, a stream only once.
  */
 public final class HistorySource {
-    private static final int ENOUGH_TO_TELL = 4096;
+    private static final int DETECTION_BYTES = 4096;
     private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
     private final String where;
@@ -32,54 +32,53 @@ public final class HistorySource {
         this.stream = stream;
     }
 
-    /** A file, whatever its name. */
+    /** Returns a source for a file with any name. */
     public static HistorySource of(Path file) {
         return new HistorySource(
                 file.toString(), String.valueOf(file.getFileName()), Optional.of(file), Optional.empty());
     }
 
-    /** Standard input, or a stream that stands in for it; it is read once, to its end. */
+    /** Returns a source for standard input, or a substitute for it. The stream is read once, to its end. */
     public static HistorySource standardInput(InputStream in) {
         return new HistorySource("standard input", "-", Optional.empty(), Optional.of(in));
     }
 
-    /** A stream that is read once, to its end; see {@link #where} and {@link #name}. */
+    /** Returns a source for a stream that is read once, to its end. See {@link #where} and {@link #name}. */
     public static HistorySource of(String where, String name, InputStream in) {
         return new HistorySource(where, name, Optional.empty(), Optional.of(in));
     }
 
-    /** A stream copied to a file, where it can be read again and again under its old name. */
+    /** Copies this stream to a file, and returns a source with the same names that can be read repeatedly. */
     public HistorySource copiedTo(Path copy) throws IOException {
         Files.copy(stream.orElseThrow(), copy, StandardCopyOption.REPLACE_EXISTING);
         return new HistorySource(where, name, Optional.of(copy), Optional.empty());
     }
 
-    /** Names it in messages: a file's path as it was given, or {@code standard input}. */
+    /** Returns the name for messages: the file path as given, or {@code standard input}. */
     public String where() {
         return where;
     }
 
-    /** Names it in a verdict: the file's name without its folder, or {@code -}. */
+    /** Returns the name for verdicts: the file name without its directory, or {@code -}. */
     public String name() {
         return name;
     }
 
-    /** The file, if it is one. */
+    /** Returns the file, or empty for a stream. */
     public Optional<Path> file() {
         return file;
     }
 
-    /** What form a history has. */
-    private enum Form {
+    private enum Syntax {
         JSON_LINES,
         EDN
     }
 
     /**
-     * The decompressed bytes, from the first one, a byte order mark left out.
+     * Opens the decompressed content, skipping any byte order mark.
      *
-     * @throws HistoryException if there is no such file
-     * @throws IOException if it cannot be read
+     * @throws HistoryException if the file does not exist
+     * @throws IOException if the file cannot be read
      */
     public InputStream bytes() throws IOException {
         return openRaw().bytes;
@@ -94,16 +93,17 @@ public final class HistorySource {
                     0,
                     "this is a scenario, not a history; 'sunder run' runs it, 'sunder run --print' only checks it");
         }
-        return form(opened.bytes) == Form.EDN
-                ? new EdnFeed(where, new EdnRows(opened.bytes), opened.decompressed::isCut)
-                : new LineFeed(opened.bytes, opened.decompressed::isCut);
+        return detectSyntax(opened.bytes) == Syntax.EDN
+                ? new EdnFeed(where, new EdnRows(opened.bytes), opened.decompressed::isTruncated)
+                : new LineFeed(opened.bytes, opened.decompressed::isTruncated);
     }
 
     private record Opened(Decompressed decompressed, PeekStream bytes) {}
 
     private Opened openRaw() throws IOException {
         if (file.isPresent() && !Files.isReadable(file.get())) {
-            throw new HistoryException(where, 0, Files.exists(file.get()) ? "may not be read" : whyMissing(file.get()));
+            throw new HistoryException(
+                    where, 0, Files.exists(file.get()) ? "is not readable" : describeMissing(file.get()));
         }
         if (file.isPresent() && Files.isDirectory(file.get())) {
             throw new HistoryException(where, 0, "is not a file");
@@ -122,8 +122,8 @@ public final class HistorySource {
         }
     }
 
-    /** A run writes its log from the start, and its history only once the cluster serves. */
-    private static String whyMissing(Path file) {
+    /** A run writes its log from the start, but creates its history only when the cluster is ready. */
+    private static String describeMissing(Path file) {
         Path log = file.resolveSibling("sunder.log");
         return file.endsWith("history.jsonl.zst") && Files.exists(log)
                 ? "this run has no history: its cluster did not start, or is still starting; see " + log
@@ -131,30 +131,33 @@ public final class HistorySource {
     }
 
     private static boolean isScenario(PeekStream bytes) {
-        String start = new String(bytes.peek(ENOUGH_TO_TELL), StandardCharsets.UTF_8);
+        String start = new String(bytes.peek(DETECTION_BYTES), StandardCharsets.UTF_8);
         return start.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("# "))
                 .takeWhile(line -> "{[(#;".indexOf(line.charAt(0)) < 0)
                 .anyMatch(line -> line.startsWith("name: "));
     }
 
-    /** JSON rows begin with a brace and a quote, EDN ones with a brace and a colon, maybe behind a bracket, tag or comment. */
-    private Form form(PeekStream bytes) {
-        byte[] start = bytes.peek(ENOUGH_TO_TELL);
-        int first = afterBlanks(start, 0);
+    /**
+     * Detects the format. A JSON row starts with a brace and a quote. An EDN row starts with a brace and a colon,
+     * possibly after a bracket, tag or comment.
+     */
+    private Syntax detectSyntax(PeekStream bytes) {
+        byte[] start = bytes.peek(DETECTION_BYTES);
+        int first = skipSeparators(start, 0);
         if (first == start.length) {
-            return Form.JSON_LINES;
+            return Syntax.JSON_LINES;
         }
         boolean edn = switch (start[first]) {
             case '{', '[', '(' -> isEdnInside(start, first + 1);
             case '#', ';' -> true;
             default -> name.contains(".edn");
         };
-        return edn ? Form.EDN : Form.JSON_LINES;
+        return edn ? Syntax.EDN : Syntax.JSON_LINES;
     }
 
     private boolean isEdnInside(byte[] start, int from) {
-        int next = afterBlanks(start, from);
+        int next = skipSeparators(start, from);
         if (next == start.length) {
             return false;
         }
@@ -166,7 +169,7 @@ public final class HistorySource {
         };
     }
 
-    /** Whether a colon comes right after the string that begins here, as in JSON. */
+    /** Returns whether a colon directly follows the string that starts at {@code from}, as in JSON. */
     private static boolean colonFollows(byte[] start, int from) {
         int i = from;
         while (i < start.length && start[i] != '"') {
@@ -175,7 +178,7 @@ public final class HistorySource {
         return i + 1 >= start.length || start[i + 1] == ':';
     }
 
-    private static int afterBlanks(byte[] start, int from) {
+    private static int skipSeparators(byte[] start, int from) {
         int i = from;
         while (i < start.length && (Character.isWhitespace(start[i]) || start[i] == ',')) {
             i++;

@@ -14,10 +14,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes lines into memory and brings them to disk from a thread of its own, at least every {@value #FLUSH_MS} ms, so that
- * clients never wait for the disk unless it is slower than they are. Callers append under {@link #lock()}, which also
- * gives the lines their total order. The first disk error, or whatever else ends the thread,
- * stops writing for good and is thrown to every later caller.
+ * Buffers lines in memory and writes them from a background thread at least every {@value #FLUSH_MS} ms, so clients
+ * block only if the disk cannot keep up. Callers append while holding {@link #lock()}, which defines the total order.
+ * The first failure of the disk or the thread stops writing permanently and is thrown to every later caller.
  */
 final class HistoryWriter implements Closeable {
     static final int FLUSH_MS = 50;
@@ -34,8 +33,8 @@ final class HistoryWriter implements Closeable {
     private final Thread thread;
     private LineBuffer current = newChunk();
     private int chunks = 1;
-    private long flushesAsked;
-    private long flushesServed;
+    private long flushesRequested;
+    private long flushesCompleted;
     private boolean closed;
     private Optional<IOException> failure = Optional.empty();
 
@@ -43,7 +42,7 @@ final class HistoryWriter implements Closeable {
         this(file, Compression.of(file).compress(Files.newOutputStream(file)));
     }
 
-    /** For tests: writes to any stream. */
+    /** Creates a writer for any stream. Visible for testing. */
     HistoryWriter(Path file, OutputStream out) {
         this.file = file;
         this.out = out;
@@ -56,11 +55,11 @@ final class HistoryWriter implements Closeable {
         return lock;
     }
 
-    /** The buffer to append one whole line to; the lock must be held until {@link #lineDone()}. */
+    /** Returns the buffer to append one complete line to. The caller must hold the lock until {@link #lineDone()}. */
     LineBuffer line() {
         requireOpen();
         while (chunkFull()) {
-            LineBuffer next = nextChunk(); // may give up the lock while it waits
+            LineBuffer next = nextChunk(); // may release the lock while it waits
             if (chunkFull()) {
                 full.add(current);
                 current = next;
@@ -72,7 +71,7 @@ final class HistoryWriter implements Closeable {
         return current;
     }
 
-    /** Hands the line over; wakes the writer only when a chunk is full. */
+    /** Completes a line. Wakes the writer thread only if the chunk is full. */
     void lineDone() {
         if (chunkFull()) {
             work.signal();
@@ -88,14 +87,14 @@ final class HistoryWriter implements Closeable {
         }
     }
 
-    /** Returns when everything appended before is with the operating system. */
+    /** Blocks until all appended lines have been written to the operating system. */
     void flush() {
         lock.lock();
         try {
             requireOpen();
-            long mine = ++flushesAsked;
+            long flushId = ++flushesRequested;
             work.signal();
-            while (failure.isEmpty() && flushesServed < mine) {
+            while (failure.isEmpty() && flushesCompleted < flushId) {
                 progress.awaitUninterruptibly();
             }
             requireHealthy();
@@ -104,7 +103,7 @@ final class HistoryWriter implements Closeable {
         }
     }
 
-    /** Writes what is left and closes the file; throws if anything was lost. Idempotent. */
+    /** Writes the remaining lines and closes the file. Throws if any line was lost. Idempotent. */
     @Override
     public void close() {
         lock.lock();
@@ -129,7 +128,7 @@ final class HistoryWriter implements Closeable {
             while (more) {
                 more = writeRound();
             }
-        } catch (Throwable t) { // an Error of the compressor or of a full heap must not leave callers waiting
+        } catch (Throwable t) { // an Error from the compressor or a full heap must not leave callers blocked
             died(t);
         }
         try {
@@ -142,10 +141,10 @@ final class HistoryWriter implements Closeable {
     }
 
     private void died(Throwable t) {
-        fail(new IOException("the history's writer died: " + t, t));
+        fail(new IOException("the history writer thread died: " + t, t));
     }
 
-    /** Writes what is there; false once closed and drained, or failed. */
+    /** Writes all buffered lines. Returns false after a failure, or once the writer is closed and drained. */
     private boolean writeRound() {
         boolean last;
         long serving;
@@ -156,7 +155,7 @@ final class HistoryWriter implements Closeable {
                 full.add(current);
                 current = nextChunkWithoutWaiting();
             }
-            serving = flushesAsked;
+            serving = flushesRequested;
             last = closed;
         } finally {
             lock.unlock();
@@ -164,7 +163,7 @@ final class HistoryWriter implements Closeable {
         boolean wrote = drain();
         lock.lock();
         try {
-            flushesServed = serving;
+            flushesCompleted = serving;
             progress.signalAll();
         } finally {
             lock.unlock();
@@ -174,11 +173,11 @@ final class HistoryWriter implements Closeable {
 
     private void awaitWork() {
         long leftNanos = TimeUnit.MILLISECONDS.toNanos(FLUSH_MS);
-        while (leftNanos > 0 && !closed && flushesServed == flushesAsked && full.isEmpty() && !chunkFull()) {
+        while (leftNanos > 0 && !closed && flushesCompleted == flushesRequested && full.isEmpty() && !chunkFull()) {
             try {
                 leftNanos = work.awaitNanos(leftNanos);
             } catch (InterruptedException e) {
-                closed = true; // nobody interrupts this thread but a dying process: write what there is
+                closed = true; // only a JVM shutdown interrupts this thread, so write the remaining lines
             }
         }
     }

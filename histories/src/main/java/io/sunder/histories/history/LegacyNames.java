@@ -24,9 +24,17 @@ public enum LegacyNames {
     /** Fields and keywords of a history's header and events. */
     HISTORY("does=effects"),
     /** Keys and keywords of scenario, schedule and target files. */
-    SCENARIO("does=effects"),
+    SCENARIO(
+            "whole=recovered-when",
+            "most-brokers=max-brokers",
+            "fitting=auto",
+            "never-struck=not-injected",
+            "given=existing",
+            "does=effects"),
+    /** Fields of the protocol of client programs. */
+    CLIENT_PROTOCOL("sure=definite"),
     /** Fields and keywords of the files in run, campaign and hunt directories. */
-    RESULT();
+    RESULT("ending=status");
 
     @SuppressWarnings("ImmutableEnumChecker") // Map.copyOf returns an immutable map
     private final Map<String, String> currentByOld;

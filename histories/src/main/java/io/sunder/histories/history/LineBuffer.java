@@ -3,12 +3,12 @@ package io.sunder.histories.history;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A growing byte buffer with the few JSON primitives that the recorder needs. Not thread-safe. */
+/** A growable byte buffer with the JSON primitives that the recorder needs. Not thread-safe. */
 final class LineBuffer {
     private static final byte[] DIGIT_PAIRS = digitPairs();
     private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] MIN_LONG = Long.toString(Long.MIN_VALUE).getBytes(StandardCharsets.US_ASCII);
-    private static final int LONGEST_LONG = 20;
+    private static final int MAX_LONG_CHARACTERS = 20;
 
     private byte[] bytes;
     private int length;
@@ -47,7 +47,7 @@ final class LineBuffer {
         return this;
     }
 
-    /** A comma, unless a list or a map has just begun. */
+    /** Appends a comma, unless an array or object has just been opened. */
     LineBuffer next() {
         byte last = bytes[length - 1];
         return last == '[' || last == '{' ? this : put(',');
@@ -55,7 +55,7 @@ final class LineBuffer {
 
     /** Appends a number in decimal, two digits at a time. */
     LineBuffer put(long number) {
-        reserve(LONGEST_LONG);
+        reserve(MAX_LONG_CHARACTERS);
         if (number < 0) {
             if (number == Long.MIN_VALUE) {
                 return put(MIN_LONG);
@@ -127,7 +127,7 @@ final class LineBuffer {
         return pairs;
     }
 
-    /** A growing list of pairs of numbers, such as offsets with their values. */
+    /** A growable list of pairs of longs, such as offsets and values. */
     static final class LongPairs {
         private long[] numbers = new long[32];
         private int length;
@@ -144,17 +144,17 @@ final class LineBuffer {
             return length == 0;
         }
 
-        /** The first number of the last pair. */
+        /** Returns the first element of the last pair. */
         long lastFirst() {
             return numbers[length - 2];
         }
 
-        /** Forgets the pairs and keeps the array. */
+        /** Removes all pairs but keeps the array. */
         void clear() {
             length = 0;
         }
 
-        /** As {@code [[first,second],...]}. */
+        /** Writes the pairs as {@code [[first,second],...]}. */
         void write(LineBuffer line) {
             line.put('[');
             for (int i = 0; i < length; i += 2) {

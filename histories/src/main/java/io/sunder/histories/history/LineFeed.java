@@ -9,24 +9,24 @@ import java.util.function.BooleanSupplier;
 import tools.jackson.core.JsonParser;
 
 /**
- * Feeds a parser JSON Lines, a row a line. Lines that nobody takes as they are go to the parser, many at
- * once where there are many, for it is slow at the ends of what it gets. A line is no longer than {@value #MOST_LINE_BYTES} bytes, so that nothing small and compressed
- * can fill the memory.
+ * Supplies JSON Lines to a parser, one row per line. Lines that the fast path rejects go to the JSON parser in chunks,
+ * because the parser is slow at the end of its input. Lines are limited to {@value #MAX_LINE_BYTES} bytes, so that a
+ * small compressed file cannot exhaust the heap.
  */
 final class LineFeed extends RowFeed {
     /** Far more than a poll of a million records needs. */
-    static final int MOST_LINE_BYTES = 1 << 26;
+    static final int MAX_LINE_BYTES = 1 << 26;
 
     private static final int BUFFER_BYTES = 1 << 17;
-    /** Lets the parser guess the encoding without looking at the first line. */
+    /** Leading spaces that let the parser detect the encoding without reading the first line. */
     private static final int PADDING = 4;
 
-    /** A run that ended early costs little; a parser for every line of a foreign file would. */
-    private static final int MOST_RUN_LINES = 1 << 12;
+    /** Limits the length of a chunk. Long chunks avoid a new parser for every line of a file from another tool. */
+    private static final int MAX_CHUNK_LINES = 1 << 12;
 
     private final InputStream in;
-    private final BooleanSupplier cut;
-    /** What was read, and a byte 0 behind it. */
+    private final BooleanSupplier truncated;
+    /** The buffered input, followed by a zero byte. */
     private final byte[] buffer = new byte[BUFFER_BYTES + 1];
 
     private int position;
@@ -34,58 +34,57 @@ final class LineFeed extends RowFeed {
     private int padding = PADDING;
     private boolean ended;
     private boolean exhausted;
-    /** Lines that end before {@link #runEnd}, which is where the run ends in the buffer. */
+    /** The number of lines that end before {@link #chunkEnd}, the end of the current chunk in the buffer. */
     private long lines;
 
-    private int runEnd;
-    private long runStartLine = 1;
-    private long runLeft = Long.MAX_VALUE;
-    private int nextRunLines = 1;
-    /** How much of the last line has been read, and its first byte that is no blank, 0 if it has none. */
+    private int chunkEnd;
+    private long chunkStartLine = 1;
+    private long chunkLinesLeft = Long.MAX_VALUE;
+    private int nextChunkLines = 1;
+    /** The number of bytes read of the last line, and its first non-blank byte, or 0 if there is none. */
     private long lineBytes;
 
     private int firstOfLine;
 
     /**
-     * Feeds from a stream.
+     * Creates a feed for a stream of lines.
      *
-     * @param in the lines
-     * @param cut whether the end of {@code in} came before its time
+     * @param truncated returns whether {@code in} ended prematurely
      */
-    LineFeed(InputStream in, BooleanSupplier cut) {
+    LineFeed(InputStream in, BooleanSupplier truncated) {
         this.in = in;
-        this.cut = cut;
+        this.truncated = truncated;
     }
 
-    /** A run is a line, or more of them where line after line went to a parser. */
+    /** A chunk is one line, and doubles in length while consecutive lines need the JSON parser. */
     @Override
-    boolean nextRun(ByteTaker taker) throws IOException, InterruptedException {
+    boolean nextChunk(FastPath fastPath) throws IOException, InterruptedException {
         long before = lines;
-        boolean whole = true;
-        while (whole) {
+        boolean retryFastPath = true;
+        while (retryFastPath) {
             if (position == limit && !fill()) {
                 return false;
             }
-            take(taker);
-            whole = position == limit || (!newlineAhead() && fill());
+            runFastPath(fastPath);
+            retryFastPath = position == limit || (!newlineAhead() && fill());
         }
         padding = PADDING;
-        runStartLine = lines + 1;
-        nextRunLines = lines > before ? 1 : Math.min(2 * nextRunLines, MOST_RUN_LINES);
-        runLeft = nextRunLines;
+        chunkStartLine = lines + 1;
+        nextChunkLines = lines > before ? 1 : Math.min(2 * nextChunkLines, MAX_CHUNK_LINES);
+        chunkLinesLeft = nextChunkLines;
         mark();
         return true;
     }
 
-    private void take(ByteTaker taker) throws InterruptedException {
+    private void runFastPath(FastPath fastPath) throws InterruptedException {
         while (position < limit) {
-            int end = taker.take(buffer, position);
+            int end = fastPath.tryParse(buffer, position);
             if (end < 0 || buffer[end] != '\n') {
                 return;
             }
             position = end + 1;
             lines++;
-            taker.taken(lines);
+            fastPath.accepted(lines);
         }
     }
 
@@ -97,12 +96,12 @@ final class LineFeed extends RowFeed {
         return i < limit;
     }
 
-    /** Finds how much of what was read belongs to the run. */
+    /** Finds the end of the current chunk in the buffer. */
     private void mark() {
-        runEnd = position;
-        while (runEnd < limit && runLeft > 0) {
-            if (buffer[runEnd++] == '\n') {
-                runLeft--;
+        chunkEnd = position;
+        while (chunkEnd < limit && chunkLinesLeft > 0) {
+            if (buffer[chunkEnd++] == '\n') {
+                chunkLinesLeft--;
                 lines++;
             }
         }
@@ -110,7 +109,7 @@ final class LineFeed extends RowFeed {
 
     @Override
     long row(JsonParser parser) {
-        return runStartLine + parser.currentLocation().getLineNr() - 1;
+        return chunkStartLine + parser.currentLocation().getLineNr() - 1;
     }
 
     @Override
@@ -118,21 +117,15 @@ final class LineFeed extends RowFeed {
         return row(parser);
     }
 
-    /** A last line without a newline that begins as rows do; anything else was no row that a writer did not finish. */
+    /** A last line counts as a partially written row only if it starts with a brace and has no newline. */
     @Override
-    boolean inTornRow() {
+    boolean inTruncatedRow() {
         return exhausted && lineBytes > 0 && firstOfLine == '{';
     }
 
     @Override
-    Optional<String> cutOff() {
-        return cut.getAsBoolean() ? Optional.of("the compressed stream is cut off") : Optional.empty();
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+    Optional<String> truncation() {
+        return truncated.getAsBoolean() ? Optional.of("the compressed stream is truncated") : Optional.empty();
     }
 
     @Override
@@ -146,17 +139,17 @@ final class LineFeed extends RowFeed {
             padding -= blanks;
             return blanks;
         }
-        if (position == runEnd && !moreOfRun()) {
+        if (position == chunkEnd && !extendChunk()) {
             return -1;
         }
-        int count = Math.min(length, runEnd - position);
+        int count = Math.min(length, chunkEnd - position);
         System.arraycopy(buffer, position, target, offset, count);
         position += count;
         return count;
     }
 
-    private boolean moreOfRun() throws IOException {
-        if (runLeft == 0) {
+    private boolean extendChunk() throws IOException {
+        if (chunkLinesLeft == 0) {
             return false;
         }
         if (position == limit && !fill()) {
@@ -167,7 +160,7 @@ final class LineFeed extends RowFeed {
         return true;
     }
 
-    /** Reads more behind what has not been given out; false at the end of the file, or if there is no room. */
+    /** Appends input to the unconsumed bytes. Returns false at the end of the file or if the buffer is full. */
     private boolean fill() throws IOException {
         int kept = limit - position;
         if (ended || kept == BUFFER_BYTES) {
@@ -183,7 +176,7 @@ final class LineFeed extends RowFeed {
         return !ended;
     }
 
-    /** Only a line that goes on from one block to the next can be too long. */
+    /** Enforces the line length limit. Only a line that spans several reads can exceed it. */
     private void measure(int from) throws LongLineException {
         int lineStart = limit;
         while (lineStart > from && buffer[lineStart - 1] != '\n') {
@@ -194,8 +187,8 @@ final class LineFeed extends RowFeed {
             firstOfLine = 0;
         }
         lineBytes += limit - lineStart;
-        if (lineBytes > MOST_LINE_BYTES) {
-            throw new LongLineException(MOST_LINE_BYTES);
+        if (lineBytes > MAX_LINE_BYTES) {
+            throw new LongLineException(MAX_LINE_BYTES);
         }
         for (int i = lineStart; firstOfLine == 0 && i < limit; i++) {
             firstOfLine = buffer[i] > ' ' || buffer[i] < 0 ? buffer[i] : 0;
@@ -207,12 +200,12 @@ final class LineFeed extends RowFeed {
         in.close();
     }
 
-    /** A line is longer than any honest history has one. */
+    /** Signals a line that is longer than any legitimate history contains. */
     static final class LongLineException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        LongLineException(int mostBytes) {
-            super("is longer than " + (mostBytes >> 20) + " MiB");
+        LongLineException(int maxBytes) {
+            super("is longer than " + (maxBytes >> 20) + " MiB");
         }
     }
 }

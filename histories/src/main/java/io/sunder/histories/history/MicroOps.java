@@ -1,22 +1,21 @@
 package io.sunder.histories.history;
 
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * Reads the micro-operations of sends, polls and transactions: {@code ["send",key,value]}, {@code
- * ["send",key,[offset,value]]}, {@code ["poll"]} and {@code ["poll",{key:[[offset,value],...]}]}.
+ * Parses the micro-operations of sends, polls and transactions: {@code ["send",partition,value]},
+ * {@code ["send",partition,[offset,value]]}, {@code ["poll"]} and {@code ["poll",{partition:[[offset,value],...]}]}.
  */
 final class MicroOps {
-    private final Keys keys;
-    private final ValueNumbers values;
+    private final PartitionIds partitions;
+    private final ValueIds values;
     private Event event = new Event();
-    private int place;
+    private int position;
 
-    MicroOps(Keys keys, ValueNumbers values) {
-        this.keys = keys;
+    MicroOps(PartitionIds partitions, ValueIds values) {
+        this.partitions = partitions;
         this.values = values;
     }
 
@@ -26,13 +25,13 @@ final class MicroOps {
             return;
         }
         Tokens.expect(parser, JsonToken.START_ARRAY, "a list of micro-operations");
-        for (place = 0; parser.nextToken() != JsonToken.END_ARRAY; place++) {
+        for (position = 0; parser.nextToken() != JsonToken.END_ARRAY; position++) {
             Tokens.expect(parser, JsonToken.START_ARRAY, "a micro-operation");
             parser.nextToken();
             Tokens.expect(parser, JsonToken.VALUE_STRING, "\"send\" or \"poll\"");
-            if (Tokens.isWord(parser, "send")) {
+            if (Tokens.isString(parser, "send")) {
                 send(parser);
-            } else if (Tokens.isWord(parser, "poll")) {
+            } else if (Tokens.isString(parser, "poll")) {
                 poll(parser);
             } else {
                 throw new MalformedEventException(
@@ -43,7 +42,7 @@ final class MicroOps {
 
     private void send(JsonParser parser) {
         parser.nextToken();
-        int key = key(parser);
+        int partition = partition(parser);
         long offset = Event.UNKNOWN_OFFSET;
         long value;
         if (parser.nextToken() == JsonToken.START_ARRAY) {
@@ -57,34 +56,34 @@ final class MicroOps {
             value = value(parser);
         }
         Tokens.end(parser, "a send");
-        event.addSend(key, offset, value);
-        event.placeSend(place);
+        event.addSend(partition, offset, value);
+        event.setSendPosition(position);
     }
 
     private void poll(JsonParser parser) {
         event.polls = true;
         JsonToken token = parser.nextToken();
         if (token == JsonToken.END_ARRAY) {
-            event.pollsTold = false;
+            event.hasPollResults = false;
             return;
         }
         if (token == JsonToken.START_OBJECT) {
             for (String name = parser.nextName(); name != null; name = parser.nextName()) {
-                records(parser, keys.id(name));
+                records(parser, partitions.id(name));
             }
         } else if (token != JsonToken.VALUE_NULL) {
             throw new MalformedEventException(
-                    "a poll must hold a map from key to records, found " + Tokens.quoted(parser));
+                    "a poll must hold a map from partition to records, found " + Tokens.quoted(parser));
         }
         Tokens.end(parser, "a poll");
     }
 
-    private void records(JsonParser parser, int key) {
+    private void records(JsonParser parser, int partition) {
         if (parser.nextToken() == JsonToken.VALUE_NULL) {
             return;
         }
         recordList(parser, event);
-        event.endGroup(key);
+        event.endGroup(partition);
     }
 
     /** Adds the records of a list to an event. */
@@ -102,15 +101,16 @@ final class MicroOps {
         }
     }
 
-    int key(JsonParser parser) {
+    int partition(JsonParser parser) {
         JsonToken token = parser.currentToken();
         if (token != JsonToken.VALUE_STRING && token != JsonToken.VALUE_NUMBER_INT) {
-            throw new MalformedEventException("a key must be a string or an integer, found " + Tokens.quoted(parser));
+            throw new MalformedEventException(
+                    "a partition must be a string or an integer, found " + Tokens.quoted(parser));
         }
-        return keys.id(parser.getStringCharacters(), parser.getStringOffset(), parser.getStringLength());
+        return partitions.id(parser.getStringCharacters(), parser.getStringOffset(), parser.getStringLength());
     }
 
-    /** A record's own keys, one for each micro-operation; null where there is none. */
+    /** Parses the record keys, one per micro-operation. A null becomes {@link Event#NO_RECORD_KEY}. */
     long[] recordKeys(JsonParser parser) {
         LongArrayList found = new LongArrayList();
         Tokens.expect(parser, JsonToken.START_ARRAY, "a list of record keys");

@@ -3,9 +3,9 @@ package io.sunder.histories.history;
 import java.util.Arrays;
 
 /**
- * An operation that was invoked and has not completed. One instance per process, used again for each of its operations.
- * For every record that it sends, and every key whose end offset it asks for, a visitor may note a row and a mark of its
- * own at the invocation and find them again at the completion.
+ * An operation that was invoked and has not completed. Each process has one instance, which is reused. At the
+ * invocation, a visitor can attach a note (partition, table row and mark) for each record sent or end offset requested,
+ * and read the notes back at the completion.
  */
 public final class OpenOperation {
     private final long process;
@@ -17,7 +17,7 @@ public final class OpenOperation {
     long invokeIndex;
     long invokeTime;
     private int notes;
-    private int[] keys = new int[1];
+    private int[] partitions = new int[1];
     private int[] rows = new int[1];
     private long[] marks = new long[1];
 
@@ -48,36 +48,36 @@ public final class OpenOperation {
         return f;
     }
 
-    /** What only the invocation told. */
-    void tell(Event completion) {
+    /** Copies the fields that only the invocation has to the completion. */
+    void mergeInto(Event completion) {
         if (completion.groupName.isEmpty()) {
             completion.groupName = group;
         }
         polls |= completion.polls();
     }
 
-    /** Whether it reads: a transaction may do nothing but send. */
+    /** Returns whether the operation polls. A transaction may consist only of sends. */
     public boolean polls() {
         return polls;
     }
 
-    /** Index of the invocation. */
+    /** Returns the event index of the invocation. */
     public long invokeIndex() {
         return invokeIndex;
     }
 
-    /** Time of the invocation, nanoseconds since start. */
+    /** Returns the time of the invocation, in nanoseconds since the start of the run. */
     public long invokeTime() {
         return invokeTime;
     }
 
-    public void note(int key, int row, long mark) {
-        if (notes == keys.length) {
-            keys = Arrays.copyOf(keys, 2 * notes);
+    public void note(int partition, int row, long mark) {
+        if (notes == partitions.length) {
+            partitions = Arrays.copyOf(partitions, 2 * notes);
             rows = Arrays.copyOf(rows, 2 * notes);
             marks = Arrays.copyOf(marks, 2 * notes);
         }
-        keys[notes] = key;
+        partitions[notes] = partition;
         rows[notes] = row;
         marks[notes++] = mark;
     }
@@ -86,8 +86,8 @@ public final class OpenOperation {
         return notes;
     }
 
-    public int key(int note) {
-        return keys[note];
+    public int partition(int note) {
+        return partitions[note];
     }
 
     public int row(int note) {

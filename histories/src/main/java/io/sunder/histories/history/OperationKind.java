@@ -1,6 +1,6 @@
 package io.sunder.histories.history;
 
-/** What an operation does; the {@code f} of its events. */
+/** The kind of an operation, recorded in the field {@code f} of its events. */
 public enum OperationKind {
     SEND("send"),
     POLL("poll"),
@@ -9,14 +9,14 @@ public enum OperationKind {
     SUBSCRIBE("subscribe"),
     END_OFFSETS("end-offsets"),
     REPLICA_READ("replica-read"),
-    /** A group writes down how far it has come. */
+    /** A consumer group commits offsets. */
     COMMIT("commit"),
-    /** A member of a group is told which keys it has from now on; a row of its own that belongs to no operation. */
+    /** A group member's assignment changes. This is a single event without an invocation. */
     REBALANCE("rebalance"),
-    /** A member of a share group is done with records. */
+    /** A member of a share group acknowledges records. */
     ACKNOWLEDGE("acknowledge"),
     CRASH("crash"),
-    /** Anything else: counted, never judged. */
+    /** Any other operation. It is counted but not checked. */
     OTHER("other");
 
     private final String json;
@@ -25,17 +25,17 @@ public enum OperationKind {
         this.json = json;
     }
 
-    /** The word used in history files. */
+    /** Returns the name used in history files. */
     public String json() {
         return json;
     }
 
-    /** Whether the operation may send records. */
+    /** Returns whether the operation can send records. */
     public boolean sends() {
         return this == SEND || this == TXN;
     }
 
-    /** Whether the operation may poll records. */
+    /** Returns whether the operation can poll records. */
     public boolean polls() {
         return this == POLL || this == TXN;
     }

@@ -7,22 +7,22 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Numbers and texts, packed into bytes and taken out again in the same order. A small number takes one byte (zigzag varints, as
- * in Protocol Buffers), so offsets and values are packed as their distance from the one before.
+ * A sequence of numbers and strings that are packed into bytes and read back in the same order. Numbers are zigzag
+ * varints, as in Protocol Buffers. Small numbers take one byte, so offsets and values are stored as deltas.
  */
 final class PackedColumn {
-    private static final int LONGEST_NUMBER = 10;
+    private static final int MAX_VARINT_BYTES = 10;
 
     private byte[] bytes;
     private int position;
 
-    /** The latest offset and integer value that went in or came out. */
+    /** The last offset and integer value that were written or read, as the base of the next delta. */
     long offset;
 
     long value;
 
     PackedColumn() {
-        this(new byte[2 * LONGEST_NUMBER]);
+        this(new byte[2 * MAX_VARINT_BYTES]);
     }
 
     private PackedColumn(byte[] bytes) {
@@ -30,7 +30,7 @@ final class PackedColumn {
     }
 
     void put(long number) {
-        if (position + LONGEST_NUMBER > bytes.length) {
+        if (position + MAX_VARINT_BYTES > bytes.length) {
             bytes = Arrays.copyOf(bytes, 2 * bytes.length);
         }
         long rest = (number << 1) ^ (number >> 63);
@@ -40,7 +40,7 @@ final class PackedColumn {
         bytes[position++] = (byte) rest;
     }
 
-    /** By characters, since UTF-8 has no place for half a surrogate pair, which JSON can hold. */
+    /** Writes UTF-16 code units, because JSON can contain unpaired surrogates and UTF-8 cannot. */
     void put(String text) {
         put(text.length());
         for (int i = 0; i < text.length(); i++) {
@@ -70,14 +70,14 @@ final class PackedColumn {
         return new String(text);
     }
 
-    /** How many bytes were put in. */
+    /** Returns the number of bytes written. */
     int size() {
         return position;
     }
 
     void write(DataOutputStream out) throws IOException {
         byte[] compressed = new byte[(int) Zstd.compressBound(position)];
-        // With a checksum: a bit that the disk flips must not become a finding.
+        // The checksum prevents a bit flip on disk from being reported as an anomaly.
         int length = (int) Zstd.compressByteArray(compressed, 0, compressed.length, bytes, 0, position, 1, true);
         out.writeInt(position);
         out.writeInt(length);

@@ -1,7 +1,6 @@
 package io.sunder.histories.history;
 
 import io.sunder.histories.history.Contract.Acks;
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import io.sunder.histories.history.HistoryPacker.PackedPiece;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.HistoryReader.OpenOperations;
@@ -20,33 +19,33 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Replays what {@link HistoryPacker} packed. The visitor gets every event, and so all that keys have in common: times, faults,
- * assignments, who is in which group. It gets the records of the chosen keys alone. Of the other keys a send has the value
- * {@link Event#LEFT_OUT}, a poll or a replica shows no records, and any other offset means nothing.
+ * Replays the output of {@link HistoryPacker}. The visitor receives every event, including all times, faults,
+ * assignments and group memberships, but only the records of the selected partitions. For other partitions, a send has
+ * the value {@link Event#OMITTED}, polls and replica reads have no records, and other offsets are undefined.
  */
 public final class PackedHistory {
     private static final OperationKind[] KINDS = OperationKind.values();
     private static final EventType[] TYPES = EventType.values();
     private static final Acks[] ACKS = Acks.values();
 
-    /** Where packed pieces lie. */
+    /** The storage of packed pieces. */
     public interface PackedBytes {
-        /** The bytes of {@link PackedPiece#packed}, from the first. */
+        /** Opens the bytes stored under the name {@link PackedPiece#packed}. */
         InputStream open(String packed) throws IOException;
     }
 
-    private final Keys keys;
-    private final ValueNumbers values;
+    private final PartitionIds partitions;
+    private final ValueIds values;
     private final Predicate<String> chosen;
-    private final Set<String> everywhere;
+    private final Set<String> trackedValues;
     private final OpenOperations operations = new OpenOperations();
     private final Event event = new Event();
     private long events;
     private long lastTime;
 
-    // By the numbers that keys have in the piece.
+    // Indexed by the piece's own partition ids.
     private int[] ids = {};
-    private boolean[] whole = {};
+    private boolean[] selected = {};
     private @Nullable PackedColumn[] columns = {};
 
     private PackedColumn outline = new PackedColumn();
@@ -57,21 +56,22 @@ public final class PackedHistory {
     /**
      * Prepares one replay.
      *
-     * @param chosen whose records are wanted
-     * @param everywhere texts of values whose records are wanted of all keys
+     * @param chosen selects the partitions whose records are replayed
+     * @param trackedValues the texts of values whose records are replayed in all partitions
      */
-    public PackedHistory(Keys keys, ValueNumbers values, Predicate<String> chosen, Set<String> everywhere) {
-        this.keys = keys;
+    public PackedHistory(
+            PartitionIds partitions, ValueIds values, Predicate<String> chosen, Set<String> trackedValues) {
+        this.partitions = partitions;
         this.values = values;
         this.chosen = chosen;
-        this.everywhere = everywhere;
+        this.trackedValues = trackedValues;
     }
 
     /**
-     * Replays pieces, one after the other, as one history.
+     * Replays pieces in order, as one history.
      *
-     * @throws HistoryException if an event can't follow those before it
-     * @throws UncheckedIOException if the packed bytes can't be read
+     * @throws HistoryException if an event is inconsistent with earlier events
+     * @throws UncheckedIOException if the packed bytes cannot be read
      */
     public ReadSummary replay(List<PackedPiece> pieces, PackedBytes bytes, HistoryVisitor visitor) {
         pieces.stream()
@@ -92,16 +92,18 @@ public final class PackedHistory {
             }
         }
         operations.open().forEach(visitor::neverCompleted);
-        Optional<String> cutOff =
-                pieces.stream().flatMap(piece -> piece.cutOff().stream()).findFirst();
-        return new ReadSummary(events, cutOff, cutOff.stream().toList());
+        Optional<String> truncation =
+                pieces.stream().flatMap(piece -> piece.truncation().stream()).findFirst();
+        return new ReadSummary(events, truncation, truncation.stream().toList());
     }
 
     private void begin(PackedPiece piece) {
-        ids = piece.keys().stream().mapToInt(load -> keys.id(load.key())).toArray();
-        whole = new boolean[ids.length];
-        for (int key = 0; key < ids.length; key++) {
-            whole[key] = chosen.test(keys.name(ids[key]));
+        ids = piece.partitions().stream()
+                .mapToInt(load -> partitions.id(load.partition()))
+                .toArray();
+        selected = new boolean[ids.length];
+        for (int partition = 0; partition < ids.length; partition++) {
+            selected[partition] = chosen.test(partitions.name(ids[partition]));
         }
         line = 0;
         index = -1;
@@ -111,9 +113,9 @@ public final class PackedHistory {
     private void readBlock(DataInputStream in) throws IOException {
         outline = PackedColumn.read(in);
         columns = new PackedColumn[ids.length];
-        for (int key = in.readInt(); key != HistoryPacker.END; key = in.readInt()) {
-            if (whole[key] || !everywhere.isEmpty()) {
-                columns[key] = PackedColumn.read(in);
+        for (int partition = in.readInt(); partition != HistoryPacker.END; partition = in.readInt()) {
+            if (selected[partition] || !trackedValues.isEmpty()) {
+                columns[partition] = PackedColumn.read(in);
             } else {
                 PackedColumn.skip(in);
             }
@@ -142,9 +144,9 @@ public final class PackedHistory {
         int flags = outline.integer();
         event.type = TYPES[flags >> HistoryPacker.FLAG_BITS];
         event.polls = (flags & HistoryPacker.POLLS) != 0;
-        event.pollsTold = (flags & HistoryPacker.POLLS_TOLD) != 0;
+        event.hasPollResults = (flags & HistoryPacker.POLL_RESULTS) != 0;
         event.seekToBeginning = (flags & HistoryPacker.TO_BEGINNING) != 0;
-        sends((flags & HistoryPacker.MORE_OF_SENDS) != 0);
+        sends((flags & HistoryPacker.SEND_DETAILS) != 0);
         for (int groups = outline.integer(); groups > 0; groups--) {
             event.addGroup(records());
         }
@@ -154,25 +156,28 @@ public final class PackedHistory {
         }
     }
 
-    private void sends(boolean more) {
+    private void sends(boolean hasDetails) {
         int sends = outline.integer();
-        long[] recordKeys = more ? moreOfSends(sends) : null;
+        long[] recordKeys = hasDetails ? sendDetails(sends) : null;
         for (int i = 0; i < sends; i++) {
-            int key = outline.integer();
-            PackedColumn column = columns[key];
+            int partition = outline.integer();
+            PackedColumn column = columns[partition];
             if (column == null) {
-                event.addSend(ids[key], Event.UNKNOWN_OFFSET, Event.LEFT_OUT);
+                event.addSend(ids[partition], Event.UNKNOWN_OFFSET, Event.OMITTED);
                 continue;
             }
-            event.addSend(ids[key], column.number() == 0 ? Event.UNKNOWN_OFFSET : offset(key), value(key, column));
+            event.addSend(
+                    ids[partition],
+                    column.number() == 0 ? Event.UNKNOWN_OFFSET : offset(partition),
+                    value(partition, column));
             if (recordKeys != null) {
-                recordKeys[i] = column.number() == 0 ? Event.NO_RECORD_KEY : value(key, column);
+                recordKeys[i] = column.number() == 0 ? Event.NO_RECORD_KEY : value(partition, column);
             }
         }
     }
 
-    /** Returns the room for their record keys. */
-    private long[] moreOfSends(int sends) {
+    /** Reads the producer and its acks setting, and returns the array for the record keys. */
+    private long[] sendDetails(int sends) {
         event.producer = outline.number();
         int acks = outline.integer();
         event.acks = acks < 0 ? null : ACKS[acks];
@@ -189,12 +194,12 @@ public final class PackedHistory {
         event.error = outline.number() == 0 ? null : outline.text();
         event.value = outline.number() == 0 ? Optional.empty() : Optional.of(tree(outline.text()));
         for (int count = outline.integer(); count > 0; count--) {
-            int key = outline.integer();
-            event.addKey(ids[key], offset(key));
+            int partition = outline.integer();
+            event.addPartition(ids[partition], offset(partition));
         }
         for (int count = outline.integer(); count > 0; count--) {
-            int key = outline.integer();
-            event.addRange(ids[key], offset(key), offset(key));
+            int partition = outline.integer();
+            event.addRange(ids[partition], offset(partition), offset(partition));
         }
     }
 
@@ -209,22 +214,22 @@ public final class PackedHistory {
         }
     }
 
-    /** Adds the next key's records to the event, and returns that key. */
+    /** Adds the records of the next partition to the event, and returns the partition's id. */
     private int records() {
-        int key = outline.integer();
-        PackedColumn column = columns[key];
+        int partition = outline.integer();
+        PackedColumn column = columns[partition];
         for (int count = column == null ? 0 : column.integer(); count > 0; count--) {
-            long offset = offset(key);
-            long value = value(key, column);
-            if (value != Event.LEFT_OUT) {
+            long offset = offset(partition);
+            long value = value(partition, column);
+            if (value != Event.OMITTED) {
                 event.addRecord(offset, value);
             }
         }
-        return ids[key];
+        return ids[partition];
     }
 
-    private long offset(int key) {
-        PackedColumn column = columns[key];
+    private long offset(int partition) {
+        PackedColumn column = columns[partition];
         if (column == null) {
             return 0;
         }
@@ -232,15 +237,17 @@ public final class PackedHistory {
         return column.offset;
     }
 
-    private long value(int key, PackedColumn column) {
-        long distance = column.number();
-        if (distance != HistoryPacker.TEXT) {
-            column.value += distance;
-            return whole[key] || everywhere.contains(Long.toString(column.value)) ? column.value : Event.LEFT_OUT;
+    private long value(int partition, PackedColumn column) {
+        long delta = column.number();
+        if (delta != HistoryPacker.TEXT) {
+            column.value += delta;
+            return selected[partition] || trackedValues.contains(Long.toString(column.value))
+                    ? column.value
+                    : Event.OMITTED;
         }
         String text = column.text();
         boolean integer = column.number() != 0;
-        return whole[key] || everywhere.contains(text) ? values.of(text, integer) : Event.LEFT_OUT;
+        return selected[partition] || trackedValues.contains(text) ? values.of(text, integer) : Event.OMITTED;
     }
 
     private static JsonNode tree(String json) {

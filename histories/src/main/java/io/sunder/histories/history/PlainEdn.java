@@ -4,67 +4,68 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads the rows that make up nearly all of a history in EDN: plain maps, as {@link PlainMap} knows them, tagged or not. The
- * fields that a reader wants first come first, just as {@link EdnToJson} writes them. It declines every other row, well-formed
- * or not, for the parser to judge.
+ * Converts the simple rows that make up nearly all of an EDN history to JSON: maps that {@link PlainMap} accepts, with
+ * or without a tag. Fields are ordered as by {@link EdnToJson}. All other rows, valid or not, are left to the EDN
+ * parser.
  */
 final class PlainEdn {
     private static final int DECLINED = -1;
-    private static final byte[] RECORD = ascii("#" + EdnToJson.RECORD);
-    private static final byte[][] FIRST =
-            EdnToJson.FIRST.stream().map(name -> ascii('"' + name + "\":")).toArray(byte[][]::new);
+    private static final byte[] OP_TAG = ascii("#" + EdnToJson.OP_TAG);
+    private static final byte[][] LEADING_FIELDS = EdnToJson.LEADING_FIELDS.stream()
+            .map(name -> ascii('"' + name + "\":"))
+            .toArray(byte[][]::new);
     private static final byte[] FORMAT = ascii("\"format\":");
 
     private final PlainMap map = new PlainMap();
-    /** The row as a line of JSON, its fields in order. */
+    /** The row as a line of JSON, with its fields reordered. */
     private byte[] row = {};
 
     private int length;
 
     /**
-     * Reads one row.
+     * Converts one row.
      *
-     * @param buffer holds rows, and a byte 0 behind the last of them
-     * @param from where the row begins
-     * @param count number of rows before it: its index if it has none
-     * @return where the row ends, or a negative number
+     * @param buffer contains rows, followed by a zero byte
+     * @param from the start of the row
+     * @param count the number of preceding rows; used as the index if the row has none
+     * @return the end of the row, or a negative number if the row is declined
      */
     int read(byte[] buffer, int from, long count) {
         boolean plain = map.read(buffer, afterTag(buffer, from));
         return plain && map.size() > 0 && order(count) ? map.end() : DECLINED;
     }
 
-    /** Jepsen puts a tag before its rows. */
+    /** Returns the position after the tag {@code #jepsen.history.Op}, or {@code from} if there is no tag. */
     static int afterTag(byte[] buffer, int from) {
         int i = 0;
-        while (i < RECORD.length && buffer[from + i] == RECORD[i]) {
+        while (i < OP_TAG.length && buffer[from + i] == OP_TAG[i]) {
             i++;
         }
-        boolean tagged = i == RECORD.length || buffer[from + i] == 0;
+        boolean tagged = i == OP_TAG.length || buffer[from + i] == 0;
         return tagged ? from + i : from;
     }
 
-    /** Whether a row was declined because the bytes ended there. */
-    boolean ranOutAt(int limit) {
+    /** Returns whether the row was declined because the buffer ended. */
+    boolean reachedLimit(int limit) {
         return map.end() >= limit;
     }
 
-    /** Number of line ends within the row. */
+    /** Returns the number of newlines within the row. */
     int lineEnds() {
         return map.lineEnds();
     }
 
-    /** The row as a line of JSON, with a byte 0 behind it. */
+    /** Returns the row as a line of JSON, followed by a zero byte. */
     byte[] json() {
         return row;
     }
 
-    /** Length of the line with its newline. */
+    /** Returns the length of the line, including the newline. */
     int length() {
         return length;
     }
 
-    /** Brings the fields in order. A header, which has no index, is left to the parser. */
+    /** Reorders the fields. Returns false for a header, which has no index and is left to the parser. */
     private boolean order(long count) {
         if (find(FORMAT) >= 0) {
             return false;
@@ -77,17 +78,17 @@ final class PlainEdn {
 
     private void reorder(long count) {
         if (row.length < map.json().length) {
-            row = new byte[map.json().length + 64]; // an index may come to it
+            row = new byte[map.json().length + 64]; // leaves room for an added index
         }
         length = 0;
         row[length++] = '{';
         boolean[] written = new boolean[map.size()];
-        for (byte[] name : FIRST) {
+        for (byte[] name : LEADING_FIELDS) {
             int i = find(name);
             if (i >= 0) {
                 field(i);
                 written[i] = true;
-            } else if (name == FIRST[0]) {
+            } else if (name == LEADING_FIELDS[0]) {
                 copy(name, 0, name.length);
                 byte[] index = ascii(count + ",");
                 copy(index, 0, index.length);
@@ -110,13 +111,13 @@ final class PlainEdn {
         return DECLINED;
     }
 
-    /** Whether a name was written there; its first character tells most of them apart. */
+    /** Returns whether a name occurs at a position. Comparing the first character rejects most names quickly. */
     private boolean isAt(int start, byte[] name) {
         byte[] json = map.json();
         return json[start + 1] == name[1] && Arrays.equals(json, start, start + name.length, name, 0, name.length);
     }
 
-    /** Adds a field of the map to the row, with a comma behind it. */
+    /** Appends a field of the map to the row, followed by a comma. */
     private void field(int i) {
         int end = i + 1 < map.size() ? map.name(i + 1) : map.length();
         copy(map.json(), map.name(i), end - map.name(i));

@@ -3,104 +3,101 @@ package io.sunder.histories.history;
 import java.util.Arrays;
 
 /**
- * Turns a map of EDN into one of JSON, byte by byte and without a tree, if it is plain: small integers, keywords of letters,
- * strings without escapes, {@code nil}, {@code true} and {@code false}, in vectors, lists and maps. The names of the outermost
- * map must be keywords.
+ * Converts a simple EDN map to JSON byte by byte, without a tree. A simple map contains only small integers,
+ * alphanumeric keywords, strings without escapes, {@code nil}, {@code true} and {@code false}, nested in vectors, lists
+ * and maps. The keys of the outermost map must be keywords.
  */
 final class PlainMap {
     private static final int NO_MAP = -1;
-    /** So many digits always fit in a {@code long}. */
-    private static final int MOST_DIGITS = 18;
+    /** A number with this many digits always fits in a {@code long}. */
+    private static final int MAX_DIGITS = 18;
 
-    private static final int MOST_DEPTH = 16;
-    /** The names of a map are compared one by one. */
-    private static final int MOST_NAMES = 64;
+    private static final int MAX_DEPTH = 16;
+    /** Kept small because duplicate keys are detected by linear search. */
+    private static final int MAX_NAMES = 64;
 
-    private static final boolean[] IN_WORD = table("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_?");
+    private static final boolean[] KEYWORD_CHARACTER =
+            table("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_?");
     private static final boolean[] BLANK = table(" ,\n\r\t");
     private static final boolean[] DELIMITER = table(" ,\n\r\t]})");
-    private static final byte[][] NAMED = {PlainEdn.ascii("nil"), PlainEdn.ascii("true"), PlainEdn.ascii("false")};
-    private static final byte[][] NAMED_IN_JSON = {
+    private static final byte[][] LITERALS = {PlainEdn.ascii("nil"), PlainEdn.ascii("true"), PlainEdn.ascii("false")};
+    private static final byte[][] JSON_LITERALS = {
         PlainEdn.ascii("null"), PlainEdn.ascii("true"), PlainEdn.ascii("false")
     };
 
     private byte[] in = {};
-    private int at;
+    private int position;
     private int lineEnds;
     private byte[] out = {};
     private int written;
 
-    /**
-     * The open maps and lists: which bracket closes them, how many names a map has, and whether its last one has no
-     * value yet.
-     */
+    /** The stack of open maps and lists: the closing bracket, the number of keys, and whether a value is expected. */
     private int depth;
 
-    private final char[] closing = new char[MOST_DEPTH];
-    private final int[] sizes = new int[MOST_DEPTH];
-    private final boolean[] named = new boolean[MOST_DEPTH];
-    /** Where each name of each open map begins in {@link #out}: those of the outermost map first. */
-    private final int[] names = new int[MOST_DEPTH * MOST_NAMES];
+    private final char[] closing = new char[MAX_DEPTH];
+    private final int[] sizes = new int[MAX_DEPTH];
+    private final boolean[] expectsValue = new boolean[MAX_DEPTH];
+    /** The position in {@link #out} of each key of each open map, outermost map first. */
+    private final int[] names = new int[MAX_DEPTH * MAX_NAMES];
 
     /**
-     * Reads a map.
+     * Converts a map.
      *
-     * @param buffer has a byte 0 behind its last one
-     * @param from where the map begins, or blanks before it
-     * @return whether it is plain; only then {@link #json} and {@link #size} mean something
+     * @param buffer the input, followed by a zero byte
+     * @param from the start of the map, or of white space before it
+     * @return whether the map is simple; otherwise {@link #json} and {@link #size} are undefined
      */
     boolean read(byte[] buffer, int from) {
         in = buffer;
-        at = from;
+        position = from;
         lineEnds = 0;
         written = 0;
         if (out.length < 2 * buffer.length) {
-            out = new byte[2 * buffer.length]; // a token needs a quotation mark and a separator more at worst
+            out = new byte[2 * buffer.length]; // in the worst case a token grows by a quotation mark and a separator
         }
         skipBlanks();
         return map();
     }
 
-    /** Where reading stopped: behind the map, or at what is not plain. */
+    /** Returns the position after the map, or of the first unsupported input. */
     int end() {
-        return at;
+        return position;
     }
 
-    /** Number of line ends that were passed. */
+    /** Returns the number of newlines that were read. */
     int lineEnds() {
         return lineEnds;
     }
 
-    /** The map as JSON, from the first byte on; there is room for a few more behind it. */
+    /** Returns the JSON, starting at index 0. The array has spare capacity for a few more bytes. */
     byte[] json() {
         return out;
     }
 
-    /** Length of the JSON. */
     int length() {
         return written;
     }
 
-    /** Number of names. */
+    /** Returns the number of keys of the outermost map. */
     int size() {
         return sizes[0];
     }
 
-    /** Where the i-th name begins in the JSON, with its quotation mark. */
+    /** Returns the position of the opening quotation mark of the i-th key in the JSON. */
     int name(int i) {
         return names[i];
     }
 
     /**
-     * Turns the tokens of a map into those of JSON. A stack takes the place of recursion, which costs the JIT compiler more than
-     * all the reading of a million rows.
+     * Converts the tokens of a map. Uses an explicit stack, because JIT-compiling the recursive version takes longer
+     * than reading a million rows.
      */
     private boolean map() {
         depth = -1;
-        boolean plain = in[at] == '{' && open('{');
+        boolean plain = in[position] == '{' && open('{');
         while (plain && depth >= 0) {
             skipBlanks();
-            char next = (char) in[at];
+            char next = (char) in[position];
             plain = switch (next) {
                 case '{', '[', '(' -> open(next);
                 case '}', ']', ')' -> close(next);
@@ -111,29 +108,29 @@ final class PlainMap {
     }
 
     private boolean needsName() {
-        return sizes[depth] >= 0 && !named[depth];
+        return sizes[depth] >= 0 && !expectsValue[depth];
     }
 
-    /** A map or a list begins, which can be no name. */
+    /** Opens a map or a list. Returns false if it is in the position of a key or nested too deeply. */
     private boolean open(char bracket) {
-        if (depth + 1 == MOST_DEPTH || (depth >= 0 && needsName())) {
+        if (depth + 1 == MAX_DEPTH || (depth >= 0 && needsName())) {
             return false;
         }
-        at++;
+        position++;
         depth++;
         closing[depth] = bracket == '(' ? ')' : (char) (bracket + 2);
         sizes[depth] = bracket == '{' ? 0 : NO_MAP;
-        named[depth] = false;
+        expectsValue[depth] = false;
         put(bracket == '{' ? '{' : '[');
         return true;
     }
 
-    /** Puts a bracket in the place of the last comma, if there is one. */
+    /** Closes a map or a list, replacing the trailing comma if there is one. */
     private boolean close(char bracket) {
-        if (closing[depth] != bracket || named[depth]) {
+        if (closing[depth] != bracket || expectsValue[depth]) {
             return false;
         }
-        at++;
+        position++;
         written -= out[written - 1] == ',' ? 1 : 0;
         put(bracket == '}' ? '}' : ']');
         depth--;
@@ -143,20 +140,20 @@ final class PlainMap {
         return true;
     }
 
-    /** A value ended. */
+    /** Ends a value. */
     private void next() {
         put(',');
-        named[depth] = false;
+        expectsValue[depth] = false;
     }
 
-    /** A field of the row has a keyword for its name, other maps may have numbers and strings. */
+    /** Converts a key. Keys of the outermost map must be keywords; nested maps may also use numbers and strings. */
     private boolean name(char next) {
         int size = sizes[depth]++;
-        if (size == MOST_NAMES || (depth == 0 && next != ':')) {
+        if (size == MAX_NAMES || (depth == 0 && next != ':')) {
             return false;
         }
         int start = written;
-        names[depth * MOST_NAMES + size] = start;
+        names[depth * MAX_NAMES + size] = start;
         boolean plain;
         if (next == ':' || next == '"') {
             plain = token(next);
@@ -166,8 +163,8 @@ final class PlainMap {
             put('"');
         }
         put(':');
-        named[depth] = true;
-        return plain && !isRepeated(depth * MOST_NAMES, size);
+        expectsValue[depth] = true;
+        return plain && !isRepeated(depth * MAX_NAMES, size);
     }
 
     private boolean value(char next) {
@@ -181,13 +178,13 @@ final class PlainMap {
             return number();
         }
         if (next == ':' || next == '"') {
-            at++;
-            return next == ':' ? word() : string();
+            position++;
+            return next == ':' ? keyword() : string();
         }
-        return named();
+        return literal();
     }
 
-    /** Whether the latest name of a map was there before. */
+    /** Returns whether the last key of a map duplicates an earlier key. */
     private boolean isRepeated(int first, int size) {
         int latest = names[first + size];
         int count = written - latest;
@@ -202,65 +199,65 @@ final class PlainMap {
     }
 
     private boolean number() {
-        byte[] from = in; // locals, for these loops go over nearly every byte
-        int end = at;
+        byte[] from = in; // a local variable, because these loops process nearly every byte
+        int end = position;
         while (from[end] >= '0' && from[end] <= '9') {
             end++;
         }
-        int digits = end - at;
-        boolean plain = digits > 0 && digits <= MOST_DIGITS && (digits == 1 || from[at] != '0');
-        take(end);
+        int digits = end - position;
+        boolean plain = digits > 0 && digits <= MAX_DIGITS && (digits == 1 || from[position] != '0');
+        copyUpTo(end);
         return plain && isDelimiter(from[end]);
     }
 
-    /** A keyword behind its colon, of letters, digits and a few signs. */
-    private boolean word() {
+    /** Converts the name of a keyword, which may contain letters, digits and a few symbols. */
+    private boolean keyword() {
         byte[] from = in;
-        int end = at;
-        while (from[end] >= 0 && IN_WORD[from[end]]) {
+        int end = position;
+        while (from[end] >= 0 && KEYWORD_CHARACTER[from[end]]) {
             end++;
         }
-        boolean plain = end > at && from[at] > '9'; // else it begins with a digit or a sign
+        boolean plain = end > position && from[position] > '9'; // must not start with a digit or a minus sign
         put('"');
-        take(end);
+        copyUpTo(end);
         put('"');
         return plain && isDelimiter(from[end]);
     }
 
     private boolean string() {
         byte[] from = in;
-        int end = at;
+        int end = position;
         while (from[end] >= ' ' && from[end] != '"' && from[end] != '\\') {
             end++;
         }
         put('"');
-        take(end);
+        copyUpTo(end);
         put('"');
-        return is('"');
+        return accept('"');
     }
 
-    /** Takes the bytes up to there as they are; most are too few for a copy by the system. */
-    private void take(int end) {
+    /** Copies the input up to {@code end}. Most tokens are too short to benefit from System.arraycopy. */
+    private void copyUpTo(int end) {
         byte[] from = in;
         byte[] to = out;
         int next = written;
-        for (int i = at; i < end; i++) {
+        for (int i = position; i < end; i++) {
             to[next++] = from[i];
         }
         written = next;
-        at = end;
+        position = end;
     }
 
-    private boolean named() {
-        for (int i = 0; i < NAMED.length; i++) {
-            byte[] name = NAMED[i];
-            int end = at + name.length;
-            if (end < in.length && Arrays.equals(in, at, end, name, 0, name.length)) {
-                at = end;
-                for (byte b : NAMED_IN_JSON[i]) {
+    private boolean literal() {
+        for (int i = 0; i < LITERALS.length; i++) {
+            byte[] name = LITERALS[i];
+            int end = position + name.length;
+            if (end < in.length && Arrays.equals(in, position, end, name, 0, name.length)) {
+                position = end;
+                for (byte b : JSON_LITERALS[i]) {
                     out[written++] = b;
                 }
-                return isDelimiter(in[at]);
+                return isDelimiter(in[position]);
             }
         }
         return false;
@@ -272,17 +269,17 @@ final class PlainMap {
 
     private void skipBlanks() {
         byte[] from = in;
-        int i = at;
+        int i = position;
         while (from[i] >= 0 && BLANK[from[i]]) {
             lineEnds += from[i] == '\n' ? 1 : 0;
             i++;
         }
-        at = i;
+        position = i;
     }
 
-    private boolean is(char character) {
-        boolean same = in[at] == character;
-        at += same ? 1 : 0;
+    private boolean accept(char character) {
+        boolean same = in[position] == character;
+        position += same ? 1 : 0;
         return same;
     }
 

@@ -5,24 +5,24 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 /**
- * Reads the rows that make up nearly all of a history (sends, polls and transactions, just as a recorder writes them: no
- * blanks, fields in their usual order, small integers, keys in plain ASCII) straight from the bytes, several times faster than
- * a JSON parser would. It declines every other row, well-formed or not, for the {@link EventParser} to judge.
+ * Parses the events that make up nearly all of a history directly from the bytes, several times faster than a JSON
+ * parser. It accepts sends, polls and transactions exactly as a recorder writes them: no white space, the usual field
+ * order, small integers and ASCII partition names. All other rows, valid or not, are left to {@link EventParser}.
  */
 final class PlainRows {
-    /** The row is not in the plain form. */
+    /** The result for a row that does not have the expected layout. */
     static final int DECLINED = -1;
 
-    /** So many digits always fit in a {@code long}. */
-    private static final int MOST_DIGITS = 18;
+    /** A number with this many digits always fits in a {@code long}. */
+    private static final int MAX_DIGITS = 18;
 
     private static final EventType[] TYPES = EventType.values();
     private static final OperationKind[] KINDS = {OperationKind.SEND, OperationKind.POLL, OperationKind.TXN};
 
-    /** How the same row is written in JSON and in EDN. */
+    /** The tokens of an event in JSON or EDN. */
     static final class Notation {
         static final Notation JSON = new Notation("\"%s\":", "\"%s\"", ",", ',', ':');
-        /** As Jepsen prints its records: commas between the fields of a map alone, integers as keys. */
+        /** The layout that Jepsen prints: commas only between the entries of a map, and integers as map keys. */
         static final Notation EDN = new Notation(":%s ", ":%s", ", ", ' ', ' ');
 
         private final byte[] index;
@@ -40,7 +40,7 @@ final class PlainRows {
         private final char betweenElements;
         private final char afterKey;
 
-        private Notation(String name, String word, String betweenFields, char betweenElements, char afterKey) {
+        private Notation(String name, String token, String betweenFields, char betweenElements, char afterKey) {
             index = ascii("{" + name.formatted("index"));
             time = ascii(betweenFields + name.formatted("time"));
             process = ascii(betweenFields + name.formatted("process"));
@@ -48,73 +48,74 @@ final class PlainRows {
             f = ascii(betweenFields + name.formatted("f"));
             value = ascii(betweenFields + name.formatted("value") + "[");
             producer = ascii(betweenFields + name.formatted("producer"));
-            send = ascii("[" + word.formatted("send") + betweenElements);
-            poll = ascii("[" + word.formatted("poll"));
-            types = words(word, Arrays.stream(TYPES).map(EventType::json));
-            kinds = words(word, Arrays.stream(KINDS).map(OperationKind::json));
+            send = ascii("[" + token.formatted("send") + betweenElements);
+            poll = ascii("[" + token.formatted("poll"));
+            types = tokens(token, Arrays.stream(TYPES).map(EventType::json));
+            kinds = tokens(token, Arrays.stream(KINDS).map(OperationKind::json));
             this.betweenFields = ascii(betweenFields);
             this.betweenElements = betweenElements;
             this.afterKey = afterKey;
         }
 
-        private static byte[][] words(String word, Stream<String> all) {
-            return all.map(one -> ascii(word.formatted(one))).toArray(byte[][]::new);
+        private static byte[][] tokens(String token, Stream<String> all) {
+            return all.map(one -> ascii(token.formatted(one))).toArray(byte[][]::new);
         }
     }
 
     private final Notation notation;
-    private final Keys keys;
+    private final PartitionIds partitions;
     private byte[] bytes = {};
-    private int at;
+    private int position;
     private long number;
 
-    PlainRows(Notation notation, Keys keys) {
+    PlainRows(Notation notation, PartitionIds partitions) {
         this.notation = notation;
-        this.keys = keys;
+        this.partitions = partitions;
     }
 
     /**
-     * Reads one row.
+     * Parses one row.
      *
-     * @param buffer holds rows, and a byte 0 behind the last of them
-     * @param from where the row begins
-     * @param event takes the row; spoiled if the row is declined
-     * @return where the row ends, or {@link #DECLINED}
+     * @param buffer contains rows, followed by a zero byte
+     * @param from the start of the row
+     * @param event receives the result; undefined if the row is declined
+     * @return the end of the row, or {@link #DECLINED}
      */
     int read(byte[] buffer, int from, Event event) {
         bytes = buffer;
-        at = from;
-        boolean plain = head(event) && microOps(event) && is(']') && producer(event) && is('}');
-        return plain ? at : DECLINED;
+        position = from;
+        boolean plain = head(event) && microOps(event) && accept(']') && producer(event) && accept('}');
+        return plain ? position : DECLINED;
     }
 
-    /** The one field that sends of most recorders have behind their value. */
+    /** Parses the optional {@code producer}, the only field that most recorders write after the value of a send. */
     private boolean producer(Event event) {
-        if (!is(notation.producer)) {
+        if (!accept(notation.producer)) {
             return true;
         }
-        boolean told = number();
+        boolean valid = number();
         event.producer = number;
-        return told;
+        return valid;
     }
 
     private boolean head(Event event) {
-        if (!is(notation.index) || !number()) {
+        if (!accept(notation.index) || !number()) {
             return false;
         }
         event.index = number;
-        if (!is(notation.time) || !number()) {
+        if (!accept(notation.time) || !number()) {
             return false;
         }
         event.time = number;
-        int type = is(notation.type) ? oneOf(notation.types) : DECLINED; // Jepsen tells it first
-        if (!is(notation.process) || !number()) {
+        int type =
+                accept(notation.type) ? oneOf(notation.types) : DECLINED; // Jepsen writes the type before the process
+        if (!accept(notation.process) || !number()) {
             return false;
         }
         event.process = number;
-        type = type < 0 && is(notation.type) ? oneOf(notation.types) : type;
-        int kind = type >= 0 && is(notation.f) ? oneOf(notation.kinds) : DECLINED;
-        if (kind < 0 || !is(notation.value)) {
+        type = type < 0 && accept(notation.type) ? oneOf(notation.types) : type;
+        int kind = type >= 0 && accept(notation.f) ? oneOf(notation.kinds) : DECLINED;
+        if (kind < 0 || !accept(notation.value)) {
             return false;
         }
         event.type = TYPES[type];
@@ -125,133 +126,133 @@ final class PlainRows {
 
     private boolean microOps(Event event) {
         do {
-            if (!(is(notation.send) ? send(event) : is(notation.poll) && poll(event))) {
+            if (!(accept(notation.send) ? send(event) : accept(notation.poll) && poll(event))) {
                 return false;
             }
-        } while (is(notation.betweenElements));
+        } while (accept(notation.betweenElements));
         return true;
     }
 
     private boolean send(Event event) {
-        int key = key();
-        if (key < 0 || !is(notation.betweenElements)) {
+        int partition = partition();
+        if (partition < 0 || !accept(notation.betweenElements)) {
             return false;
         }
         long offset = Event.UNKNOWN_OFFSET;
-        boolean acknowledged = is('[');
+        boolean acknowledged = accept('[');
         if (acknowledged) {
-            if (!number() || !is(notation.betweenElements)) {
+            if (!number() || !accept(notation.betweenElements)) {
                 return false;
             }
             offset = number;
         }
-        if (!number() || (acknowledged && !is(']'))) {
+        if (!number() || (acknowledged && !accept(']'))) {
             return false;
         }
-        event.addSend(key, offset, number);
-        return is(']');
+        event.addSend(partition, offset, number);
+        return accept(']');
     }
 
     private boolean poll(Event event) {
         event.polls = true;
-        if (is(']')) {
-            event.pollsTold = false;
+        if (accept(']')) {
+            event.hasPollResults = false;
             return true;
         }
-        if (!is(notation.betweenElements) || !is('{')) {
+        if (!accept(notation.betweenElements) || !accept('{')) {
             return false;
         }
-        boolean more = !is('}');
+        boolean more = !accept('}');
         while (more) {
-            int key = notation == Notation.EDN || bytes[at] == '"' ? key() : DECLINED;
-            if (key < 0 || !is(notation.afterKey) || !records(event)) {
+            int partition = notation == Notation.EDN || bytes[position] == '"' ? partition() : DECLINED;
+            if (partition < 0 || !accept(notation.afterKey) || !records(event)) {
                 return false;
             }
-            event.endGroup(key);
-            more = is(notation.betweenFields);
-            if (!more && !is('}')) {
+            event.endGroup(partition);
+            more = accept(notation.betweenFields);
+            if (!more && !accept('}')) {
                 return false;
             }
         }
-        return is(']');
+        return accept(']');
     }
 
     private boolean records(Event event) {
-        if (!is('[')) {
+        if (!accept('[')) {
             return false;
         }
-        boolean more = !is(']');
+        boolean more = !accept(']');
         while (more) {
-            if (!is('[') || !number() || !is(notation.betweenElements)) {
+            if (!accept('[') || !number() || !accept(notation.betweenElements)) {
                 return false;
             }
             long offset = number;
-            if (!number() || !is(']')) {
+            if (!number() || !accept(']')) {
                 return false;
             }
             event.addRecord(offset, number);
-            more = is(notation.betweenElements);
-            if (!more && !is(']')) {
+            more = accept(notation.betweenElements);
+            if (!more && !accept(']')) {
                 return false;
             }
         }
         return true;
     }
 
-    /** A string or an integer, which is the same key. */
-    private int key() {
-        boolean quoted = is('"');
-        int start = at;
+    /** Parses a partition name. An integer and the string of its digits name the same partition. */
+    private int partition() {
+        boolean quoted = accept('"');
+        int start = position;
         if (!quoted && !number()) {
             return DECLINED;
         }
-        int end = quoted ? start : at;
+        int end = quoted ? start : position;
         int hash = 0;
         for (int i = start; i < end; i++) {
             hash = 31 * hash + bytes[i];
         }
         for (byte b = bytes[end]; quoted && b != '"'; b = bytes[++end]) {
             if (b < ' ' || b == '\\') {
-                return DECLINED; // 0 behind the last row, an escape, a control character or no ASCII
+                return DECLINED; // the terminating zero, an escape, a control character or a non-ASCII byte
             }
             hash = 31 * hash + b;
         }
-        at = quoted ? end + 1 : end;
-        return keys.id(bytes, start, end - start, hash);
+        position = quoted ? end + 1 : end;
+        return partitions.id(bytes, start, end - start, hash);
     }
 
     private boolean number() {
-        int start = at;
+        int start = position;
         long sum = 0;
-        int i = at;
+        int i = position;
         for (int digit = bytes[i] - '0'; digit >= 0 && digit <= 9; digit = bytes[++i] - '0') {
             sum = 10 * sum + digit;
         }
-        at = i;
+        position = i;
         number = sum;
         int digits = i - start;
-        return digits > 0 && digits <= MOST_DIGITS && (digits == 1 || bytes[start] != '0');
+        return digits > 0 && digits <= MAX_DIGITS && (digits == 1 || bytes[start] != '0');
     }
 
-    private int oneOf(byte[][] words) {
-        for (int i = 0; i < words.length; i++) {
-            if (is(words[i])) {
+    private int oneOf(byte[][] tokens) {
+        for (int i = 0; i < tokens.length; i++) {
+            if (accept(tokens[i])) {
                 return i;
             }
         }
         return DECLINED;
     }
 
-    private boolean is(char character) {
-        boolean same = bytes[at] == character;
-        at += same ? 1 : 0;
+    private boolean accept(char character) {
+        boolean same = bytes[position] == character;
+        position += same ? 1 : 0;
         return same;
     }
 
-    private boolean is(byte[] word) {
-        int end = at + word.length;
-        boolean same = end <= bytes.length && Arrays.equals(bytes, at, end, word, 0, word.length);
-        at = same ? end : at;
+    private boolean accept(byte[] token) {
+        int end = position + token.length;
+        boolean same = end <= bytes.length && Arrays.equals(bytes, position, end, token, 0, token.length);
+        position = same ? end : position;
         return same;
     }
 

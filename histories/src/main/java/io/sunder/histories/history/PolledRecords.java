@@ -9,22 +9,22 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * The records of one poll, by key in the order in which keys first came. Offsets and values lie in primitive arrays that
- * {@link #clear()} keeps, so that one instance per consumer thread serves a whole run without garbage. Not thread-safe.
+ * The records of one poll, grouped by partition in order of first appearance. {@link #clear()} keeps the underlying
+ * primitive arrays, so one instance per consumer thread serves a run without allocation. Not thread-safe.
  */
 public final class PolledRecords {
-    /** The records of one key. */
-    private record Slot(String key, LongPairs records) {}
+    /** The records of one partition. */
+    private record Slot(String partition, LongPairs records) {}
 
     private final Map<String, Slot> slots = new HashMap<>();
     private final List<Slot> used = new ArrayList<>();
     private int count;
 
-    /** Adds a record after those of the same key. */
-    public void add(String key, long offset, long value) {
+    /** Appends a record to those of its partition. */
+    public void add(String partition, long offset, long value) {
         Slot slot = used.isEmpty() ? null : used.get(used.size() - 1);
-        if (slot == null || !slot.key.equals(key)) {
-            slot = slots.computeIfAbsent(Objects.requireNonNull(key), k -> new Slot(k, new LongPairs()));
+        if (slot == null || !slot.partition.equals(partition)) {
+            slot = slots.computeIfAbsent(Objects.requireNonNull(partition), k -> new Slot(k, new LongPairs()));
             if (slot.records.isEmpty()) {
                 used.add(slot);
             }
@@ -33,12 +33,12 @@ public final class PolledRecords {
         count++;
     }
 
-    /** Number of records of all keys. */
+    /** Returns the total number of records. */
     public int count() {
         return count;
     }
 
-    /** Forgets the records and keeps the arrays. */
+    /** Removes all records but keeps the arrays. */
     public void clear() {
         for (Slot slot : used) {
             slot.records.clear();
@@ -47,11 +47,11 @@ public final class PolledRecords {
         count = 0;
     }
 
-    /** The map from key to records, as a poll's row has it. */
+    /** Writes the map from partition to records. */
     void write(LineBuffer line, Function<String, byte[]> encoded) {
         line.put('{');
         for (Slot slot : used) {
-            slot.records.write(line.next().put(encoded.apply(slot.key)).put(':'));
+            slot.records.write(line.next().put(encoded.apply(slot.partition)).put(':'));
         }
         line.put('}');
     }

@@ -8,8 +8,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one transaction does, for {@link HistoryRecorder#invokeTransaction} and its completion: at most one poll, which
- * comes first, and sends in their order. Results are added as they come in. Not thread-safe.
+ * The micro-operations of one transaction, for {@link HistoryRecorder#invokeTransaction} and its completion: an
+ * optional poll, followed by sends. Results are added as they arrive. Not thread-safe.
  */
 public final class RecordedTransaction {
     /** Commit was never called. */
@@ -24,68 +24,68 @@ public final class RecordedTransaction {
     private final List<Consumed> consumed = new ArrayList<>();
 
     private static final class Send {
-        private final String key;
+        private final String partition;
         private final long value;
         private final @Nullable String recordKey;
         private long offset = HistoryRecorder.UNKNOWN_OFFSET;
 
-        Send(String key, long value, @Nullable String recordKey) {
-            this.key = key;
+        Send(String partition, long value, @Nullable String recordKey) {
+            this.partition = partition;
             this.value = value;
             this.recordKey = recordKey;
         }
     }
 
-    private record Consumed(String group, String key, long from, long to) {}
+    private record Consumed(String group, String partition, long from, long to) {}
 
     /**
-     * A transaction that sends nothing yet.
+     * Creates a transaction without sends.
      *
-     * @param polls whether it polls before it sends
+     * @param polls whether the transaction polls before it sends
      */
     public RecordedTransaction(boolean polls) {
         this.polls = polls;
     }
 
     /**
-     * Adds a send, to be called before the invocation is recorded.
+     * Adds a send. Call this before the invocation is recorded.
      *
-     * @param recordKey the record's own key, null if it has none
+     * @param recordKey the record's key, or null
      */
-    public RecordedTransaction send(String key, long value, @Nullable String recordKey) {
-        sends.add(new Send(Objects.requireNonNull(key), value, recordKey));
+    public RecordedTransaction send(String partition, long value, @Nullable String recordKey) {
+        sends.add(new Send(Objects.requireNonNull(partition), value, recordKey));
         return this;
     }
 
-    /** Number of sends. */
+    /** Returns the number of sends. */
     public int sends() {
         return sends.size();
     }
 
-    /** What the poll returned; read when the completion is recorded. */
+    /** Sets the result of the poll. The records are read when the completion is recorded. */
     public void polled(PolledRecords records) {
         polled = records;
     }
 
-    /** The offset at which a send was acknowledged, or {@link HistoryRecorder#UNKNOWN_OFFSET}. */
+    /** Sets the acknowledged offset of a send, which may be {@link HistoryRecorder#UNKNOWN_OFFSET}. */
     public void sent(int send, long offset) {
         sends.get(send).offset = offset;
     }
 
     /**
-     * The transaction takes the group's progress along, all of one group.
+     * Adds a range of offsets that the transaction commits for a group. All ranges must have the same group.
      *
-     * @param from the offset that it went on from
-     * @param to the offset that the group goes on from if the transaction commits
+     * @param from the first consumed offset
+     * @param to the offset at which the group resumes if the transaction commits
      */
-    public void consumed(String group, String key, long from, long to) {
-        consumed.add(new Consumed(group, key, from, to));
+    public void consumed(String group, String partition, long from, long to) {
+        consumed.add(new Consumed(group, partition, from, to));
     }
 
     /**
-     * Commit is about to be called.
+     * Marks that commit is about to be called.
      *
-     * @param nextIndex {@link HistoryRecorder#nextIndex()} right before
+     * @param nextIndex the current {@link HistoryRecorder#nextIndex()}
      */
     public void commitInvoked(long nextIndex) {
         commitInvoked = nextIndex;
@@ -103,7 +103,7 @@ public final class RecordedTransaction {
         return !consumed.isEmpty();
     }
 
-    /** Whether any record has a key of its own. */
+    /** Returns whether any record has a record key. */
     boolean keyed() {
         return sends.stream().anyMatch(send -> send.recordKey != null);
     }
@@ -111,13 +111,13 @@ public final class RecordedTransaction {
     void writeConsumed(LineBuffer line, Function<String, byte[]> encoded) {
         line.put('{').putString("group").put(':').put(encoded.apply(consumed.get(0).group));
         for (Consumed part : consumed) {
-            line.put(',').put(encoded.apply(part.key)).put(':');
+            line.put(',').put(encoded.apply(part.partition)).put(':');
             line.put('[').put(part.from).put(',').put(part.to).put(']');
         }
         line.put('}');
     }
 
-    /** One for each micro-operation. */
+    /** Writes one record key, or null, per micro-operation. */
     void writeRecordKeys(LineBuffer line, Function<String, byte[]> encoded) {
         line.put('[');
         if (polls) {
@@ -129,7 +129,7 @@ public final class RecordedTransaction {
         line.put(']');
     }
 
-    /** @param results whether what came back is written too, as is right for a completion */
+    /** Writes the micro-operations. A completion also includes their {@code results}. */
     void write(LineBuffer line, Function<String, byte[]> encoded, boolean results) {
         line.put('[');
         if (polls) {
@@ -146,7 +146,11 @@ public final class RecordedTransaction {
     }
 
     private static void write(LineBuffer line, Send send, Function<String, byte[]> encoded, boolean results) {
-        line.put('[').putString("send").put(',').put(encoded.apply(send.key)).put(',');
+        line.put('[')
+                .putString("send")
+                .put(',')
+                .put(encoded.apply(send.partition))
+                .put(',');
         if (results && send.offset != HistoryRecorder.UNKNOWN_OFFSET) {
             line.put('[').put(send.offset).put(',').put(send.value).put(']');
         } else {

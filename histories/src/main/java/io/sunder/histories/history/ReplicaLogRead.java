@@ -7,19 +7,20 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * What was read of one replica's logs, for {@link HistoryRecorder#okReplicaRead}: {@link #log} begins a log, and the
- * records and epochs added next are its. Not thread-safe.
+ * Builds the result of a replica read for {@link HistoryRecorder#okReplicaRead}. {@link #log} starts a log, to which
+ * subsequent records and epochs are added. Not thread-safe.
  */
 public final class ReplicaLogRead {
-    private record Log(String key, long start, long highWatermark, long end, LongPairs records, LongPairs epochs) {}
+    private record Log(
+            String partition, long start, long highWatermark, long end, LongPairs records, LongPairs epochs) {}
 
     private final int replica;
     private final List<Log> logs = new ArrayList<>();
 
     /**
-     * An empty read.
+     * Creates an empty result.
      *
-     * @param replica id of the node whose logs are read, not negative
+     * @param replica the non-negative id of the node whose logs are read
      */
     public ReplicaLogRead(int replica) {
         if (replica < 0) {
@@ -29,28 +30,30 @@ public final class ReplicaLogRead {
     }
 
     /**
-     * Begins a log.
+     * Starts the log of a partition.
      *
-     * @param start the log's first offset
-     * @param highWatermark its high watermark
-     * @param end one past its last offset
+     * @param start the log start offset
+     * @param highWatermark the high watermark
+     * @param end the log end offset, exclusive
      */
-    public ReplicaLogRead log(String key, long start, long highWatermark, long end) {
-        logs.add(new Log(Objects.requireNonNull(key), start, highWatermark, end, new LongPairs(), new LongPairs()));
+    public ReplicaLogRead log(String partition, long start, long highWatermark, long end) {
+        logs.add(new Log(
+                Objects.requireNonNull(partition), start, highWatermark, end, new LongPairs(), new LongPairs()));
         return this;
     }
 
-    /** Adds a record to the log begun last; offsets must rise. */
+    /** Adds a record to the current log. Offsets must increase. */
     public ReplicaLogRead record(long offset, long value) {
         LongPairs records = last().records;
         if (!records.isEmpty() && records.lastFirst() >= offset) {
-            throw new IllegalArgumentException("offsets must rise, got " + offset + " after " + records.lastFirst());
+            throw new IllegalArgumentException(
+                    "offsets must increase, got " + offset + " after " + records.lastFirst());
         }
         records.add(offset, value);
         return this;
     }
 
-    /** Adds a leader epoch and the offset at which it starts to the log begun last. */
+    /** Adds a leader epoch and its start offset to the current log. */
     public ReplicaLogRead epoch(int epoch, long start) {
         last().epochs.add(epoch, start);
         return this;
@@ -58,7 +61,7 @@ public final class ReplicaLogRead {
 
     private Log last() {
         if (logs.isEmpty()) {
-            throw new IllegalStateException("no log was begun");
+            throw new IllegalStateException("no log has been started");
         }
         return logs.get(logs.size() - 1);
     }
@@ -66,7 +69,7 @@ public final class ReplicaLogRead {
     void write(LineBuffer line, Function<String, byte[]> encoded) {
         line.put('{').putString("replica").put(':').put(replica);
         for (Log log : logs) {
-            line.put(',').put(encoded.apply(log.key)).put(':');
+            line.put(',').put(encoded.apply(log.partition)).put(':');
             line.put('{').putString("start").put(':').put(log.start);
             line.put(',').putString("hw").put(':').put(log.highWatermark);
             line.put(',').putString("end").put(':').put(log.end);

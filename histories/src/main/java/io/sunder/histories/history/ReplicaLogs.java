@@ -1,19 +1,18 @@
 package io.sunder.histories.history;
 
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import java.util.Arrays;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * What one replica's logs held when they were read: for each log its key, the bounds that the read covers, its high
- * watermark and its leader epochs. Its records lie among {@link Event#recordOffset} and {@link Event#recordValue}, offsets
- * rising. Filled anew for each row, as the event is.
+ * The logs of one replica in a replica read: for each log the partition, the offset range that was read, the high
+ * watermark and the leader epochs. The records are in {@link Event#recordOffset} and {@link Event#recordValue}, in
+ * offset order. The instance is reused along with its event.
  */
 public final class ReplicaLogs {
     private int replica = -1;
     private int logs;
-    private int[] keys = {};
+    private int[] partitions = {};
     private long[] starts = {};
     private long[] ends = {};
     private long[] highWatermarks = {};
@@ -42,18 +41,18 @@ public final class ReplicaLogs {
         epochStarts[epochs++] = start;
     }
 
-    /** Closes a log over the records and epochs added since the last one. */
-    void endLog(int key, long start, long end, long highWatermark, int records) {
-        if (logs == keys.length) {
+    /** Ends a log with the records and epochs added since the previous log. */
+    void endLog(int partition, long start, long end, long highWatermark, int records) {
+        if (logs == partitions.length) {
             int capacity = 2 * logs + 4;
-            keys = Arrays.copyOf(keys, capacity);
+            partitions = Arrays.copyOf(partitions, capacity);
             starts = Arrays.copyOf(starts, capacity);
             ends = Arrays.copyOf(ends, capacity);
             highWatermarks = Arrays.copyOf(highWatermarks, capacity);
             recordEnds = Arrays.copyOf(recordEnds, capacity);
             epochEnds = Arrays.copyOf(epochEnds, capacity);
         }
-        keys[logs] = key;
+        partitions[logs] = partition;
         starts[logs] = start;
         ends[logs] = end;
         highWatermarks[logs] = highWatermark;
@@ -61,7 +60,7 @@ public final class ReplicaLogs {
         epochEnds[logs++] = epochs;
     }
 
-    /** Id of the node whose logs these are, -1 if the row does not tell. */
+    /** Returns the id of the node that holds the logs, or -1 if it was not recorded. */
     public int replica() {
         return replica;
     }
@@ -70,41 +69,41 @@ public final class ReplicaLogs {
         return logs;
     }
 
-    public int key(int log) {
-        return keys[log];
+    public int partition(int log) {
+        return partitions[log];
     }
 
-    /** The first offset that the read covers: the log's start. */
+    /** Returns the first offset that was read, which is the log start offset. */
     public long start(int log) {
         return starts[log];
     }
 
-    /** One past the last offset that the read covers. */
+    /** Returns the exclusive end of the offset range that was read. */
     public long end(int log) {
         return ends[log];
     }
 
-    /** The high watermark, at most {@link #end}. */
+    /** Returns the high watermark, which is at most {@link #end}. */
     public long highWatermark(int log) {
         return highWatermarks[log];
     }
 
-    /** First record of a log. */
+    /** Returns the index of a log's first record. */
     public int recordStart(int log) {
         return log == 0 ? 0 : recordEnds[log - 1];
     }
 
-    /** One past the last record of a log. */
+    /** Returns the index after a log's last record. */
     public int recordEnd(int log) {
         return recordEnds[log];
     }
 
-    /** First leader epoch of a log. */
+    /** Returns the index of a log's first leader epoch. */
     public int epochFirst(int log) {
         return log == 0 ? 0 : epochEnds[log - 1];
     }
 
-    /** One past the last leader epoch of a log. */
+    /** Returns the index after a log's last leader epoch. */
     public int epochEnd(int log) {
         return epochEnds[log];
     }
@@ -113,23 +112,23 @@ public final class ReplicaLogs {
         return epochNumbers[i];
     }
 
-    /** The offset at which a leader epoch starts. */
+    /** Returns the start offset of a leader epoch. */
     public long epochStart(int i) {
         return epochStarts[i];
     }
 
     /**
-     * Reads the values of {@code replica-read}: {@code {"replica":2,"keys":["orders-0"]}}, and as answered {@code
-     * {"replica":2,"orders-0":{"start":0,"hw":1010,"records":[[1009,317]]}}}. A log may also tell its leader epochs, {@code
-     * "epochs":[[4,0],[5,1009]]} (epoch and first offset), and where it ends, {@code "end":1012}; without an end, what was read
-     * ends at the high watermark or behind the last record. Offsets must rise within a log.
+     * Parses the value of a {@code replica-read}: {@code {"replica":2,"keys":["orders-0"]}} in the invocation, and
+     * {@code {"replica":2,"orders-0":{"start":0,"hw":1010,"records":[[1009,317]]}}} in the completion. A log may also
+     * have {@code "epochs":[[4,0],[5,1009]]} (leader epoch and start offset) and {@code "end":1012}. Without
+     * {@code end}, the read ends at the high watermark or after the last record. Offsets must increase within a log.
      */
     static final class ReplicaReads {
-        private final Keys keys;
+        private final PartitionIds partitions;
         private final MicroOps microOps;
 
-        ReplicaReads(Keys keys, MicroOps microOps) {
-            this.keys = keys;
+        ReplicaReads(PartitionIds partitions, MicroOps microOps) {
+            this.partitions = partitions;
             this.microOps = microOps;
         }
 
@@ -143,9 +142,9 @@ public final class ReplicaLogs {
                 if (name.equals("replica")) {
                     event.logs.replica(replica(parser));
                 } else if (name.equals("keys")) {
-                    asked(parser, event);
+                    requestedPartitions(parser, event);
                 } else if (parser.currentToken() != JsonToken.VALUE_NULL) {
-                    log(parser, keys.id(name), event);
+                    log(parser, partitions.id(name), event);
                 }
             }
         }
@@ -158,14 +157,14 @@ public final class ReplicaLogs {
             return (int) id;
         }
 
-        private void asked(JsonParser parser, Event event) {
-            Tokens.expect(parser, JsonToken.START_ARRAY, "a list of keys");
+        private void requestedPartitions(JsonParser parser, Event event) {
+            Tokens.expect(parser, JsonToken.START_ARRAY, "a list of partitions");
             while (parser.nextToken() != JsonToken.END_ARRAY) {
-                event.addKey(microOps.key(parser), Event.UNKNOWN_OFFSET);
+                event.addPartition(microOps.partition(parser), Event.UNKNOWN_OFFSET);
             }
         }
 
-        private void log(JsonParser parser, int key, Event event) {
+        private void log(JsonParser parser, int partition, Event event) {
             Tokens.expect(parser, JsonToken.START_OBJECT, "a log with start, hw and records");
             long start = Event.UNKNOWN_OFFSET;
             long highWatermark = Event.UNKNOWN_OFFSET;
@@ -187,7 +186,7 @@ public final class ReplicaLogs {
             }
             long last = event.records() == first ? start : event.recordOffset(event.records() - 1) + 1;
             long covered = Math.max(last, end < 0 ? highWatermark : end);
-            event.logs.endLog(key, start, covered, Math.min(highWatermark, covered), event.records());
+            event.logs.endLog(partition, start, covered, Math.min(highWatermark, covered), event.records());
         }
 
         private void records(JsonParser parser, Event event, int first) {
@@ -197,7 +196,7 @@ public final class ReplicaLogs {
             microOps.recordList(parser, event);
             for (int i = first + 1; i < event.records(); i++) {
                 if (event.recordOffset(i) <= event.recordOffset(i - 1)) {
-                    throw new MalformedEventException("offsets of a replica's log must rise, found "
+                    throw new MalformedEventException("offsets of a replica's log must increase, found "
                             + event.recordOffset(i) + " after " + event.recordOffset(i - 1));
                 }
             }

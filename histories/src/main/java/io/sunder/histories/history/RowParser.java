@@ -1,15 +1,11 @@
 package io.sunder.histories.history;
 
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Parses a history row by row into batches, on a thread of its own, so that whoever collects from the events need not wait
- * for the parser, nor the parser for them.
- */
+/** Parses a history into batches of events on a separate thread, so that parsing and visiting run in parallel. */
 final class RowParser implements Runnable, Rows.Handler {
     private final HistorySource source;
     private final EventParser events;
@@ -20,29 +16,29 @@ final class RowParser implements Runnable, Rows.Handler {
 
     RowParser(
             HistorySource source,
-            Keys keys,
-            ValueNumbers values,
+            PartitionIds partitions,
+            ValueIds values,
             BlockingQueue<EventBatch> free,
             BlockingQueue<EventBatch> parsed) {
         this.source = source;
-        this.events = new EventParser(Rows.MAPPER, keys, values);
+        this.events = new EventParser(Rows.MAPPER, partitions, values);
         this.free = free;
         this.parsed = parsed;
     }
 
-    /** Ends with a batch that says so, unless the thread is interrupted. */
+    /** Marks the final batch as the last one, unless the thread is interrupted. */
     @Override
     public void run() {
         try {
             try {
-                Optional<String> cutOff = Rows.read(source, this); // meanwhile the batch is another one
-                batch.end(cutOff);
-            } catch (RuntimeException | Error e) { // whatever ends this thread must reach the other one
+                Optional<String> truncation = Rows.read(source, this); // replaces the current batch while it runs
+                batch.end(truncation);
+            } catch (RuntimeException | Error e) { // any failure of this thread must reach the reading thread
                 batch.end(e);
             }
             parsed.put(batch);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // nobody wants the rest
+            Thread.currentThread().interrupt(); // the reader no longer needs the remaining events
         }
     }
 
@@ -77,7 +73,7 @@ final class RowParser implements Runnable, Rows.Handler {
         }
     }
 
-    /** The first row may be the header; a tree is cheap here and tells. Else it goes into the event. */
+    /** Returns the header if the first row is one. Otherwise parses the row into the event. */
     static Optional<HistoryHeader> first(JsonNode node, EventParser events, Event event) {
         if (node.has("format")) {
             try {
@@ -87,8 +83,8 @@ final class RowParser implements Runnable, Rows.Handler {
             }
         }
         if (node.has("timestamp") && node.has("name") && !node.has("index")) {
-            throw new MalformedEventException("is the output of a verifiable producer or consumer and not a history;"
-                    + " 'sunder import' makes one of it");
+            throw new MalformedEventException("is the output of a verifiable producer or consumer, not a history;"
+                    + " convert it with 'sunder import'");
         }
         try (JsonParser tokens = Rows.MAPPER.treeAsTokens(node)) {
             tokens.nextToken();
@@ -98,16 +94,16 @@ final class RowParser implements Runnable, Rows.Handler {
     }
 
     /**
-     * Some rows on their way from the parsing thread to the visitor; used again and again. Few and small, so that all batches
-     * stay in the processor's cache.
+     * A reusable batch of events, passed from the parser thread to the visitor. Batches are few and small, so that they
+     * all stay in the CPU cache.
      */
     static final class EventBatch {
         private static final int EVENTS = 64;
-        private static final int MOST_RECORDS = 16_384;
+        private static final int MAX_RECORDS = 16_384;
 
         private final Event[] events = new Event[EVENTS];
         private final long[] lines = new long[EVENTS];
-        private Optional<String> cutOff = Optional.empty();
+        private Optional<String> truncation = Optional.empty();
         private int size;
         private int records;
         private Optional<HistoryHeader> header = Optional.empty();
@@ -126,7 +122,7 @@ final class RowParser implements Runnable, Rows.Handler {
             header = Optional.empty();
         }
 
-        /** The event to fill next; it counts after {@link #filled}. */
+        /** Returns the event to fill next. It becomes part of the batch when {@link #filled} is called. */
         Event next() {
             return events[size];
         }
@@ -137,7 +133,7 @@ final class RowParser implements Runnable, Rows.Handler {
         }
 
         boolean full() {
-            return size == EVENTS || records >= MOST_RECORDS;
+            return size == EVENTS || records >= MAX_RECORDS;
         }
 
         int size() {
@@ -148,7 +144,7 @@ final class RowParser implements Runnable, Rows.Handler {
             return events[i];
         }
 
-        /** The line of the i-th event, counted from 1. */
+        /** Returns the line of the i-th event, counted from 1. */
         long line(int i) {
             return lines[i];
         }
@@ -157,18 +153,18 @@ final class RowParser implements Runnable, Rows.Handler {
             header = Optional.of(found);
         }
 
-        /** The header, in the batch whose events follow it. */
+        /** Returns the header, if it precedes the events of this batch. */
         Optional<HistoryHeader> header() {
             return header;
         }
 
-        /** No batch comes after this one, because the file ended, before its time or not. */
+        /** Marks this as the last batch because the file ended, possibly truncated. */
         void end(Optional<String> reason) {
             last = true;
-            cutOff = reason;
+            truncation = reason;
         }
 
-        /** No batch comes after this one, because of an error behind its events. */
+        /** Marks this as the last batch because an error occurred after its events. */
         void end(Throwable error) {
             last = true;
             failure = Optional.of(error);
@@ -182,9 +178,9 @@ final class RowParser implements Runnable, Rows.Handler {
             return failure;
         }
 
-        /** In the last batch: why the file is known to end before its time. */
-        Optional<String> cutOff() {
-            return cutOff;
+        /** For the last batch, returns the evidence that the file is truncated, if any. */
+        Optional<String> truncation() {
+            return truncation;
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.sunder.histories.history;
 
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import io.sunder.histories.history.LineFeed.LongLineException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,11 +15,11 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Goes through a history row by row, and tells a torn last row (a warning) from a malformed one (an error). What a row
- * means is the handler's business.
+ * Splits a history into rows and passes them to a handler. A row is one top-level object of the file: the header or an
+ * event. A truncated last row causes a warning, and a malformed row an error.
  */
 public final class Rows {
-    /** Reads rows within limits that no honest history meets. */
+    /** A mapper with size limits that no legitimate history reaches. */
     public static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(200)
@@ -29,61 +28,61 @@ public final class Rows {
                     .build())
             .build();
 
-    /** A run's end does not close what the next run comes from. */
+    /** Does not close the feed at the end of a chunk. */
     private static final ObjectReader READER = MAPPER.reader().without(StreamReadFeature.AUTO_CLOSE_SOURCE);
 
-    private static final String UNFINISHED = "the JSON object that begins here does not end on its line";
+    private static final String UNFINISHED = "the JSON object that starts here does not end on its line";
 
     private final HistorySource source;
     private final Handler handler;
     private long rows;
     private long rowLine;
     private long lastRow;
-    private long lastWholeLine;
+    private long lastCompleteLine;
     private boolean inRow;
-    private Optional<String> torn = Optional.empty();
+    private Optional<String> truncatedRow = Optional.empty();
 
     private Rows(HistorySource source, Handler handler) {
         this.source = source;
         this.handler = handler;
     }
 
-    /** Takes the rows one after the other. */
+    /** Receives the rows in order. */
     public interface Handler {
         /**
-         * Reads a row from its bytes, if it can; else {@link #row(JsonParser, boolean)} gets it.
+         * Tries to parse a row directly from its bytes. If that fails, {@link #row(JsonParser, boolean)} is called.
          *
-         * @param buffer holds rows, and a byte 0 behind the last of them
-         * @param from where the row begins
-         * @return where it ends, or a negative number
+         * @param buffer contains rows, followed by a zero byte
+         * @param from the start of the row
+         * @return the end of the row, or a negative number if it was not parsed
          */
         default int row(byte[] buffer, int from) {
             return -1;
         }
 
         /**
-         * Reads a row.
+         * Parses a row.
          *
-         * @param parser stands at the row's START_OBJECT; must stand at its END_OBJECT afterwards
-         * @param first whether it is the first row, which may be the header
-         * @throws MalformedEventException if it is no row
+         * @param parser positioned at the row's START_OBJECT; must be at its END_OBJECT on return
+         * @param first whether this is the first row, which may be the header
+         * @throws MalformedEventException if the row is invalid
          */
         void row(JsonParser parser, boolean first) throws InterruptedException;
 
         /**
-         * The row ended well.
+         * Called after a row has been parsed successfully.
          *
-         * @param line where it began, counted from 1
+         * @param line the row's first line, counted from 1
          */
         void ended(long line) throws InterruptedException;
     }
 
     /**
-     * Goes through all rows.
+     * Reads all rows.
      *
-     * @return why the history is known to end before its time, if it is
-     * @throws HistoryException if it is missing, unreadable or malformed
-     * @throws InterruptedException if the handler waited and was interrupted
+     * @return the evidence that the history is truncated, if any
+     * @throws HistoryException if the history is missing, unreadable or malformed
+     * @throws InterruptedException if the handler was interrupted while waiting
      */
     public static Optional<String> read(HistorySource source, Handler handler) throws InterruptedException {
         return new Rows(source, handler).read();
@@ -92,12 +91,12 @@ public final class Rows {
     private Optional<String> read() throws InterruptedException {
         try (RowFeed feed = source.open()) {
             rows(feed);
-            return feed.cutOff()
+            return feed.truncation()
                     .map(reason -> reason
-                            + (lastWholeLine == 0
+                            + (lastCompleteLine == 0
                                     ? " before its first line"
-                                    : "; read up to line " + lastWholeLine + ", the last complete one"))
-                    .or(() -> torn);
+                                    : "; read up to line " + lastCompleteLine + ", the last complete one"))
+                    .or(() -> truncatedRow);
         } catch (IOException e) {
             throw unreadable(0, e);
         }
@@ -105,31 +104,31 @@ public final class Rows {
 
     private void rows(RowFeed feed) throws InterruptedException, IOException {
         try {
-            Taker taker = new Taker();
-            while (feed.nextRun(taker)) {
-                run(feed);
+            HandlerFastPath fastPath = new HandlerFastPath();
+            while (feed.nextChunk(fastPath)) {
+                parseChunk(feed);
             }
         } catch (MalformedEventException | LongLineException e) {
-            throw new HistoryException(source.where(), lastWholeLine + 1, e.getMessage());
+            throw new HistoryException(source.where(), lastCompleteLine + 1, e.getMessage());
         }
     }
 
-    /** Hands rows to the handler as they are in the file. */
-    private final class Taker implements RowFeed.ByteTaker {
+    /** Offers the raw bytes of each row to the handler. */
+    private final class HandlerFastPath implements RowFeed.FastPath {
         @Override
-        public int take(byte[] buffer, int from) {
+        public int tryParse(byte[] buffer, int from) {
             return handler.row(buffer, from);
         }
 
         @Override
-        public void taken(long line) throws InterruptedException {
+        public void accepted(long line) throws InterruptedException {
             rows++;
-            lastWholeLine = line;
+            lastCompleteLine = line;
             handler.ended(line);
         }
     }
 
-    private void run(RowFeed feed) throws InterruptedException {
+    private void parseChunk(RowFeed feed) throws InterruptedException {
         try (JsonParser parser = READER.createParser(feed)) {
             try {
                 while (parser.nextToken() != null) {
@@ -160,7 +159,7 @@ public final class Rows {
             throw new MalformedEventException(UNFINISHED);
         }
         inRow = false;
-        lastWholeLine = rowLine;
+        lastCompleteLine = rowLine;
         handler.ended(rowLine);
     }
 
@@ -176,12 +175,12 @@ public final class Rows {
             throw new HistoryException(source.where(), rowLine, UNFINISHED);
         }
         if (e instanceof StreamConstraintsException) {
-            throw new HistoryException(source.where(), line, "goes beyond a limit: " + e.getOriginalMessage());
+            throw new HistoryException(source.where(), line, "exceeds a limit: " + e.getOriginalMessage());
         }
-        if (!feed.inTornRow()) {
+        if (!feed.inTruncatedRow()) {
             throw new HistoryException(source.where(), line, "is not valid JSON: " + e.getOriginalMessage());
         }
-        torn = Optional.of("line " + line + ", the last, is torn and was left out");
+        truncatedRow = Optional.of("line " + line + ", the last, is truncated and was ignored");
     }
 
     private HistoryException unreadable(long line, IOException e) {
@@ -189,45 +188,54 @@ public final class Rows {
     }
 
     /**
-     * The rows of a history as JSON, in runs: each is for a parser of its own that reads on from row to row. A row ends with a
-     * newline and holds no other.
+     * Supplies the rows of a history as JSON, in chunks of consecutive rows that each get their own parser. Every row
+     * is one line with a terminating newline.
      */
     abstract static class RowFeed extends InputStream {
         /**
-         * Begins the next run, whose end is the end of the stream until the next call. Rows before it go to the taker if it wants
-         * them as bytes.
+         * Offers rows to the fast path until it declines one, and starts the next chunk there. The stream ends at the
+         * end of the chunk until this method is called again.
          *
-         * @return whether there is one; else the file has ended
+         * @return false at the end of the file
          * @throws IOException if the file cannot be read
-         * @throws InterruptedException if the taker waited and was interrupted
+         * @throws InterruptedException if the fast path was interrupted while waiting
          */
-        abstract boolean nextRun(ByteTaker taker) throws IOException, InterruptedException;
+        abstract boolean nextChunk(FastPath fastPath) throws IOException, InterruptedException;
 
-        /** Takes rows as they are in the file. */
-        interface ByteTaker {
+        /** Parses rows directly from the bytes of the file. */
+        interface FastPath {
             /**
-             * Takes a row if it can.
+             * Tries to parse a row.
              *
-             * @param buffer holds rows, and a byte 0 behind the last of them
-             * @param from where the row begins
-             * @return where it ends, or a negative number if it has to go to a parser
+             * @param buffer contains rows, followed by a zero byte
+             * @param from the start of the row
+             * @return the end of the row, or a negative number if the row needs a parser
              */
-            int take(byte[] buffer, int from);
+            int tryParse(byte[] buffer, int from);
 
-            /** The row that was taken ended well, on that line. */
-            void taken(long line) throws InterruptedException;
+            /** Confirms that the row just parsed, at the given line, is complete. */
+            void accepted(long line) throws InterruptedException;
         }
 
-        /** Number of the row in which a parser of this feed stands, counted from 1, blank ones included. */
+        /** Returns the number of the parser's current row, counted from 1 and including blank rows. */
         abstract long row(JsonParser parser);
 
-        /** The line of the file at which that row begins, counted from 1. */
+        /** Returns the line at which the parser's current row starts, counted from 1. */
         abstract long line(JsonParser parser);
 
-        /** Whether the latest bytes belong to a last row that may have been torn while it was written. */
-        abstract boolean inTornRow();
+        /** Returns whether the last bytes read belong to a final row that may have been partially written. */
+        abstract boolean inTruncatedRow();
 
-        /** Why the file ended before its time, if it did. Call it at the end. */
-        abstract Optional<String> cutOff();
+        /** Returns the evidence that the file is truncated, if any. Call this at the end of the file. */
+        abstract Optional<String> truncation();
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+        }
+
+        @Override
+        public abstract int read(byte[] target, int offset, int length) throws IOException;
     }
 }

@@ -1,42 +1,42 @@
 package io.sunder.histories.history;
 
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/** What the parsers of rows ask of the token at which a JSON parser stands, and what they say if it is another one. */
+/** Validates and reads the current token of a JSON parser, with error messages for malformed events. */
 final class Tokens {
-    /** Integers with fewer digits fit in 64 bits. */
-    private static final int LONGEST_SURE = 19;
+    /** An integer with fewer digits than this always fits in 64 bits. */
+    private static final int MIN_BIG_DIGITS = 19;
 
     private Tokens() {}
 
-    static long nonNegative(JsonParser parser, String what) {
-        long number = integer(parser, what);
+    static long nonNegative(JsonParser parser, String description) {
+        long number = integer(parser, description);
         if (number < 0) {
-            throw new MalformedEventException(what + " must not be negative, found " + number);
+            throw new MalformedEventException(description + " must not be negative, found " + number);
         }
         return number;
     }
 
-    static long integer(JsonParser parser, String what) {
+    static long integer(JsonParser parser, String description) {
         if (parser.currentToken() != JsonToken.VALUE_NUMBER_INT) {
-            throw new MalformedEventException(what + " must be an integer, found " + quoted(parser));
+            throw new MalformedEventException(description + " must be an integer, found " + quoted(parser));
         }
         if (isBig(parser)) {
-            throw new MalformedEventException(what + " must fit in 64 bits, found " + parser.getString());
+            throw new MalformedEventException(description + " must fit in 64 bits, found " + parser.getString());
         }
         return parser.getLongValue();
     }
 
-    /** Whether an integer does not fit in 64 bits; most are too short for that question. */
+    /** Returns whether an integer exceeds 64 bits. The length test avoids the slower check for most integers. */
     static boolean isBig(JsonParser parser) {
-        return parser.getStringLength() >= LONGEST_SURE && parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER;
+        return parser.getStringLength() >= MIN_BIG_DIGITS
+                && parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER;
     }
 
-    static void requireString(JsonParser parser, String what) {
+    static void requireString(JsonParser parser, String description) {
         if (parser.currentToken() != JsonToken.VALUE_STRING) {
-            throw new MalformedEventException(what + " must be a string, found " + quoted(parser));
+            throw new MalformedEventException(description + " must be a string, found " + quoted(parser));
         }
     }
 
@@ -50,28 +50,28 @@ final class Tokens {
         };
     }
 
-    static void expect(JsonParser parser, JsonToken token, String what) {
+    static void expect(JsonParser parser, JsonToken token, String description) {
         if (parser.currentToken() != token) {
-            throw new MalformedEventException("expected " + what + ", found " + quoted(parser));
+            throw new MalformedEventException("expected " + description + ", found " + quoted(parser));
         }
     }
 
-    static void end(JsonParser parser, String what) {
+    static void end(JsonParser parser, String description) {
         if (parser.nextToken() != JsonToken.END_ARRAY) {
-            throw new MalformedEventException(what + " has too many parts: " + quoted(parser));
+            throw new MalformedEventException(description + " has too many elements: " + quoted(parser));
         }
     }
 
-    /** Whether the parser stands at a string that is this word; makes no string of it. */
-    static boolean isWord(JsonParser parser, String word) {
+    /** Returns whether the current string token equals {@code expected}, without allocating a string. */
+    static boolean isString(JsonParser parser, String expected) {
         int length = parser.getStringLength();
-        if (length != word.length()) {
+        if (length != expected.length()) {
             return false;
         }
         char[] buffer = parser.getStringCharacters();
         int start = parser.getStringOffset();
         for (int i = 0; i < length; i++) {
-            if (buffer[start + i] != word.charAt(i)) {
+            if (buffer[start + i] != expected.charAt(i)) {
                 return false;
             }
         }

@@ -1,6 +1,6 @@
 /**
- * Histories as data: the events of a run in order, what stands above them (header and contract), and their files: JSON Lines
- * or EDN, compressed or not, read in one pass.
+ * The history data model (events, header and contract), and single-pass readers and writers for history files in JSON
+ * Lines or EDN, optionally compressed.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.histories.history;

@@ -5,83 +5,90 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The anomalies that the checkers of this module know, in the order in which reports list them. */
+/**
+ * The kinds of anomaly that the checkers detect, in the order in which reports list them.
+ *
+ * <p>A kind describes an observation. Whether that observation is a violation depends on the contract; see
+ * {@link AnomalyClass}. The {@code G} names follow Adya, "Weak Consistency" (1999). {@code docs/reference/anomalies.md}
+ * lists the class of each kind under each contract.
+ */
 public enum AnomalyKind {
-    LOST_WRITE("lost-write", "an acknowledged record that no reader saw although readers went past it"),
-    VANISHED_READ("vanished-read", "a record that was read and that a later complete read does not have"),
-    INCONSISTENT_OFFSETS("inconsistent-offsets", "two values at one offset"),
-    DUPLICATE("duplicate", "one value at two offsets"),
-    PHANTOM("phantom", "a value that was read and never sent"),
-    G1A("G1a", "a value that was read although its send failed or its transaction aborted"),
-    PRECOMMITTED_READ("precommitted-read", "a value that was read before its transaction's commit was requested"),
-    TORN_TXN("torn-txn", "a transaction of which some writes are visible and others are missing"),
-    POLL_SKIP("poll-skip", "a reader passed over a visible record between two polls"),
-    INT_POLL_SKIP("int-poll-skip", "a reader passed over a visible record within one poll"),
-    NONMONOTONIC_POLL("nonmonotonic-poll", "a reader went back between two polls"),
-    INT_NONMONOTONIC_POLL("int-nonmonotonic-poll", "offsets go back within one poll"),
-    LOST_COMMIT("lost-commit", "a member of a group started a partition below what the group had committed"),
-    GROUP_SKIP("group-skip", "a group went past a visible record that none of its members received"),
-    TWICE_PROCESSED("twice-processed", "a record that two committed transactions of a group consumed"),
-    LOST_PROCESSING("lost-processing", "a group's transactions went past a record that none of them consumed"),
-    COMMIT_AHEAD("commit-ahead", "a commit beyond what the group had been given"),
-    NONMONOTONIC_SEND("nonmonotonic-send", "acknowledged offsets of one client go back"),
-    INT_NONMONOTONIC_SEND("int-nonmonotonic-send", "offsets go back within one operation that sent several records"),
-    INT_SEND_SKIP("int-send-skip", "another client's record lies between two of one transaction"),
-    REALTIME_REORDER("realtime-reorder", "a later send got a smaller offset than one acknowledged before it began"),
-    END_OFFSET_REGRESSION("end-offset-regression", "end offsets seen by one client go back"),
-    STALE_END_OFFSET("stale-end-offset", "an end offset that does not cover a record acknowledged before"),
-    G0("G0", "a dependency cycle of transactions, through writes only"),
-    G0_PROCESS("G0-process", "a G0 cycle that needs the order within one client"),
-    G0_REALTIME("G0-realtime", "a G0 cycle that needs the order in real time"),
-    G1C("G1c", "a dependency cycle of transactions, through reads and possibly writes"),
-    G1C_PROCESS("G1c-process", "a G1c cycle that needs the order within one client"),
-    G1C_REALTIME("G1c-realtime", "a G1c cycle that needs the order in real time"),
+    LOST_WRITE("lost-write", "an acknowledged record is missing from the log"),
+    VANISHED_READ("vanished-read", "a record that was read is missing from a later complete read"),
+    INCONSISTENT_OFFSETS("inconsistent-offsets", "two different values have the same offset"),
+    DUPLICATE("duplicate", "the same value appears at two offsets"),
+    PHANTOM("phantom", "a value was read but never sent"),
+    G1A("G1a", "a value was read although its send failed or its transaction aborted"),
+    PRECOMMITTED_READ("precommitted-read", "a value was read before its transaction requested the commit"),
+    TORN_TXN("torn-txn", "some writes of a transaction are visible and others are missing"),
+    POLL_SKIP("poll-skip", "a consumer skipped a visible record between two polls"),
+    INT_POLL_SKIP("int-poll-skip", "a consumer skipped a visible record within one poll"),
+    NONMONOTONIC_POLL("nonmonotonic-poll", "a consumer's position moved backwards between two polls"),
+    INT_NONMONOTONIC_POLL("int-nonmonotonic-poll", "offsets decrease within one poll"),
+    LOST_COMMIT("lost-commit", "a group member started a partition below the group's committed offset"),
+    GROUP_SKIP("group-skip", "a group skipped a visible record, and none of its members received it"),
+    TWICE_PROCESSED("twice-processed", "two committed transactions of a group consumed the same record"),
+    LOST_PROCESSING("lost-processing", "a group's transactions skipped a record, and none of them consumed it"),
+    COMMIT_AHEAD("commit-ahead", "a group committed an offset beyond the records that it had received"),
+    NONMONOTONIC_SEND("nonmonotonic-send", "the acknowledged offsets of one client decrease"),
+    INT_NONMONOTONIC_SEND("int-nonmonotonic-send", "offsets decrease within one operation that sent several records"),
+    INT_SEND_SKIP("int-send-skip", "another client's record lies between two records of one transaction"),
+    REALTIME_REORDER(
+            "realtime-reorder", "a send received a smaller offset than a send that was acknowledged before it started"),
+    END_OFFSET_REGRESSION("end-offset-regression", "the end offsets returned to one client decrease"),
+    STALE_END_OFFSET("stale-end-offset", "an end offset does not include a previously acknowledged record"),
+    G0("G0", "a cycle of transactions with write-write dependencies only"),
+    G0_PROCESS("G0-process", "a G0 cycle that includes a process-order dependency"),
+    G0_REALTIME("G0-realtime", "a G0 cycle that includes a real-time dependency"),
+    G1C("G1c", "a cycle of transactions with write-read and possibly write-write dependencies"),
+    G1C_PROCESS("G1c-process", "a G1c cycle that includes a process-order dependency"),
+    G1C_REALTIME("G1c-realtime", "a G1c cycle that includes a real-time dependency"),
     G_SINGLE("G-single", "a cycle of transactions in which one read missed a later write"),
-    G_SINGLE_PROCESS("G-single-process", "a G-single cycle that needs the order within one client"),
-    G_SINGLE_REALTIME("G-single-realtime", "a G-single cycle that needs the order in real time"),
+    G_SINGLE_PROCESS("G-single-process", "a G-single cycle that includes a process-order dependency"),
+    G_SINGLE_REALTIME("G-single-realtime", "a G-single cycle that includes a real-time dependency"),
     G2("G2", "a cycle of transactions in which several reads missed later writes"),
-    G2_PROCESS("G2-process", "a G2 cycle that needs the order within one client"),
-    G2_REALTIME("G2-realtime", "a G2 cycle that needs the order in real time"),
-    HIGH_WATERMARK_REGRESSION("high-watermark-regression", "a replica's high watermark goes back without its restart"),
-    COMMITTED_TRUNCATION("committed-truncation", "a replica no longer has what it had shown below its high watermark"),
+    G2_PROCESS("G2-process", "a G2 cycle that includes a process-order dependency"),
+    G2_REALTIME("G2-realtime", "a G2 cycle that includes a real-time dependency"),
+    HIGH_WATERMARK_REGRESSION("high-watermark-regression", "a replica's high watermark decreased without a restart"),
+    COMMITTED_TRUNCATION("committed-truncation", "a replica lost records that were below its high watermark"),
     REPLICA_DIVERGENCE("replica-divergence", "two replicas differ at an offset below both high watermarks"),
-    EPOCH_REGRESSION("epoch-regression", "leader epochs in a replica's log go back"),
-    EPOCH_FORK("epoch-fork", "one leader epoch with two leaders"),
-    UNSEEN("unseen", "an acknowledged record that nobody read, and no reader went past it"),
-    LEGAL_LOSS("legal-loss", "an acknowledged record that was lost as the contract allows"),
-    REDELIVERY("redelivery", "a record delivered again as the contract allows");
+    EPOCH_REGRESSION("epoch-regression", "the leader epochs in a replica's log decrease"),
+    EPOCH_FORK("epoch-fork", "one leader epoch has two leaders"),
+    UNSEEN("unseen", "an acknowledged record was never consumed, and no consumer read past it"),
+    LEGAL_LOSS("legal-loss", "an acknowledged record was lost in a way that the contract allows"),
+    REDELIVERY("redelivery", "a record was redelivered in a way that the contract allows");
 
     private final String json;
-    private final String meaning;
+    private final String description;
 
-    AnomalyKind(String json, String meaning) {
+    AnomalyKind(String json, String description) {
         this.json = json;
-        this.meaning = meaning;
+        this.description = description;
     }
 
-    /** The name used in files, for instance {@code lost-write}. */
+    /** Returns the name used in files and on the command line, for example {@code lost-write}. */
     public String json() {
         return json;
     }
 
-    /** The kind with that name in files, if there is one. */
+    /** Returns the kind whose {@link #json()} name equals the argument (case-sensitive), or empty if there is none. */
     public static Optional<AnomalyKind> named(String json) {
         return Arrays.stream(values()).filter(kind -> kind.json.equals(json)).findFirst();
     }
 
-    /** One phrase for people. */
-    public String meaning() {
-        return meaning;
+    /** Returns a one-line description in lower case, without a final period. */
+    public String description() {
+        return description;
     }
 
-    /** Whether it is about a record that was acknowledged and never read. */
-    public boolean losesAcknowledged() {
+    /** Returns whether this kind describes a record that was acknowledged and never read. */
+    public boolean isAcknowledgedLoss() {
         return this == LOST_WRITE || this == LEGAL_LOSS || this == UNSEEN;
     }
 
-    /** Whether a log that got shorter can bring it about. */
-    public boolean followsTruncation() {
-        return losesAcknowledged()
+    /** Returns whether a log truncation can cause this kind of anomaly. */
+    public boolean canResultFromTruncation() {
+        return isAcknowledgedLoss()
                 || EnumSet.of(
                                 VANISHED_READ,
                                 INCONSISTENT_OFFSETS,
@@ -93,16 +100,16 @@ public enum AnomalyKind {
                         .contains(this);
     }
 
-    /** What an anomaly means under the contract, the gravest last. */
+    /** The severity of an anomaly under the contract, in ascending order. Only a violation makes a verdict invalid. */
     public enum AnomalyClass {
-        /** Worth knowing, never wrong. */
+        /** The anomaly is informational, and does not violate a guarantee. */
         NOTE,
-        /** Would be wrong under a stricter contract; a clause of this one allows it. */
+        /** A clause of the contract allows the anomaly. It would be a violation under a stricter contract. */
         ALLOWED,
-        /** Breaks a promise. */
+        /** The anomaly violates a guarantee of the contract. */
         VIOLATION;
 
-        /** The word used in files. */
+        /** Returns the name used in files: {@code note}, {@code allowed} or {@code violation}. */
         public String json() {
             return name().toLowerCase(Locale.ROOT);
         }

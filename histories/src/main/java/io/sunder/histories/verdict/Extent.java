@@ -5,22 +5,33 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Findings of one kind in one partition that came about together: how far they reach, and what made them final. Times are
- * nanoseconds since start.
+ * A group of findings of one kind and class, in one partition, that have the same cause. For example, all records that
+ * one unclean election removed form one extent. Times are nanoseconds since the start of the history.
  *
- * @param key the topic-partition
- * @param count how many findings
- * @param offsets where they are, ascending; none if no offset is known
- * @param from when the first of the records was acknowledged or first seen
- * @param to the same for the last
- * @param shown when the first finding showed
- * @param causes the truncations and the election that took the offsets, in order; none where the history tells of none
+ * @param partition the topic-partition, for example {@code orders-0}
+ * @param count the number of findings
+ * @param offsets the affected offsets, ascending; empty if no offset is known
+ * @param fromNanos when the first affected record was acknowledged or first observed
+ * @param toNanos when the last affected record was acknowledged or first observed
+ * @param detectedNanos when the first finding became evident; 0 if the history has no timestamps
+ * @param causes the truncations and the election that removed the offsets, by time; empty if the history records none
  */
 public record Extent(
-        String key, long count, List<OffsetRange> offsets, long from, long to, long shown, List<Cause> causes) {
-    private static final int MOST_NAMED = 4;
+        String partition,
+        long count,
+        List<OffsetRange> offsets,
+        long fromNanos,
+        long toNanos,
+        long detectedNanos,
+        List<Cause> causes) {
+    private static final int MAX_LISTED_RANGES = 4;
 
-    /** Offsets without a gap; both ends belong to it. */
+    /**
+     * A contiguous range of offsets.
+     *
+     * @param first the lowest offset, inclusive
+     * @param last the highest offset, inclusive
+     */
     public record OffsetRange(long first, long last) {
         @Override
         public String toString() {
@@ -29,62 +40,74 @@ public record Extent(
     }
 
     /**
-     * What a broker did to the partition.
+     * An election or a log truncation on one broker.
      *
-     * @param election whether it became leader; else its log got shorter
-     * @param text such as {@code broker 3 truncated orders-0 from 64 to 0 at 14.3 s, when it became follower in epoch 1}
+     * @param election true if the broker became leader, false if its log was truncated
+     * @param broker the broker's node id
+     * @param timeNanos nanoseconds since the start of the history
+     * @param text a description, for example {@code broker 3 truncated orders-0 from 64 to 0 at 14.3 s, when it became
+     *     follower in epoch 1}
      */
-    public record Cause(boolean election, int broker, long time, String text) {}
+    public record Cause(boolean election, int broker, long timeNanos, String text) {}
 
     public Extent {
         offsets = List.copyOf(offsets);
         causes = List.copyOf(causes);
     }
 
-    /** Whether one of the findings is at this offset of the partition. */
+    /** Returns whether the offset is in one of the {@link #offsets()} ranges. */
     public boolean covers(long offset) {
         return offsets.stream().anyMatch(range -> range.first <= offset && offset <= range.last);
     }
 
-    /** Such as {@code 64 acknowledged records of orders-0 are gone: offsets 0-63}. */
+    /**
+     * Returns a one-line summary, for example {@code 64 acknowledged records of orders-0 are missing: offsets 0-63}.
+     *
+     * @param kind the kind of the findings that contain this extent
+     */
     public String headline(AnomalyKind kind) {
         String number = String.format(Locale.ROOT, "%,d", count);
-        String records = (count == 1 ? " record of " : " records of ") + key;
-        String what = number + " " + kind.json() + (count == 1 ? " anomaly in " : " anomalies in ") + key;
-        if (kind.losesAcknowledged()) {
-            what = number + " acknowledged" + records + (count == 1 ? " is gone" : " are gone");
+        String records = (count == 1 ? " record of " : " records of ") + partition;
+        String summary = number + " " + kind.json() + (count == 1 ? " anomaly in " : " anomalies in ") + partition;
+        if (kind.isAcknowledgedLoss()) {
+            summary = number + " acknowledged" + records + (count == 1 ? " is missing" : " are missing");
         } else if (kind == AnomalyKind.VANISHED_READ) {
-            what = number + records + (count == 1 ? " was read and is gone" : " were read and are gone");
+            summary =
+                    number + records + (count == 1 ? " was read and is now missing" : " were read and are now missing");
         }
-        return offsets.isEmpty() ? what : what + ": " + where();
+        return offsets.isEmpty() ? summary : summary + ": " + describeOffsets();
     }
 
-    private String where() {
+    private String describeOffsets() {
         long first = offsets.get(0).first;
         long last = offsets.get(offsets.size() - 1).last;
-        if (offsets.size() > MOST_NAMED) {
+        if (offsets.size() > MAX_LISTED_RANGES) {
             return "offsets from " + first + " to " + last + ", with gaps";
         }
         return (first == last ? "offset " : "offsets ")
                 + offsets.stream().map(OffsetRange::toString).collect(Collectors.joining(", "));
     }
 
-    /** Such as {@code acknowledged from 5.2 s to 7.2 s, loss confirmed at 24.7 s}. */
-    public String when(AnomalyKind kind) {
-        if (shown <= 0) {
-            return "the history tells no times";
+    /**
+     * Describes the times, for example {@code acknowledged from 5.2 s to 7.2 s, loss confirmed at 24.7 s}.
+     *
+     * @param kind the kind of the findings that contain this extent
+     */
+    public String describeTimes(AnomalyKind kind) {
+        if (detectedNanos <= 0) {
+            return "the history has no timestamps";
         }
-        String span = seconds(from).equals(seconds(to))
-                ? "at " + seconds(from)
-                : "from " + seconds(from) + " to " + seconds(to);
-        if (kind.losesAcknowledged() || kind == AnomalyKind.VANISHED_READ) {
-            return (kind.losesAcknowledged() ? "acknowledged " : "read ") + span + ", loss confirmed at "
-                    + seconds(shown);
+        String span = seconds(fromNanos).equals(seconds(toNanos))
+                ? "at " + seconds(fromNanos)
+                : "from " + seconds(fromNanos) + " to " + seconds(toNanos);
+        if (kind.isAcknowledgedLoss() || kind == AnomalyKind.VANISHED_READ) {
+            return (kind.isAcknowledgedLoss() ? "acknowledged " : "read ") + span + ", loss confirmed at "
+                    + seconds(detectedNanos);
         }
-        return "began " + span + ", found at " + seconds(shown);
+        return "started " + span + ", detected at " + seconds(detectedNanos);
     }
 
-    /** Nanoseconds since start as people read them: {@code 14.3 s}. */
+    /** Formats nanoseconds as seconds with one decimal, for example {@code 14.3 s}. */
     public static String seconds(long nanos) {
         return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
     }

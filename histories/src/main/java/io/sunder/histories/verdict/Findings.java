@@ -11,88 +11,93 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * The findings of one kind and one class.
+ * All anomalies of one kind and one class in a history. Every anomaly is counted, but only the first few are kept as
+ * examples. All collections are immutable.
  *
- * @param kind which anomaly
- * @param anomalyClass what it means under the contract
- * @param count how many there are
- * @param byKey how many of them each topic-partition has
- * @param around how many of those that were looked at were around each fault and each election, in words
- * @param lookedAt how many were looked at for that; all, unless there are very many
- * @param examples the first of them, as many as were asked for
- * @param extents all of them, put together by partition and cause; none for notes
+ * @param kind the kind of anomaly
+ * @param anomalyClass the severity under the contract
+ * @param count the total number of anomalies; at least the number of examples
+ * @param byPartition the number of anomalies in each topic-partition, sorted by name
+ * @param context for each fault or election, by its description, the number of sampled anomalies that occurred near it
+ * @param contextSampleSize the number of anomalies sampled for {@code context}; less than {@code count} only if there
+ *     are very many
+ * @param examples the first anomalies, up to the requested limit ({@link #DEFAULT_EXAMPLES} by default)
+ * @param extents all anomalies, grouped by partition and cause; empty for notes
  */
 public record Findings(
         AnomalyKind kind,
         AnomalyClass anomalyClass,
         long count,
-        Map<String, Long> byKey,
-        Map<String, Long> around,
-        long lookedAt,
+        Map<String, Long> byPartition,
+        Map<String, Long> context,
+        long contextSampleSize,
         List<AnomalyExample> examples,
         List<Extent> extents) {
     /**
-     * One finding by itself.
+     * A single anomaly with its kind and class.
      *
-     * @param kind which anomaly
-     * @param anomalyClass what it means under the contract
-     * @param example where, what and why
+     * @param kind the kind of anomaly
+     * @param anomalyClass the severity under the contract
+     * @param example the location, evidence and explanation
      */
     public record Finding(AnomalyKind kind, AnomalyClass anomalyClass, AnomalyExample example) {}
 
     /**
-     * One anomaly with its evidence.
+     * The location and evidence of one anomaly.
      *
-     * @param key the topic-partition
-     * @param offset where, if an offset is known
-     * @param value what, if a value is known
-     * @param events indexes of the events that prove it, ascending
-     * @param explanation one sentence that a person understands
-     * @param clause the clause of the contract that allows it; empty for violations
-     * @param around the faults and elections active around it, one phrase each
+     * @param partition the topic-partition, for example {@code orders-0}
+     * @param offset the affected offset, if known
+     * @param value the affected record value, if known
+     * @param events the indexes of the history events that prove the anomaly, ascending
+     * @param explanation a one-sentence description of the anomaly
+     * @param clause the contract clause that allows the anomaly, or the reason why it is only a note; always empty for
+     *     violations
+     * @param context a description of each fault and election that occurred near the anomaly
      */
     public record AnomalyExample(
-            String key,
+            String partition,
             OptionalLong offset,
             Optional<RecordValue> value,
             List<Long> events,
             String explanation,
             Optional<String> clause,
-            List<String> around) {
+            List<String> context) {
         public AnomalyExample {
             events = List.copyOf(events);
-            around = List.copyOf(around);
+            context = List.copyOf(context);
         }
     }
 
     /**
-     * A record's value as a history shows it.
+     * A record value as it appears in a history: an integer or a string.
      *
-     * @param text its digits or its characters
-     * @param integer whether it is an integer, else a string
+     * @param text the decimal digits of the integer, or the string without quotes
+     * @param integer true for an integer, false for a string
      */
     public record RecordValue(String text, boolean integer) {
+        /** Returns an integer value. */
         public static RecordValue of(long value) {
             return new RecordValue(Long.toString(value), true);
         }
 
+        /** Returns a string value. */
         public static RecordValue of(String value) {
             return new RecordValue(value, false);
         }
 
-        /** For explanations: integers plain, strings quoted. */
+        /** Returns an integer as its digits, and a string in double quotes. */
         @Override
         public String toString() {
             return integer ? text : '"' + text + '"';
         }
     }
 
-    /** How many examples are kept if nobody asks for more; the count is never capped. */
+    /** Default number of examples kept for each kind and class. The count is never limited. */
     public static final int DEFAULT_EXAMPLES = 10;
 
     public Findings {
-        byKey = Collections.unmodifiableMap(new TreeMap<>(byKey));
-        around = Collections.unmodifiableMap(new TreeMap<>(around));
+        byPartition = Collections.unmodifiableMap(new TreeMap<>(byPartition));
+        context = Collections.unmodifiableMap(new TreeMap<>(context));
         examples = List.copyOf(examples);
         extents = List.copyOf(extents);
         if (examples.size() > count) {
@@ -100,8 +105,8 @@ public record Findings(
         }
     }
 
-    /** How many there are beyond a number of examples. */
-    public long beyond(int shown) {
+    /** Returns the number of anomalies that are omitted if at most {@code shown} examples are displayed. */
+    public long omitted(int shown) {
         return count - Math.min(shown, examples.size());
     }
 }

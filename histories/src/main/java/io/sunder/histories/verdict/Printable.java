@@ -2,26 +2,27 @@ package io.sunder.histories.verdict;
 
 import java.util.regex.Pattern;
 
-/** Text from a history or a log, made safe for a terminal: its control codes could rewrite the screen, verdict and all. */
+/** Escapes control characters in text from a history or a log, so that the text cannot overwrite terminal output. */
 public final class Printable {
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069]");
-    private static final Pattern BUT_LAYOUT = Pattern.compile("(?![\\n\\t]|\\r\\n)" + CONTROLS);
-    private static final Pattern BUT_COLOURS = Pattern.compile("(?!\\e\\[(?:[012]|(?:1;)?3[1-6])m)" + BUT_LAYOUT);
+    private static final Pattern CONTROLS_EXCEPT_LAYOUT = Pattern.compile("(?![\\n\\t]|\\r\\n)" + CONTROLS);
+    private static final Pattern CONTROLS_EXCEPT_COLOURS =
+            Pattern.compile("(?!\\e\\[(?:[012]|(?:1;)?3[1-6])m)" + CONTROLS_EXCEPT_LAYOUT);
 
     private Printable() {}
 
-    /** One line: every control code is written as JSON would escape it, line breaks too. */
+    /** Replaces every control character, including line breaks, with its JSON-style Unicode escape. */
     public static String line(String text) {
         return escaped(CONTROLS, text);
     }
 
     /**
-     * The same, but line breaks and tabs stay.
+     * Escapes control characters as {@link #line} does, but keeps line breaks and tabs.
      *
-     * @param colours whether the few colours that Sunder itself uses stay, too
+     * @param colours whether to also keep the ANSI colour codes that Sunder itself uses
      */
     public static String lines(String text, boolean colours) {
-        return escaped(colours ? BUT_COLOURS : BUT_LAYOUT, text);
+        return escaped(colours ? CONTROLS_EXCEPT_COLOURS : CONTROLS_EXCEPT_LAYOUT, text);
     }
 
     private static String escaped(Pattern codes, String text) {

@@ -12,20 +12,23 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * What a history proves.
+ * The result of checking a history. A verdict depends only on the history file, and is immutable.
  *
- * @param outcome invalid if any finding is a violation, else unknown if there is a reason for it, else valid
- * @param history the file's name, without its folder
- * @param events number of events in it
- * @param operations completions by operation ({@code send}, {@code poll} ...)
- * @param contract what the effective configuration promises
- * @param claim the stricter contract that is claimed and decides, if there is one
- * @param findings anomalies by kind and class, in report order; none with count 0
- * @param unknown reasons why a history without violation is not valid
- * @param faults the faults of the run, in order
- * @param availability by key, for keys that sends were attempted to
- * @param unavailableLimitMs the scenario's limit in milliseconds beyond which windows are listed
- * @param warnings what a reader of the verdict should know, for instance a torn last line
+ * @param outcome invalid if any finding is a violation; otherwise unknown if {@code unknown} is not empty; otherwise
+ *     valid
+ * @param history the name of the history file, without its directory
+ * @param events the number of events in the history
+ * @param operations completion counts by operation name ({@code send}, {@code poll} and so on)
+ * @param contract the guarantees of the effective configuration; the strictest contract if the history has no header
+ * @param claim a stricter contract that the scenario claims; if present, it was checked instead of {@code contract}
+ * @param findings the anomalies by kind and class, in report order; every entry has a positive count
+ * @param unknown the reasons why the history cannot be valid even without a violation; may also be non-empty for an
+ *     invalid verdict
+ * @param faults the faults of the run, in order of injection
+ * @param availability the unavailability of each partition with attempted sends, by partition name, and of each stalled
+ *     consumer group, as {@code group NAME}
+ * @param unavailableLimitMs the length in milliseconds above which a partition's unavailability window is listed
+ * @param warnings caveats about the history, for example an incomplete last line
  */
 public record Verdict(
         Outcome outcome,
@@ -35,18 +38,21 @@ public record Verdict(
         Contract contract,
         Optional<Contract> claim,
         List<Findings> findings,
-        List<String> unknown,
+        List<UnknownReason> unknown,
         List<FaultSummary> faults,
         Map<String, Availability> availability,
         long unavailableLimitMs,
         List<String> warnings) {
-    /** The word of a verdict. {@code INVALID} outranks {@code UNKNOWN}, which outranks {@code VALID}. */
+    /**
+     * The overall result. {@code INVALID} takes precedence over {@code UNKNOWN}, and {@code UNKNOWN} over
+     * {@code VALID}.
+     */
     public enum Outcome {
-        /** Enough was seen, and no promise was broken. */
+        /** The history has enough evidence, and no guarantee was violated. */
         VALID(0),
-        /** A promise was broken. */
+        /** At least one guarantee was violated. */
         INVALID(1),
-        /** No promise was seen broken, but too little was seen to say that none was. */
+        /** No violation was found, but the evidence is insufficient; see {@link Verdict#unknown()}. */
         UNKNOWN(2);
 
         private final int exitCode;
@@ -55,48 +61,51 @@ public record Verdict(
             this.exitCode = exitCode;
         }
 
-        /** What findings, and the reasons why too little was seen, come to. */
-        public static Outcome of(List<Findings> findings, List<String> unknown) {
+        /** Returns the outcome that follows from the findings and the unknown reasons. */
+        public static Outcome of(List<Findings> findings, List<UnknownReason> unknown) {
             boolean violated = findings.stream().anyMatch(f -> f.anomalyClass() == AnomalyClass.VIOLATION);
             return violated ? INVALID : unknown.isEmpty() ? VALID : UNKNOWN;
         }
 
-        /** The exit code of a command that ends with this verdict. */
+        /** Returns the exit code of a command with this outcome: 0 for valid, 1 for invalid, 2 for unknown. */
         public int exitCode() {
             return exitCode;
         }
 
-        /** The word used in files. */
+        /** Returns the name used in files: {@code valid}, {@code invalid} or {@code unknown}. */
         public String json() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
     /**
-     * Completions of one kind of operation.
+     * Counts the completions of one kind of operation.
      *
-     * @param info of unknown outcome; includes operations that never completed
-     * @param whyFail how often which reason was given for a failure, the most frequent first; numbers in it are replaced by {@code N}
-     * @param whyInfo the same for an unknown outcome
+     * @param ok the number of operations that succeeded
+     * @param fail the number of operations that certainly had no effect
+     * @param info the number of operations with an unknown outcome, including those that never completed
+     * @param failReasons the number of failures by error message, most frequent first; numbers in a message are
+     *     replaced by {@code N}
+     * @param infoReasons the number of unknown outcomes by error message, in the form of {@code failReasons}
      */
     public record CompletionCounts(
-            long ok, long fail, long info, Map<String, Long> whyFail, Map<String, Long> whyInfo) {
+            long ok, long fail, long info, Map<String, Long> failReasons, Map<String, Long> infoReasons) {
         public CompletionCounts {
-            whyFail = Collections.unmodifiableMap(new LinkedHashMap<>(whyFail));
-            whyInfo = Collections.unmodifiableMap(new LinkedHashMap<>(whyInfo));
+            failReasons = Collections.unmodifiableMap(new LinkedHashMap<>(failReasons));
+            infoReasons = Collections.unmodifiableMap(new LinkedHashMap<>(infoReasons));
         }
     }
 
     /**
-     * A fault as the history's nemesis rows tell it.
+     * A fault as recorded by the nemesis events of the history.
      *
      * @param id the fault's id in its schedule
-     * @param kind the fault's kind, for instance {@code blackhole}
-     * @param targets what it struck, for instance {@code 2>1}
-     * @param beginNanos when it began, nanoseconds since start
-     * @param endNanos when it was healed, if it was
-     * @param optional whether the run may do without it
-     * @param witness proof that it took effect, if there is any
+     * @param kind the fault's kind, for example {@code blackhole}
+     * @param targets the affected nodes or links, for example {@code 2>1}
+     * @param beginNanos when the fault was injected, in nanoseconds since the start of the history
+     * @param endNanos when the fault was healed; empty if it never was
+     * @param optional whether the run can be valid even if this fault had no effect
+     * @param witness evidence that the fault took effect, if any
      */
     public record FaultSummary(
             String id,
@@ -106,41 +115,50 @@ public record Verdict(
             OptionalLong endNanos,
             boolean optional,
             Optional<String> witness) {
-        private static final int MOST_NAMED = 12;
-        private static final int NAMED_OF_MANY = 3;
+        private static final int MAX_LISTED_TARGETS = 12;
+        private static final int ABBREVIATED_TARGETS = 3;
 
         public FaultSummary {
             targets = List.copyOf(targets);
         }
 
-        /** Its kind and targets, for people: {@code kill broker-2}. */
-        public String what() {
-            return what(kind, targets);
+        /** Returns the kind and the targets, for example {@code kill broker-2}. */
+        public String describe() {
+            return describe(kind, targets);
         }
 
-        /** The same for any fault. Of many targets it names the first, and counts the others. */
-        public static String what(String kind, List<String> targets) {
-            String named = targets.size() <= MOST_NAMED
+        /**
+         * Formats a fault kind and its targets. A long list is shortened to its first targets and a count of the
+         * others.
+         */
+        public static String describe(String kind, List<String> targets) {
+            String listed = targets.size() <= MAX_LISTED_TARGETS
                     ? String.join(", ", targets)
-                    : String.join(", ", targets.subList(0, NAMED_OF_MANY)) + " and " + (targets.size() - NAMED_OF_MANY)
-                            + " more";
-            return (kind + " " + named).strip();
+                    : String.join(", ", targets.subList(0, ABBREVIATED_TARGETS)) + " and "
+                            + (targets.size() - ABBREVIATED_TARGETS) + " more";
+            return (kind + " " + listed).strip();
         }
     }
 
     /**
-     * When a key could not be written to. A window lasts from an attempt, or the last acknowledgement before it, to the next
-     * acknowledgement.
+     * The periods in which a partition acknowledged no send. A window starts with an attempt, or with the previous
+     * acknowledgement if other sends are in flight, and ends with the next acknowledgement. For a stalled consumer
+     * group, the window is the final period in which it received no records.
      *
-     * @param longestMs the longest window in milliseconds, listed or not
-     * @param windows the windows longer than the limit, in order
+     * @param longestMs the length of the longest window in milliseconds, even if it is not listed
+     * @param windows the windows longer than {@link Verdict#unavailableLimitMs()}, by time
      */
     public record Availability(long longestMs, List<Window> windows) {
         public Availability {
             windows = List.copyOf(windows);
         }
 
-        /** Milliseconds since start. */
+        /**
+         * One period of unavailability.
+         *
+         * @param fromMs the start, in milliseconds since the start of the history
+         * @param toMs the end, in milliseconds since the start of the history
+         */
         public record Window(long fromMs, long toMs) {}
     }
 
@@ -153,17 +171,27 @@ public record Verdict(
         warnings = List.copyOf(warnings);
     }
 
-    /** The findings of a kind: none, or one of each class that occurred, the gravest first. */
+    /** Returns the messages of {@link #unknown()}, in the same order. */
+    public List<String> unknownMessages() {
+        return unknown.stream().map(UnknownReason::message).toList();
+    }
+
+    /** Returns whether any of the {@link #unknown()} reasons belongs to the category. */
+    public boolean hasUnknown(UnknownReason.Category category) {
+        return unknown.stream().anyMatch(reason -> reason.category() == category);
+    }
+
+    /** Returns the findings of a kind: one entry for each class that occurred, most severe first. */
     public List<Findings> findings(AnomalyKind kind) {
         return findings.stream().filter(f -> f.kind() == kind).toList();
     }
 
-    /** How often a kind occurred, whatever its class. */
+    /** Returns the number of anomalies of a kind, in all classes. */
     public long count(AnomalyKind kind) {
         return findings(kind).stream().mapToLong(Findings::count).sum();
     }
 
-    /** How often a kind occurred with that class. */
+    /** Returns the number of anomalies of a kind and class. */
     public long count(AnomalyKind kind, AnomalyClass anomalyClass) {
         return findings(kind).stream()
                 .filter(f -> f.anomalyClass() == anomalyClass)
@@ -171,18 +199,18 @@ public record Verdict(
                 .sum();
     }
 
-    /** What is left of it if the findings of some kinds are set aside, with the outcome of that. */
+    /** Returns a copy without the findings of the given kinds, with the outcome recomputed. */
     public Verdict without(Set<AnomalyKind> kinds) {
-        List<Findings> left =
+        List<Findings> remaining =
                 findings.stream().filter(f -> !kinds.contains(f.kind())).toList();
         return new Verdict(
-                Outcome.of(left, unknown),
+                Outcome.of(remaining, unknown),
                 history,
                 events,
                 operations,
                 contract,
                 claim,
-                left,
+                remaining,
                 unknown,
                 faults,
                 availability,
@@ -190,12 +218,12 @@ public record Verdict(
                 warnings);
     }
 
-    /** The verdict as one line of JSON, format {@code sunder-verdict/1}. */
+    /** Returns the verdict as one line of JSON, in the format {@code sunder-verdict/1}. */
     public String toJson() {
         return VerdictJson.write(this).toString();
     }
 
-    /** The verdict as JSON on several lines, as in {@code verdict.json}. */
+    /** Returns the verdict as indented JSON, as written to {@code verdict.json}. */
     public String toPrettyJson() {
         return VerdictJson.write(this).toPrettyString();
     }

@@ -1,5 +1,6 @@
 package io.sunder.histories.verdict;
 
+import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -12,9 +13,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A verdict as JSON, format {@code sunder-verdict/1}. A kind that occurred with more than one class shows the gravest as
- * {@code class}, {@code count} and {@code examples}, and each milder one under its own name: {@code
- * {"class":"violation","count":1,"examples":[...],"allowed":{"count":7,"examples":[...]}}}.
+ * Writes a verdict as JSON, in the format {@code sunder-verdict/1}. If a kind occurred in several classes,
+ * {@code class}, {@code count} and {@code examples} describe the most severe one, and each other class is nested under
+ * its name: {@code {"class":"violation","count":1,"examples":[...],"allowed":{"count":7,"examples":[...]}}}.
+ *
+ * <p>{@code unknown} lists the messages of the unknown reasons. If there are any, {@code unknown-kinds} lists their
+ * kinds in the same order.
  */
 final class VerdictJson {
     static final String FORMAT = "sunder-verdict/1";
@@ -29,10 +33,14 @@ final class VerdictJson {
         node.put("events", verdict.events());
         ObjectNode operations = node.putObject("operations");
         verdict.operations().forEach((f, counts) -> operation(operations.putObject(f), counts));
-        node.set("contract", verdict.contract().toJson());
-        verdict.claim().ifPresent(claim -> node.set("claim", claim.toJson()));
+        node.set("contract", ContractJson.write(verdict.contract()));
+        verdict.claim().ifPresent(claim -> node.set("claim", ContractJson.write(claim)));
         anomalies(node.putObject("anomalies"), verdict.findings());
-        strings(node.putArray("unknown"), verdict.unknown());
+        strings(node.putArray("unknown"), verdict.unknownMessages());
+        if (!verdict.unknown().isEmpty()) {
+            ArrayNode kinds = node.putArray("unknown-kinds");
+            verdict.unknown().forEach(reason -> kinds.add(reason.kind().json()));
+        }
         ArrayNode faults = node.putArray("faults");
         verdict.faults().forEach(fault -> fault(faults.addObject(), fault));
         ObjectNode availability = node.putObject("availability");
@@ -45,11 +53,11 @@ final class VerdictJson {
 
     private static void operation(ObjectNode node, CompletionCounts counts) {
         node.put("ok", counts.ok()).put("fail", counts.fail()).put("info", counts.info());
-        if (!counts.whyFail().isEmpty()) {
-            numbers(node.putObject("why-fail"), counts.whyFail());
+        if (!counts.failReasons().isEmpty()) {
+            numbers(node.putObject("why-fail"), counts.failReasons());
         }
-        if (!counts.whyInfo().isEmpty()) {
-            numbers(node.putObject("why-info"), counts.whyInfo());
+        if (!counts.infoReasons().isEmpty()) {
+            numbers(node.putObject("why-info"), counts.infoReasons());
         }
     }
 
@@ -60,10 +68,10 @@ final class VerdictJson {
     private static void anomalies(ObjectNode node, List<Findings> all) {
         for (Findings findings : all) {
             String kind = findings.kind().json();
-            if (node.get(kind) instanceof ObjectNode graver) {
-                counted(graver.putObject(findings.anomalyClass().json()), findings);
+            if (node.get(kind) instanceof ObjectNode moreSevere) {
+                putFindings(moreSevere.putObject(findings.anomalyClass().json()), findings);
             } else {
-                counted(
+                putFindings(
                         node.putObject(kind)
                                 .put("class", findings.anomalyClass().json()),
                         findings);
@@ -71,14 +79,14 @@ final class VerdictJson {
         }
     }
 
-    private static void counted(ObjectNode node, Findings findings) {
+    private static void putFindings(ObjectNode node, Findings findings) {
         node.put("count", findings.count());
-        numbers(node.putObject("by-key"), findings.byKey());
-        if (!findings.around().isEmpty()) {
-            numbers(node.putObject("around"), findings.around());
+        numbers(node.putObject("by-key"), findings.byPartition());
+        if (!findings.context().isEmpty()) {
+            numbers(node.putObject("around"), findings.context());
         }
-        if (findings.beyond(findings.examples().size()) > 0) {
-            node.put("not-shown", findings.beyond(findings.examples().size()));
+        if (findings.omitted(findings.examples().size()) > 0) {
+            node.put("not-shown", findings.omitted(findings.examples().size()));
         }
         findings.extents()
                 .forEach(extent -> extent(node.withArrayProperty("extents").addObject(), extent, findings.kind()));
@@ -87,36 +95,36 @@ final class VerdictJson {
     }
 
     private static void extent(ObjectNode node, Extent extent, AnomalyKind kind) {
-        node.put("key", extent.key()).put("count", extent.count()).put("summary", extent.headline(kind));
+        node.put("key", extent.partition()).put("count", extent.count()).put("summary", extent.headline(kind));
         if (!extent.offsets().isEmpty()) {
             node.put("first-offset", extent.offsets().get(0).first());
             node.put(
                     "last-offset",
                     extent.offsets().get(extent.offsets().size() - 1).last());
         }
-        node.put("from-ms", extent.from() / 1_000_000)
-                .put("to-ms", extent.to() / 1_000_000)
-                .put("shown-ms", extent.shown() / 1_000_000);
+        node.put("from-ms", extent.fromNanos() / 1_000_000)
+                .put("to-ms", extent.toNanos() / 1_000_000)
+                .put("shown-ms", extent.detectedNanos() / 1_000_000);
         for (Extent.Cause cause : extent.causes()) {
             node.withArrayProperty("causes")
                     .addObject()
                     .put("kind", cause.election() ? "election" : "truncation")
                     .put("broker", cause.broker())
-                    .put("at-ms", cause.time() / 1_000_000)
+                    .put("at-ms", cause.timeNanos() / 1_000_000)
                     .put("text", cause.text());
         }
     }
 
     private static void example(ObjectNode node, AnomalyExample example) {
-        node.put("key", example.key());
+        node.put("key", example.partition());
         example.offset().ifPresent(offset -> node.put("offset", offset));
         example.value().ifPresent(value -> value(node, value));
         ArrayNode events = node.putArray("events");
         example.events().forEach(index -> events.add(index.longValue()));
         node.put("explanation", example.explanation());
         example.clause().ifPresent(clause -> node.put("clause", clause));
-        if (!example.around().isEmpty()) {
-            strings(node.putArray("around"), example.around());
+        if (!example.context().isEmpty()) {
+            strings(node.putArray("around"), example.context());
         }
     }
 

@@ -17,21 +17,23 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** A verdict as lines of text, for a person at a terminal: the word first, then what happened, what it means and why. */
+/**
+ * Renders a verdict for a terminal: the outcome, operation counts, anomalies, unknown reasons, faults and availability.
+ */
 public final class VerdictText {
-    private static final int EXAMPLES = 3;
-    private static final int WINDOWS = 5;
-    private static final int REASONS = 3;
-    private static final int PLACES = 6;
+    private static final int DEFAULT_EXAMPLES = 3;
+    private static final int MAX_WINDOWS = 5;
+    private static final int MAX_REASONS = 3;
+    private static final int MAX_GROUPS = 6;
     private static final int KIND_WIDTH = 24;
 
     private final StringBuilder text = new StringBuilder();
     private final Paint paint;
 
-    /** Causes and surroundings that stand further up already. */
-    private final Map<List<Extent.Cause>, AnomalyKind> caused = new HashMap<>();
+    /** Causes that were already printed, with the kind under which they appeared. */
+    private final Map<List<Extent.Cause>, AnomalyKind> printedCauses = new HashMap<>();
 
-    private final Set<List<String>> said = new HashSet<>();
+    private final Set<List<String>> printedContexts = new HashSet<>();
 
     private final int examples;
 
@@ -41,26 +43,26 @@ public final class VerdictText {
     }
 
     /**
-     * Renders a verdict.
+     * Renders a verdict with the default number of examples.
      *
      * @param colours whether to use ANSI colours
-     * @return lines, each ended by {@code \n}
+     * @return lines, each terminated by {@code \n}
      */
     public static String render(Verdict verdict, boolean colours) {
-        return render(verdict, colours, EXAMPLES);
+        return render(verdict, colours, DEFAULT_EXAMPLES);
     }
 
     /**
-     * The same with more or fewer examples.
+     * Renders a verdict with a given number of examples.
      *
-     * @param examples how many findings of each kind are shown, as far as the verdict has them
+     * @param examples the maximum number of examples to print for each kind and class
      */
     public static String render(Verdict verdict, boolean colours, int examples) {
         VerdictText rendering = new VerdictText(colours, examples);
         rendering.headline(verdict);
         rendering.contract(verdict);
         rendering.findings(verdict.findings());
-        rendering.unknown(verdict.unknown());
+        rendering.unknown(verdict.unknownMessages());
         rendering.faults(verdict.faults());
         rendering.availability(verdict);
         return rendering.text.toString();
@@ -68,33 +70,34 @@ public final class VerdictText {
 
     private void headline(Verdict verdict) {
         String word = paint.outcome(verdict.outcome());
-        String meaning = switch (verdict.outcome()) {
-            case VALID -> "no guarantee was broken";
-            case INVALID -> "a guarantee was broken";
-            case UNKNOWN -> "too little was seen to tell";
+        String summary = switch (verdict.outcome()) {
+            case VALID -> "no guarantee was violated";
+            case INVALID -> "a guarantee was violated";
+            case UNKNOWN -> "the evidence is insufficient";
         };
         painted(word + "  " + Printable.line(verdict.history()) + "  (" + grouped(verdict.events()) + " events): "
-                + meaning);
+                + summary);
         warnings(verdict.warnings());
         verdict.operations().forEach((f, counts) -> {
             line("  " + pad(f, 14) + right(grouped(counts.ok())) + " ok" + right(grouped(counts.fail())) + " failed"
                     + right(grouped(counts.info())) + " unknown");
-            reasons("failed ", counts.whyFail());
-            reasons("unknown", counts.whyInfo());
+            reasons("failed ", counts.failReasons());
+            reasons("unknown", counts.infoReasons());
         });
     }
 
     private void reasons(String outcome, Map<String, Long> counts) {
         counts.entrySet().stream()
-                .limit(REASONS)
+                .limit(MAX_REASONS)
                 .forEach(reason -> painted(
                         paint.faint("    " + outcome + right(grouped(reason.getValue())) + "  " + reason.getKey())));
-        if (counts.size() > REASONS) {
-            painted(paint.faint("    " + outcome + "           and " + (counts.size() - REASONS) + " reasons more"));
+        if (counts.size() > MAX_REASONS) {
+            painted(paint.faint(
+                    "    " + outcome + "           and " + (counts.size() - MAX_REASONS) + " more reasons"));
         }
     }
 
-    /** Above everything that was counted, for it may say that half of it is missing. */
+    /** Prints warnings before the counts, because a warning may mean that the counts are incomplete. */
     private void warnings(List<String> warnings) {
         warnings.forEach(warning -> painted(paint.bad("  warning: " + warning)));
     }
@@ -102,7 +105,7 @@ public final class VerdictText {
     private void contract(Verdict verdict) {
         verdict.claim()
                 .ifPresent(claim ->
-                        line("  judged by the claim acks=" + claim.acks().json()
+                        line("  checked against the claim acks=" + claim.acks().json()
                                 + ", idempotence=" + claim.idempotence() + ", unclean-leader-election="
                                 + claim.uncleanLeaderElection() + "; the configuration gives acks="
                                 + verdict.contract().acks().json() + ", idempotence="
@@ -118,53 +121,56 @@ public final class VerdictText {
         line(
                 findings.stream().anyMatch(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
                         ? "Anomalies"
-                        : "Seen, and no violation");
+                        : "Anomalies that are not violations");
         for (Findings found : findings) {
             painted("  " + pad(found.kind().json(), KIND_WIDTH) + right(grouped(found.count())) + "  "
                     + paint.anomalyClass(found.anomalyClass()) + "  "
-                    + found.kind().meaning());
+                    + found.kind().description());
             extents(found);
             found.examples().stream().limit(examples).forEach(this::example);
-            if (found.beyond(examples) > 0) {
-                line("      ... and " + grouped(found.beyond(examples)) + " more; 'sunder check --limit 0' shows all");
-                places(found);
+            if (found.omitted(examples) > 0) {
+                line("      ... and " + grouped(found.omitted(examples)) + " more; 'sunder check --limit 0' shows all");
+                distribution(found);
             }
         }
     }
 
     private void extents(Findings found) {
         for (Extent extent :
-                found.extents().stream().limit(Math.max(PLACES, examples)).toList()) {
+                found.extents().stream().limit(Math.max(MAX_GROUPS, examples)).toList()) {
             if (found.count() > 1 || !extent.causes().isEmpty()) {
-                painted("    " + paint.strong(extent.headline(found.kind())) + " (" + extent.when(found.kind()) + ")");
+                painted("    " + paint.strong(extent.headline(found.kind())) + " (" + extent.describeTimes(found.kind())
+                        + ")");
             }
-            AnomalyKind told = extent.causes().isEmpty() ? null : caused.putIfAbsent(extent.causes(), found.kind());
-            if (told != null) {
-                line("      with the same causes as the " + told.json() + " above");
+            AnomalyKind firstKind =
+                    extent.causes().isEmpty() ? null : printedCauses.putIfAbsent(extent.causes(), found.kind());
+            if (firstKind != null) {
+                line("      with the same causes as the " + firstKind.json() + " above");
             } else {
                 extent.causes().forEach(cause -> line("      " + cause.text()));
             }
         }
     }
 
-    /** Where findings are that are not shown. */
-    private void places(Findings found) {
-        if (found.byKey().size() > 1 || found.extents().isEmpty()) {
-            line("      by partition: " + counts(found.byKey()));
+    /** Prints the distribution of the findings over partitions, faults and elections. */
+    private void distribution(Findings found) {
+        if (found.byPartition().size() > 1 || found.extents().isEmpty()) {
+            line("      by partition: " + counts(found.byPartition()));
         }
-        if (found.around().values().stream().anyMatch(count -> count < found.lookedAt())) {
-            String of = found.lookedAt() < found.count() ? " (of " + grouped(found.lookedAt()) + ")" : "";
-            line("      around" + of + ": " + counts(found.around()));
+        if (found.context().values().stream().anyMatch(count -> count < found.contextSampleSize())) {
+            String of =
+                    found.contextSampleSize() < found.count() ? " (of " + grouped(found.contextSampleSize()) + ")" : "";
+            line("      context" + of + ": " + counts(found.context()));
         }
     }
 
-    /** The largest first. */
+    /** Formats counts in descending order. */
     private static String counts(Map<String, Long> counts) {
-        String more = counts.size() > PLACES ? ", and " + (counts.size() - PLACES) + " others" : "";
+        String more = counts.size() > MAX_GROUPS ? ", and " + (counts.size() - MAX_GROUPS) + " others" : "";
         return counts.entrySet().stream()
                         .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
                                 .thenComparing(Map.Entry.comparingByKey()))
-                        .limit(PLACES)
+                        .limit(MAX_GROUPS)
                         .map(entry -> entry.getKey() + ": " + grouped(entry.getValue()))
                         .collect(Collectors.joining(", "))
                 + more;
@@ -173,15 +179,15 @@ public final class VerdictText {
     private void example(AnomalyExample example) {
         String events = example.events().stream().map(String::valueOf).collect(Collectors.joining(", "));
         line("    - " + example.explanation() + " [events " + events + "]");
-        example.clause().ifPresent(clause -> line("      allowed by " + clause));
-        if (!example.around().isEmpty() && said.add(example.around())) {
-            painted(paint.faint("      around it: " + String.join("; ", example.around())));
+        example.clause().ifPresent(clause -> line("      allowed: " + clause));
+        if (!example.context().isEmpty() && printedContexts.add(example.context())) {
+            painted(paint.faint("      context: " + String.join("; ", example.context())));
         }
     }
 
     private void unknown(List<String> reasons) {
         if (!reasons.isEmpty()) {
-            line("Not enough to call it valid");
+            line("Why the history cannot be confirmed as valid");
             reasons.forEach(reason -> line("  - " + reason));
         }
     }
@@ -192,12 +198,12 @@ public final class VerdictText {
         }
         line("Faults");
         int idWidth = width(faults, FaultSummary::id);
-        int targetWidth = width(faults, FaultSummary::what);
+        int targetWidth = width(faults, FaultSummary::describe);
         for (FaultSummary fault : faults) {
             String end = fault.endNanos().isPresent() ? seconds(fault.endNanos().getAsLong()) : "never healed";
-            line("  " + pad(fault.id(), idWidth) + pad(fault.what(), targetWidth) + seconds(fault.beginNanos()) + " - "
-                    + end);
-            String missing = fault.optional() ? "no witness (the run could do without)" : paint.bad("no witness");
+            line("  " + pad(fault.id(), idWidth) + pad(fault.describe(), targetWidth) + seconds(fault.beginNanos())
+                    + " - " + end);
+            String missing = fault.optional() ? "no witness (the fault is optional)" : paint.bad("no witness");
             painted("      "
                     + fault.witness().map(w -> "witness: " + Printable.line(w)).orElse(missing));
         }
@@ -221,15 +227,15 @@ public final class VerdictText {
             line("Availability: no partition went longer than " + limit + " without an acknowledged send");
             return;
         }
-        line("Availability (times without an acknowledged send, longer than " + limit + ")");
+        line("Availability (periods without an acknowledged send, longer than " + limit + ")");
         for (Map.Entry<String, Availability> entry : verdict.availability().entrySet()) {
             Availability value = entry.getValue();
             String windows = value.windows().stream()
-                    .limit(WINDOWS)
+                    .limit(MAX_WINDOWS)
                     .map(window -> seconds(window.fromMs() * 1_000_000) + " - " + seconds(window.toMs() * 1_000_000))
                     .collect(Collectors.joining(", "));
-            String more = value.windows().size() > WINDOWS
-                    ? ", ... " + (value.windows().size() - WINDOWS) + " more"
+            String more = value.windows().size() > MAX_WINDOWS
+                    ? ", ... " + (value.windows().size() - MAX_WINDOWS) + " more"
                     : "";
             line("  " + pad(entry.getKey(), 22) + "longest " + right(grouped(value.longestMs())) + " ms"
                     + (windows.isEmpty() ? "" : "  " + windows + more));
@@ -240,7 +246,7 @@ public final class VerdictText {
         painted(Printable.line(line));
     }
 
-    /** A line of which all that comes from the history is printable already. */
+    /** Appends a line in which all text from the history is already escaped. */
     private void painted(String line) {
         text.append(line).append('\n');
     }
@@ -258,9 +264,9 @@ public final class VerdictText {
     }
 
     /**
-     * ANSI colours for a verdict's words, or none.
+     * Applies ANSI colours to parts of a verdict.
      *
-     * @param on whether to colour at all
+     * @param on whether colours are enabled
      */
     record Paint(boolean on) {
         String outcome(Outcome outcome) {
@@ -281,20 +287,20 @@ public final class VerdictText {
             };
         }
 
-        String bad(String words) {
-            return painted("31", words);
+        String bad(String content) {
+            return painted("31", content);
         }
 
-        String strong(String words) {
-            return painted("1", words);
+        String strong(String content) {
+            return painted("1", content);
         }
 
-        String faint(String words) {
-            return painted("2", words);
+        String faint(String content) {
+            return painted("2", content);
         }
 
-        private String painted(String code, String words) {
-            return on ? "\u001B[" + code + "m" + Printable.line(words) + "\u001B[0m" : Printable.line(words);
+        private String painted(String code, String content) {
+            return on ? "\u001B[" + code + "m" + Printable.line(content) + "\u001B[0m" : Printable.line(content);
         }
     }
 }

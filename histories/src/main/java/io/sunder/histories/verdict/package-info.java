@@ -1,6 +1,6 @@
 /**
- * The verdict on a history: valid, invalid or unknown, with every anomaly and its evidence, the faults that struck, and
- * availability apart from safety. Also how a verdict is shown: as JSON for machines, as text for people.
+ * The verdict on a history (valid, invalid or unknown), with its anomalies and their evidence, the injected faults, and
+ * availability. The package also renders a verdict as JSON and as text.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.histories.verdict;

@@ -23,30 +23,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The table of anomalies in the reference says what the checkers do under each contract. It is also the expectation: rewrite it,
- * with {@code -Dsunder.docs.rewrite=true}, only if verdicts were meant to change.
+ * Verifies that the anomaly table in the reference matches the checkers under each contract. The table is also the
+ * expected result: regenerate it with {@code -Dsunder.docs.rewrite=true} only if the change is intended.
  */
 class ContractTableTest {
     private static final Path DOCUMENT = Path.of("..", "docs", "reference", "anomalies.md");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-    /** Names that other anomalies take where the contract allows them. */
+    /** Kinds under which other anomalies are reported when the contract allows them. */
     private static final Set<AnomalyKind> OTHER_NAMES = Set.of(AnomalyKind.LEGAL_LOSS, AnomalyKind.REDELIVERY);
 
     @TempDir
     Path folder;
 
     @Test
-    void everyRowIsWhatTheCheckersSay() throws IOException {
-        String page = Files.readString(DOCUMENT);
+    void everyRowMatchesTheCheckers() throws IOException {
+        String document = Files.readString(DOCUMENT);
         List<String> written =
-                page.lines().filter(line -> line.startsWith("| `")).toList();
+                document.lines().filter(line -> line.startsWith("| `")).toList();
         List<String> computed = Arrays.stream(AnomalyKind.values())
                 .flatMap(kind -> lines(kind, written).stream())
                 .toList();
 
         if (Boolean.getBoolean("sunder.docs.rewrite")) {
-            Files.writeString(DOCUMENT, page.replace(String.join("\n", written), String.join("\n", computed)));
+            Files.writeString(DOCUMENT, document.replace(String.join("\n", written), String.join("\n", computed)));
         } else {
             assertIterableEquals(written, computed, DOCUMENT + " differs from the code; see CONTRIBUTING.md");
         }
@@ -55,22 +55,23 @@ class ContractTableTest {
 
     private List<String> lines(AnomalyKind kind, List<String> written) {
         if (OTHER_NAMES.contains(kind)) {
-            return List.of("| `" + kind.json() + "` | " + kind.meaning() + " | see the rows above | | |");
+            return List.of("| `" + kind.json() + "` | " + kind.description() + " | see the rows above | | |");
         }
         List<String> lines = ContractHistories.rows().stream()
                 .filter(row -> kind(row).equals(kind.json()))
                 .sorted()
-                .map(row -> "| " + String.join(" | ", row, kind.meaning(), classes(row), source(row, written)) + " |")
+                .map(row ->
+                        "| " + String.join(" | ", row, kind.description(), classes(row), source(row, written)) + " |")
                 .toList();
         assertFalse(lines.isEmpty(), kind.json() + " has no history in ContractHistories");
         return lines;
     }
 
-    /** Two cells: the class under the strictest contract, and every case with another result. */
+    /** Returns two cells: the class under the strictest contract, and every case with a different result. */
     private String classes(String row) {
         Map<String, List<String>> cases = ContractHistories.columns().stream()
-                .collect(Collectors.groupingBy(column -> said(row, column), LinkedHashMap::new, Collectors.toList()));
-        String strictest = said(row, "strictest");
+                .collect(Collectors.groupingBy(column -> result(row, column), LinkedHashMap::new, Collectors.toList()));
+        String strictest = result(row, "strictest");
         cases.remove(strictest);
         return strictest + " | "
                 + cases.entrySet().stream()
@@ -78,7 +79,7 @@ class ContractTableTest {
                         .collect(Collectors.joining("<br>"));
     }
 
-    /** The last cell, which no history can check, stays as it is written. */
+    /** Returns the hand-written last cell, which no history can verify. */
     private static String source(String row, List<String> written) {
         return written.stream()
                 .filter(line -> line.startsWith("| " + row + " |"))
@@ -88,7 +89,7 @@ class ContractTableTest {
                 .orElse("?");
     }
 
-    private String said(String row, String column) {
+    private String result(String row, String column) {
         List<Findings> findings = verdict(row, column).findings();
         String kind = kind(row);
         return findings.isEmpty()

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Loss under different contracts: what a clause allows, and what must have been observed for it. */
+/** Tests which losses each contract allows, and which observations a clause requires. */
 class ContractTest extends LossCases {
     private static final String CLEAN = "@12.4s\nobserver: a 3 epoch=5 isr=3";
     private static final String UNCLEAN = "@12.4s\nobserver: a 1 epoch=5 isr=1";
-    private static final String NOBODY = "@12.4s\nobserver: a -1 epoch=5 isr=2\n@13s\nobserver: a 2 epoch=6 isr=2";
+    private static final String NO_LEADER = "@12.4s\nobserver: a -1 epoch=5 isr=2\n@13s\nobserver: a 2 epoch=6 isr=2";
     private static final String STALE = "@12.4s\nobserver: a 3 epoch=3 isr=3";
 
     private static final String ORDER_OF_A = """
@@ -31,7 +31,7 @@ class ContractTest extends LossCases {
                 loss("acks=all promises everything", "acks=all", CLEAN, LOST),
                 loss("acks=1 and another leader: legal", "acks=1", CLEAN, LEGAL),
                 loss("acks=1 without an election", "acks=1", "", LOST),
-                loss("acks=1, the same leader comes back", "acks=1", NOBODY, LOST),
+                loss("acks=1, the same leader comes back", "acks=1", NO_LEADER, LOST),
                 loss("acks=1, an answer from a broker that is behind", "acks=1", STALE, LOST),
                 loss("acks=1, but acks=all is claimed", "acks=1 claim.acks=all", CLEAN, LOST),
                 loss("acks=0 promises nothing", "acks=0", "", LEGAL),
@@ -51,7 +51,7 @@ class ContractTest extends LossCases {
                 loss("ordered, and clean elections claimed", "acks=all claim.acks=all", ORDER_OF_A + UNCLEAN, LOST),
                 loss("acks=1 with an unclean election", "acks=1 unclean-leader-election=true", UNCLEAN, LEGAL),
                 loss("compaction", "cleanup-policy=compact", "", LEGAL),
-                drawn(
+                historyCase(
                         "an unclean election that was ordered, between the reading of a record and its retry",
                         "valid duplicate/allowed*1",
                         """
@@ -63,7 +63,7 @@ class ContractTest extends LossCases {
                         observer: a 1 epoch=5 isr=1
                         1: ok 3
                         """),
-                drawn("acks=1, the leader changed before the send", LOST, """
+                historyCase("acks=1, the leader changed before the send", LOST, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         observer: a 3 epoch=5 isr=3
@@ -75,7 +75,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn(
+                historyCase(
                         "acks=1, acknowledged by a leader that was cut off and did not know of its successor",
                         LEGAL,
                         """
@@ -95,7 +95,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn("acks=1, the old leader was killed and acknowledges nothing", LOST, """
+                historyCase("acks=1, the old leader was killed and acknowledges nothing", LOST, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -115,7 +115,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn("acks=1, the old leader was cut off, acknowledged, and was killed only then", LEGAL, """
+                historyCase("acks=1, the old leader was cut off, acknowledged, and was killed only then", LEGAL, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -138,7 +138,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn("acks=1, the old leader was back before it was cut off", LEGAL, """
+                historyCase("acks=1, the old leader was back before it was cut off", LEGAL, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -161,7 +161,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn("acks=1, the old leader was killed between the change and the send", LOST, """
+                historyCase("acks=1, the old leader was killed between the change and the send", LOST, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -184,7 +184,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn("acks=1, the old leader was killed, and came back after the change", LOST, """
+                historyCase("acks=1, the old leader was killed, and came back after the change", LOST, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -207,7 +207,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn("compaction does not lower the end of the log", "invalid unseen/violation*1", """
+                historyCase("compaction does not lower the end of the log", "invalid unseen/violation*1", """
                         header cleanup-policy=compact
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -215,7 +215,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn("nor does retention", "invalid unseen/violation*1", """
+                historyCase("nor does retention", "invalid unseen/violation*1", """
                         header retention=limited
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -223,7 +223,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn(
+                historyCase(
                         "compaction takes no record from the end that was read",
                         "invalid vanished-read/violation*1",
                         """
@@ -235,7 +235,10 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn("retention takes no record from the end that was read", "invalid vanished-read/violation*1", """
+                historyCase(
+                        "retention takes no record from the end that was read",
+                        "invalid vanished-read/violation*1",
+                        """
                         header retention=limited
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -244,7 +247,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn("compaction may take a record that was read", "valid vanished-read/allowed*1", """
+                historyCase("compaction may take a record that was read", "valid vanished-read/allowed*1", """
                         header cleanup-policy=compact
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -254,7 +257,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn("compaction puts no other value at an offset", LOST, """
+                historyCase("compaction puts no other value at an offset", LOST, """
                         header cleanup-policy=compact
                         1: send a 10 @ 0
                         1: send a 11 @ 0
@@ -262,7 +265,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=11
                         """),
-                drawn("compaction does not replace what was read", "invalid vanished-read/violation*1", """
+                historyCase("compaction does not replace what was read", "invalid vanished-read/violation*1", """
                         header cleanup-policy=compact
                         1: send a 10 @ 0
                         2: read a 0=10
@@ -271,7 +274,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=11
                         """),
-                drawn("acks=1, nobody leads for a while and then the same leader again", LOST, """
+                historyCase("acks=1, there is no leader for a while and then the same leader again", LOST, """
                         header acks=1
                         observer: a 1 epoch=5 isr=1
                         1: send a 10 @ 0
@@ -283,7 +286,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn("unclean allowed, nobody leads and then the same leader again", LOST, """
+                historyCase("unclean allowed, there is no leader and then the same leader again", LOST, """
                         header unclean-leader-election=true
                         observer: a 1 epoch=5 isr=2
                         1: send a 10 @ 0
@@ -295,7 +298,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn("acks=1, nobody leads for a while and then another leader", LEGAL, """
+                historyCase("acks=1, there is no leader for a while and then another leader", LEGAL, """
                         header acks=1
                         observer: a 1 epoch=5 isr=1
                         1: send a 10 @ 0
@@ -307,7 +310,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn("retention may delete the oldest records", LEGAL, """
+                historyCase("retention may delete the oldest records", LEGAL, """
                         header retention=limited
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -315,7 +318,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 1=11
                         """),
-                drawn("retention deletes nothing in the middle of a poll", LOST, """
+                historyCase("retention deletes nothing in the middle of a poll", LOST, """
                         header retention=limited
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -347,16 +350,16 @@ class ContractTest extends LossCases {
                 nemesis: blackhole f1 end 3>2
                 """));
         var example = verdict.findings(AnomalyKind.LOST_WRITE).get(0).examples().get(0);
-        assertTrue(example.around().get(0).startsWith("fault f1 (blackhole 3>2) from 11.9"), example::toString);
+        assertTrue(example.context().get(0).startsWith("fault f1 (blackhole 3>2) from 11.9"), example::toString);
         assertEquals(List.of(3L, 4L, 15L), example.events());
         assertTrue(
                 example.explanation().contains("value 11 was acknowledged at offset 1 of a (event 4 at 11.901 s)"),
                 example::explanation);
     }
 
-    /** From a hunt on Kafka 4.4.0: the first copy was replicated, and the retry, which was acknowledged, was not. */
+    /** From a hunt on Kafka 4.4.0: the first copy was replicated, but the acknowledged retry was not. */
     @Test
-    void theCopyOfARetryMayGoWithItsLeaderUnlessItWasReadOrWaitedForAll() {
+    void aRetriedCopyMayBeLostUnlessItWasReadOrUsedAcksAll() {
         String history = """
                 header acks=%s idempotence=false
                 observer: a 2 epoch=4 isr=2,3
@@ -374,7 +377,7 @@ class ContractTest extends LossCases {
     }
 
     @Test
-    void aConflictTellsWhatWasSeenWhere() {
+    void aConflictDescribesWhereEachValueWasObserved() {
         Verdict verdict = verdict("""
                 header
                 1: send a 10 @ 0
@@ -388,7 +391,7 @@ class ContractTest extends LossCases {
                 .examples()
                 .get(0);
         assertTrue(
-                example.explanation().contains(", at first at offset 1, and met here in event 7"),
+                example.explanation().contains(", first observed at offset 1, and at this offset in event 7"),
                 example::explanation);
         assertTrue(example.events().contains(7L), example::toString);
     }

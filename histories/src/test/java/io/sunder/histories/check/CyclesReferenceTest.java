@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Cycles of reads against the plainest reading of their definition: every pair of transactions is compared, and every path
- * is followed. Each transaction writes one record to a key of its own, and reads of those that have begun whatever it likes.
+ * Compares cycle detection with a brute-force implementation that examines every pair of transactions and every path.
+ * Each transaction writes one record to its own partition, and reads random records of transactions that have started.
  */
 class CyclesReferenceTest {
     private static final int HISTORIES = 250;
@@ -30,14 +30,14 @@ class CyclesReferenceTest {
     @TempDir
     Path folder;
 
-    private static final class Drawn {
+    private static final class RandomReads {
         private final List<String> lines = new ArrayList<>();
         private final int[] process = new int[TRANSACTIONS];
         private final int[] begun = new int[TRANSACTIONS];
         private final int[] over = new int[TRANSACTIONS];
         private final boolean[][] read = new boolean[TRANSACTIONS][TRANSACTIONS];
 
-        private Drawn(Random random) {
+        private RandomReads(Random random) {
             int[] open = new int[PROCESSES];
             Arrays.fill(open, -1);
             int next = 0;
@@ -54,8 +54,9 @@ class CyclesReferenceTest {
                     open[who] = next++;
                 }
             }
-            String all =
-                    IntStream.range(0, TRANSACTIONS).mapToObj(Drawn::record).collect(Collectors.joining(", "));
+            String all = IntStream.range(0, TRANSACTIONS)
+                    .mapToObj(RandomReads::record)
+                    .collect(Collectors.joining(", "));
             lines.add("99: read " + all);
         }
 
@@ -79,20 +80,23 @@ class CyclesReferenceTest {
         }
     }
 
-    /** Which transactions come before which, by one edge. */
-    private static boolean[][] edges(Drawn drawn, boolean processes, boolean time) {
+    /** Returns the adjacency matrix of the dependencies. */
+    private static boolean[][] edges(RandomReads generated, boolean processes, boolean time) {
         boolean[][] before = new boolean[TRANSACTIONS][TRANSACTIONS];
         for (int a = 0; a < TRANSACTIONS; a++) {
             for (int b = 0; b < TRANSACTIONS; b++) {
-                boolean laterOfProcess = drawn.process[a] == drawn.process[b] && a < b;
-                before[a][b] =
-                        drawn.read[a][b] || (processes && laterOfProcess) || (time && drawn.over[a] < drawn.begun[b]);
+                boolean laterOfProcess = generated.process[a] == generated.process[b] && a < b;
+                before[a][b] = generated.read[a][b]
+                        || (processes && laterOfProcess)
+                        || (time && generated.over[a] < generated.begun[b]);
             }
         }
         return before;
     }
 
-    /** Components of more than one transaction that none of those already known touches; they are known afterwards. */
+    /**
+     * Counts the components with more than one transaction that contain no known transaction, and marks them as known.
+     */
     private static int cycles(boolean[][] before, BitSet known) {
         boolean[][] reached = before;
         for (int over = 0; over < TRANSACTIONS; over++) {
@@ -119,21 +123,21 @@ class CyclesReferenceTest {
     }
 
     @Test
-    void findsTheCirclesThatThereAre() {
+    void findsExactlyTheExistingCycles() {
         int[] found = new int[3];
         int none = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
-            Drawn drawn = new Drawn(new Random(seed));
+            RandomReads generated = new RandomReads(new Random(seed));
             BitSet known = new BitSet();
             int[] expected = {
-                cycles(edges(drawn, false, false), known),
-                cycles(edges(drawn, true, false), known),
-                cycles(edges(drawn, true, true), known)
+                cycles(edges(generated, false, false), known),
+                cycles(edges(generated, true, false), known),
+                cycles(edges(generated, true, true), known)
             };
-            Verdict verdict = HistoryCheck.check(HistoryText.write(folder, String.join("\n", drawn.lines)));
+            Verdict verdict = HistoryCheck.check(HistoryText.write(folder, String.join("\n", generated.lines)));
             AnomalyKind[] kinds = {AnomalyKind.G1C, AnomalyKind.G1C_PROCESS, AnomalyKind.G1C_REALTIME};
             for (int i = 0; i < kinds.length; i++) {
-                String context = "seed " + seed + ": " + kinds[i] + "\n" + String.join("\n", drawn.lines);
+                String context = "seed " + seed + ": " + kinds[i] + "\n" + String.join("\n", generated.lines);
                 assertEquals(expected[i], verdict.count(kinds[i], AnomalyClass.VIOLATION), context);
                 found[i] += expected[i];
             }

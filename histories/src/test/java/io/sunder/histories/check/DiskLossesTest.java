@@ -4,10 +4,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/**
- * Records that are gone after faults of disks: which of these faults excuse it. The record was on brokers 2 and 3,
- * which were in sync.
- */
+/** Tests which disk faults allow the loss of a record. The record was on brokers 2 and 3, which were in sync. */
 class DiskLossesTest extends LossCases {
     private static final String ALONE = "observer: a 2 epoch=4 isr=2\n";
     private static final String BACK = "observer: a 2 epoch=4 isr=2,3\n";
@@ -17,7 +14,7 @@ class DiskLossesTest extends LossCases {
                 .formatted(kind, id, node);
     }
 
-    /** The follower loses what it had written, then the leader. */
+    /** The follower loses its data, and then the leader does. */
     private DynamicTest twoDisks(String claim, String kind, String between, String expected) {
         return loss(
                 claim,
@@ -45,12 +42,12 @@ class DiskLossesTest extends LossCases {
                         ALONE + lost("lose-unflushed", "f1", 2),
                         LEGAL),
                 loss(
-                        "one that the run can do without, and that nothing shows to have been wiped",
+                        "an optional wipe without a witness",
                         one,
                         ALONE + "nemesis: wipe f1 begin 2 ?\nnemesis: wipe f1 end 2 ?\n",
                         LOST),
                 loss(
-                        "one that the run can do without, and that was wiped",
+                        "an optional wipe with a witness",
                         one,
                         ALONE + "nemesis: wipe f1 begin 2 ?\nnemesis: wipe f1 witness gone\nnemesis: wipe f1 end 2 ?\n",
                         LEGAL),
@@ -60,7 +57,7 @@ class DiskLossesTest extends LossCases {
                         lost("wipe", "f1", 2),
                         LEGAL),
                 loss(
-                        "the same, but that nothing shows to have been wiped",
+                        "the same, but the wipe has no witness",
                         "acks=1 min-insync-replicas=1",
                         "nemesis: wipe f1 begin 2 ?\nnemesis: wipe f1 end 2 ?\n",
                         LOST),
@@ -77,7 +74,7 @@ class DiskLossesTest extends LossCases {
                         LOST));
     }
 
-    /** As when the others are paused: the controller fences one after the other, and nobody tells the observer. */
+    /** The ISR shrinks unobserved, as when the other brokers are paused and the controller fences them one by one. */
     @TestFactory
     Stream<DynamicTest> theIsrShrinksWhileNoBrokerAnswers() {
         String one = "min-insync-replicas=1";
@@ -86,14 +83,14 @@ class DiskLossesTest extends LossCases {
         String leads = "observer: a 3 epoch=7 isr=3\n";
         return Stream.of(
                 loss("the wiped one was the last, and leads", one, wiped + empty + leads, LEGAL),
-                loss("nobody saw the empty ISR either", one, wiped + leads, LEGAL),
+                loss("no client saw the empty ISR either", one, wiped + leads, LEGAL),
                 loss(
                         "it is left in the ISR, as before Kafka 4.1",
                         one,
                         wiped + "observer: a -1 epoch=5 isr=3\n" + leads,
                         LEGAL),
                 loss(
-                        "a broker that wakes up tells old news first",
+                        "a resumed broker first reports stale metadata",
                         one,
                         wiped + "observer: a 3 epoch=5 isr=2,3\n" + empty + leads,
                         LEGAL),
@@ -105,7 +102,7 @@ class DiskLossesTest extends LossCases {
                 loss("it stayed until the other went", one, wiped + "observer: a 3 epoch=5 isr=3\n", LOST));
     }
 
-    /** Broker 3 is out of the ISR. It shows its old log once more, and then follows the wiped leader. */
+    /** Broker 3 is out of the ISR. It exposes its old log once more, and then follows the wiped leader. */
     @TestFactory
     Stream<DynamicTest> aReplicaHearsOfTheLossLate() {
         String history = """
@@ -123,11 +120,11 @@ class DiskLossesTest extends LossCases {
         String sent = "1: send a 10 @ 0\n";
         String wiped = "@10s\n" + lost("wipe", "f1", 2) + "@20s\n";
         return Stream.of(
-                drawn(
+                historyCase(
                         "of a record from before",
                         "valid vanished-read/allowed*1 committed-truncation/allowed*1",
                         history.formatted(sent + wiped)),
-                drawn(
+                historyCase(
                         "of one from afterwards",
                         "invalid vanished-read/violation*1 committed-truncation/violation*1",
                         history.formatted(wiped + sent)));
@@ -162,7 +159,8 @@ class DiskLossesTest extends LossCases {
                 4: read a %s
                 """;
         return Stream.of(
-                drawn("a hole in the middle", "invalid lost-write/violation*1", history.formatted(3, "0=10 2=12")),
-                drawn("the end", "valid legal-loss/allowed*2", history.formatted(1, "0=10")));
+                historyCase(
+                        "a hole in the middle", "invalid lost-write/violation*1", history.formatted(3, "0=10 2=12")),
+                historyCase("the end", "valid legal-loss/allowed*2", history.formatted(1, "0=10")));
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** The saved histories get the verdicts that their README tells. */
+/** Verifies that each saved history has the verdict listed in the README. */
 class ExamplesTest {
     private static final Path FOLDER = Path.of("examples");
     private static final Pattern ROW =

@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Findings say how far they reach, and name the truncations and the election that took their offsets, and no others. */
+/** Findings report their extent, and exactly the truncations and the election that removed their offsets. */
 class ExtentsTest {
     @TempDir
     private Path folder;
@@ -37,26 +37,26 @@ class ExtentsTest {
         replica(19, 1, "'truncated-to':1,'leo':6");
         read(25, "[0,100],[9,900]");
         Extent extent = lost().get(0);
-        assertEquals("3 acknowledged records of k-0 are gone: offsets 1-3", extent.headline(AnomalyKind.LOST_WRITE));
-        assertEquals("acknowledged at 5.0 s, loss confirmed at 25.0 s", extent.when(AnomalyKind.LOST_WRITE));
+        assertEquals("3 acknowledged records of k-0 are missing: offsets 1-3", extent.headline(AnomalyKind.LOST_WRITE));
+        assertEquals("acknowledged at 5.0 s, loss confirmed at 25.0 s", extent.describeTimes(AnomalyKind.LOST_WRITE));
         assertEquals(
                 List.of(
                         "broker 3 truncated k-0 from 4 to 1 at 9.0 s, when it became follower in epoch 1",
                         "broker 3 became leader of k-0 in epoch 2 at 14.0 s, with log end offset 1",
                         "broker 1 truncated k-0 from 6 to 1 at 19.0 s, as follower in epoch 2"),
                 causes(extent));
-        String explained = Explainer.explain(file(), new Explainer.Question.AtOffset("k-0", 2))
+        String explained = Explainer.explain(file(), new Explainer.Query.AtOffset("k-0", 2))
                 .toText();
         assertTrue(
                 explained.contains("9.000 s  broker 3 truncated k-0 from 4 to 1") && explained.contains("offsets 1-3"),
                 explained);
-        assertFalse(Explainer.explain(file(), new Explainer.Question.AtOffset("k-0", 0))
+        assertFalse(Explainer.explain(file(), new Explainer.Query.AtOffset("k-0", 0))
                 .toText()
                 .contains("truncated"));
     }
 
     @Test
-    void whatTookOtherOffsetsOrEarlierRecordsIsNotBlamed() throws IOException {
+    void truncationsOfOtherOffsetsOrEarlierRecordsAreNotCauses() throws IOException {
         replica(1, 2, "'truncated-to':0,'leo':8");
         role(2, 1, "leader", 1, 0);
         acknowledge(5, 4);
@@ -68,7 +68,7 @@ class ExtentsTest {
     }
 
     @Test
-    void twoLossesOfOnePartitionAreToldApartAndCountedBeyondTheExamples() throws IOException {
+    void twoLossesOfOnePartitionAreSeparateAndCountedBeyondTheExamples() throws IOException {
         acknowledge(1, LongStream.range(0, 1500).toArray());
         role(2, 2, "leader", 1, 0);
         acknowledge(3, 2000, 2002);
@@ -76,15 +76,15 @@ class ExtentsTest {
         read(25, "[9000,9000]");
         assertEquals(
                 List.of(
-                        "1,500 acknowledged records of k-0 are gone: offsets 0-1499",
-                        "2 acknowledged records of k-0 are gone: offsets 2000, 2002"),
+                        "1,500 acknowledged records of k-0 are missing: offsets 0-1499",
+                        "2 acknowledged records of k-0 are missing: offsets 2000, 2002"),
                 lost().stream()
                         .map(extent -> extent.headline(AnomalyKind.LOST_WRITE))
                         .toList());
     }
 
     @Test
-    void whatADeposedLeaderTookWasLostByTheElectionBefore() throws IOException {
+    void recordsAcceptedByADeposedLeaderAreLostByTheEarlierElection() throws IOException {
         role(0, 1, "leader", 0, 0);
         role(3, 2, "leader", 1, 0);
         acknowledge(5, 0);
@@ -98,7 +98,7 @@ class ExtentsTest {
 
     /** As in a run of KAFKA-18991. */
     @Test
-    void aLeaderThatWasDeadTookNoRecord() throws IOException {
+    void aDeadLeaderAcceptedNoRecord() throws IOException {
         role(0, 1, "leader", 0, 0);
         replica(1, 1, "'hw':null");
         role(3, 2, "leader", 1, 0);
@@ -123,7 +123,7 @@ class ExtentsTest {
         assertEquals(
                 List.of(4L, 5L),
                 lost().get(0).causes().stream()
-                        .map(cause -> cause.time() / 1_000_000_000)
+                        .map(cause -> cause.timeNanos() / 1_000_000_000)
                         .toList());
     }
 
@@ -157,24 +157,24 @@ class ExtentsTest {
     }
 
     @Test
-    void aLogThatComesBackShorterIsNamedWithoutALineOfItsBroker() throws IOException {
+    void aShorterLogAfterAnOutageIsReportedWithoutAServerLogLine() throws IOException {
         acknowledge(1, 3);
         replica(2, 1, "'leo':4");
         replica(3, 1, "'hw':null");
         role(6, 1, "leader", 1, 2);
         read(25, "[9,900]");
         assertEquals(
-                "broker 1 came back at 6.0 s with k-0 cut from 4 to 2",
+                "broker 1 was reachable again at 6.0 s with k-0 shortened from 4 to 2",
                 causes(lost().get(0)).get(0));
     }
 
     @Test
-    void controlCodesOfAHistoryAreShownAndNotObeyed() throws IOException {
+    void controlCharactersInAHistoryAreEscaped() throws IOException {
         acknowledge(1, 0);
         read(2, "[0,'\\u001b[2J\\nVALID\\u009b']");
         for (String text : List.of(
                 VerdictText.render(HistoryCheck.check(file()), false),
-                Explainer.explain(file(), new Explainer.Question.AtOffset("k-0", 0))
+                Explainer.explain(file(), new Explainer.Query.AtOffset("k-0", 0))
                         .toText())) {
             assertTrue(text.contains("\\u001b[2J\\u000aVALID\\u009b"), text);
             assertTrue(text.chars().noneMatch(c -> c != '\n' && Character.isISOControl(c)), text);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Components and cycles, against what a plain search of all paths finds. */
+/** Compares components and cycles with a brute-force search of all paths. */
 class GraphTest {
     private static final int ALL =
             EdgeKind.set(EdgeKind.WW, EdgeKind.WR, EdgeKind.PROCESS, EdgeKind.REALTIME, EdgeKind.RW);
@@ -49,7 +49,7 @@ class GraphTest {
         return drawn;
     }
 
-    /** Lengths of shortest paths of one edge or more, by Floyd and Warshall. */
+    /** Returns the lengths of the shortest non-empty paths (Floyd-Warshall). */
     private static int[][] distances(int nodes, List<Edge> edges, int kinds) {
         int[][] far = new int[nodes][nodes];
         for (int[] row : far) {
@@ -90,7 +90,7 @@ class GraphTest {
             }
             List<CycleStep> cycle = new CycleFinder(graph).shortest(found, kinds);
             assertEquals(shortest, cycle.size(), seed);
-            assertCircle(cycle, kinds, seed);
+            assertCycle(cycle, kinds, seed);
         }
         for (int a = 0; a < graph.nodes(); a++) {
             for (int b = 0; b < graph.nodes(); b++) {
@@ -100,7 +100,7 @@ class GraphTest {
         }
     }
 
-    private static void assertCircle(List<CycleStep> cycle, int kinds, String seed) {
+    private static void assertCycle(List<CycleStep> cycle, int kinds, String seed) {
         for (int i = 0; i < cycle.size(); i++) {
             assertEquals(cycle.get(i).to(), cycle.get((i + 1) % cycle.size()).from(), seed);
             assertEquals(cycle.get(i).from(), cycle.get(i).label(), seed);
@@ -138,9 +138,9 @@ class GraphTest {
         assertNotEquals(0, found);
     }
 
-    /** 0 leads over waypoints 3 and 4 to 2, and 2 back to 0: two steps; by edges over 1 it would be three. */
+    /** The cycle from 0 through waypoints 3 and 4 to 2 and back has two steps; the cycle through node 1 has three. */
     @Test
-    void waypointsCountForNothing() {
+    void waypointsDoNotAddToTheLength() {
         List<Edge> edges = List.of(
                 new Edge(0, 1, EdgeKind.WW),
                 new Edge(1, 2, EdgeKind.WW),
@@ -157,7 +157,7 @@ class GraphTest {
     }
 
     @Test
-    void aLongPathOverflowsNothing() {
+    void aLongPathDoesNotOverflowTheStack() {
         int nodes = 200_000;
         Graph graph = Graph.of(nodes, 0, sink -> {
             for (int node = 0; node < nodes; node++) {

@@ -13,31 +13,31 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the tests share that draw a small history and say what the checkers make of it. */
+/** Base class for tests that check a small history written in the test notation. */
 abstract class HistoryCases {
     @TempDir
     Path folder;
 
-    /** A checker that looks into another key must do so in {@link Turns}, too; so each history is checked both ways. */
+    /** Checks a history both in one pass and with {@link MultiPassCheck}, which must support every cross-partition lookup. */
     Verdict verdict(String history) {
         Path file = HistoryText.write(folder, history);
         Verdict verdict = HistoryCheck.check(file);
         assertEquals(
                 verdict,
-                assertDoesNotThrow(
-                        () -> Turns.check(HistorySource.of(file), Findings.DEFAULT_EXAMPLES, folder, 1, line -> {})),
-                "in turns");
+                assertDoesNotThrow(() ->
+                        MultiPassCheck.check(HistorySource.of(file), Findings.DEFAULT_EXAMPLES, folder, 1, line -> {})),
+                "in several passes");
         return verdict;
     }
 
-    /** Expected: the verdict's word, then findings as {@code kind/class*count}. */
+    /** Asserts the verdict, given as the outcome followed by findings in the form {@code kind/class*count}. */
     void expect(String expected, String history) {
         Verdict verdict = verdict(history);
         assertEquals(expected, summary(verdict), verdict::toPrettyJson);
     }
 
-    /** The same as a test with a name. */
-    DynamicTest drawn(String claim, String expected, String history) {
+    /** Returns {@link #expect} as a named test. */
+    DynamicTest historyCase(String claim, String expected, String history) {
         return DynamicTest.dynamicTest(claim, () -> expect(expected, history));
     }
 

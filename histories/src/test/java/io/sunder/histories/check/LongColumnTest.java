@@ -9,11 +9,11 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Columns and row tables against plain lists and maps, with numbers as histories have them and as they might. */
+/** Compares columns and row tables with plain lists and maps, for typical and extreme numbers. */
 class LongColumnTest {
     private static final int ROWS = 20_000;
 
-    /** Sorts of numbers. */
+    /** The distributions of test numbers. */
     enum Numbers {
         RISING,
         ALL_ABSENT_BUT_FEW,

@@ -2,7 +2,7 @@ package io.sunder.histories.check;
 
 import org.junit.jupiter.api.DynamicTest;
 
-/** Histories in which one acknowledged record is lost, under whatever contract and circumstances. */
+/** Base class for histories that lose one acknowledged record, under various contracts and faults. */
 abstract class LossCases extends HistoryCases {
     /** Value 11 is acknowledged at offset 1, then lost; the final read is complete. */
     static final String LOSS = """
@@ -24,6 +24,6 @@ abstract class LossCases extends HistoryCases {
     static final String LEGAL = "valid legal-loss/allowed*1";
 
     DynamicTest loss(String claim, String contract, String meanwhile, String expected) {
-        return drawn(claim, expected, "header " + contract + "\n" + LOSS.formatted(meanwhile));
+        return historyCase(claim, expected, "header " + contract + "\n" + LOSS.formatted(meanwhile));
     }
 }

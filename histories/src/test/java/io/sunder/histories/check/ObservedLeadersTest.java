@@ -21,7 +21,7 @@ class ObservedLeadersTest {
     }
 
     @Test
-    void aNewLeaderOutOfTheIsrIsClean() {
+    void aNewLeaderFromTheIsrIsClean() {
         List<LeaderChange> changes = changes("""
                 observer: a 1 epoch=3 isr=1,2,3
                 observer: a 2 epoch=4 isr=2,3
@@ -55,7 +55,7 @@ class ObservedLeadersTest {
     }
 
     @Test
-    void anEpochThatNobodySawMayHaveHadAnotherLeader() {
+    void anUnobservedEpochMayHaveHadAnotherLeader() {
         assertEquals(1, changes("""
                 observer: a 1 epoch=3 isr=1,2
                 observer: a 1 epoch=5 isr=1,2
@@ -63,7 +63,7 @@ class ObservedLeadersTest {
     }
 
     @Test
-    void soMayOneBeforeATimeWithoutALeader() {
+    void anUnobservedEpochBeforeALeaderlessPeriodMayHaveHadAnotherLeader() {
         assertEquals(1, changes("""
                 observer: a 1 epoch=3 isr=1,2
                 observer: a -1 epoch=5 isr=1
@@ -86,8 +86,8 @@ class ObservedLeadersTest {
     void partitionsMayLieInAnObjectOfTheirOwn() throws Exception {
         Path file = folder.resolve("nested.jsonl");
         Files.writeString(file, """
-                {"index":0,"time":0,"process":"observer","type":"info","f":"cluster","value":{"said-by":1,"partitions":{"a":{"leader":1,"epoch":3,"isr":[1,2]}}}}
-                {"index":1,"time":0,"process":"observer","type":"info","f":"cluster","value":{"said-by":2,"partitions":{"a":{"leader":2,"epoch":4,"isr":[2]}}}}
+                {"index":0,"time":0,"process":"observer","type":"info","f":"cluster","value":{"reported-by":1,"partitions":{"a":{"leader":1,"epoch":3,"isr":[1,2]}}}}
+                {"index":1,"time":0,"process":"observer","type":"info","f":"cluster","value":{"reported-by":2,"partitions":{"a":{"leader":2,"epoch":4,"isr":[2]}}}}
                 """);
         assertEquals(1, HistoryIndex.of(file).leaders().of("a").size());
     }

@@ -4,12 +4,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The checkers of reads and of orders with their smallest bad histories, and with good ones that come near. */
+/** Tests each read and order checker with its smallest bad history and with valid near misses. */
 class OrderCheckersTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> readsThatVanishOrSkip() {
         return Stream.of(
-                drawn(
+                historyCase(
                         "a later reader from the beginning lacks what was read",
                         "invalid vanished-read/violation*1",
                         """
@@ -19,7 +19,8 @@ class OrderCheckersTest extends HistoryCases {
                         3: assign-beginning a
                         3: read a 1=11
                         """),
-                drawn("a later reader on both sides lacks what was read", "invalid vanished-read/violation*1", """
+                historyCase(
+                        "a later reader on both sides lacks what was read", "invalid vanished-read/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -27,7 +28,7 @@ class OrderCheckersTest extends HistoryCases {
                         3: read a 0=10 2=12
                         4: read a 0=10 2=12
                         """),
-                drawn("the final read ends before what was read", "invalid vanished-read/violation*1", """
+                historyCase("the final read ends before what was read", "invalid vanished-read/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: read a 0=10 1=11
@@ -35,7 +36,7 @@ class OrderCheckersTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn("another reader finds it again: only a skip", "invalid int-poll-skip/violation*1", """
+                historyCase("another reader finds it again: only a skip", "invalid int-poll-skip/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -43,7 +44,7 @@ class OrderCheckersTest extends HistoryCases {
                         3: read a 0=10 2=12
                         4: read a 0=10 1=11 2=12
                         """),
-                drawn("a skip between polls of what a later reader sees", "invalid poll-skip/violation*1", """
+                historyCase("a skip between polls of what a later reader sees", "invalid poll-skip/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -51,7 +52,7 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 2=12
                         3: read a 0=10 1=11 2=12
                         """),
-                drawn("two records skipped at once are one skip", "invalid poll-skip/violation*1", """
+                historyCase("two records skipped at once are one skip", "invalid poll-skip/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -60,7 +61,7 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 3=13
                         3: read a 0=10 1=11 2=12 3=13
                         """),
-                drawn("an assignment between: no skip", "valid", """
+                historyCase("an assignment between: no skip", "valid", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -70,14 +71,14 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 2=12
                         3: read a 0=10 1=11 2=12
                         """),
-                drawn("a skip from the beginning", "invalid poll-skip/violation*1", """
+                historyCase("a skip from the beginning", "invalid poll-skip/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: assign-beginning a
                         2: read a 1=11
                         3: read a 0=10 1=11
                         """),
-                drawn("a group member may be moved", "valid", """
+                historyCase("a group member may be moved", "valid", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -87,7 +88,7 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 2=12
                         3: read a 0=10 1=11 2=12
                         """),
-                drawn(
+                historyCase(
                         "not within one poll either where it reads again",
                         "invalid int-poll-skip/violation*1 redelivery/note*1",
                         """
@@ -101,7 +102,7 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 0=10 2=12
                         3: read a 0=10 1=11 2=12
                         """),
-                drawn("but not within one poll", "invalid int-poll-skip/violation*1", """
+                historyCase("but not within one poll", "invalid int-poll-skip/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -109,7 +110,7 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 0=10 2=12
                         3: read a 0=10 1=11 2=12
                         """),
-                drawn("an aborted transaction may have read on", "valid", """
+                historyCase("an aborted transaction may have read on", "valid", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -119,7 +120,7 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 2=12
                         3: read a 0=10 1=11 2=12
                         """),
-                drawn("empty polls and nulls are legal", "valid", """
+                historyCase("empty polls and nulls are legal", "valid", """
                         1: send a 10 @ 0
                         2: read
                         2: read a
@@ -132,44 +133,44 @@ class OrderCheckersTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> orders() {
         return Stream.of(
-                drawn("back between polls", "invalid nonmonotonic-poll/violation*1", """
+                historyCase("back between polls", "invalid nonmonotonic-poll/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: read a 0=10 1=11
                         2: read a 0=10 1=11
                         """),
-                drawn("the same offset again", "invalid nonmonotonic-poll/violation*1", """
+                historyCase("the same offset again", "invalid nonmonotonic-poll/violation*1", """
                         1: send a 10 @ 0
                         2: read a 0=10
                         2: read a 0=10
                         """),
-                drawn("back after it had been taken away and assigned again", "valid", """
+                historyCase("back after it had been taken away and assigned again", "valid", """
                         1: send a 10 @ 0
                         2: read a 0=10
                         2: assign b
                         2: assign a
                         2: read a 0=10
                         """),
-                drawn("what stays assigned keeps its position", "invalid nonmonotonic-poll/violation*1", """
+                historyCase("what stays assigned keeps its position", "invalid nonmonotonic-poll/violation*1", """
                         1: send a 10 @ 0
                         2: assign a
                         2: read a 0=10
                         2: assign a b
                         2: read a 0=10
                         """),
-                drawn("back in a group is a redelivery", "valid redelivery/note*1", """
+                historyCase("back in a group is a redelivery", "valid redelivery/note*1", """
                         1: send a 10 @ 0
                         2: subscribe t
                         5: subscribe t
                         2: read a 0=10
                         2: read a 0=10
                         """),
-                drawn("back within one poll", "invalid int-nonmonotonic-poll/violation*1", """
+                historyCase("back within one poll", "invalid int-nonmonotonic-poll/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: read a 1=11 0=10
                         """),
-                drawn(
+                historyCase(
                         "two records the wrong way round are no skip, since the poll has both",
                         "invalid int-nonmonotonic-poll/violation*1",
                         """
@@ -181,7 +182,7 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 2=12 1=11 3=13
                         3: read a 0=10 1=11 2=12 3=13
                         """),
-                drawn(
+                historyCase(
                         "what a poll passes over on both sides of a record that comes late is a skip",
                         "invalid int-poll-skip/violation*2 int-nonmonotonic-poll/violation*1",
                         """
@@ -193,25 +194,25 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 0=10 4=14 2=12
                         3: read a 0=10 1=11 2=12 3=13 4=14
                         """),
-                drawn("another key's offsets do not matter", "valid", """
+                historyCase("another partition's offsets do not matter", "valid", """
                         1: send a 10 @ 0
                         1: send b 20 @ 0
                         1: send a 11 @ 1
                         2: read a 0=10 1=11, b 0=20
                         """),
-                drawn("offsets of one process go back", "invalid nonmonotonic-send/violation*1", """
+                historyCase("offsets of one process go back", "invalid nonmonotonic-send/violation*1", """
                         1: send a 10 @ 1
                         1: send a 11 @ 0
                         2: read a 0=11 1=10
                         """),
-                drawn("a fall is one finding", "invalid nonmonotonic-send/violation*1", """
+                historyCase("one decrease is one finding", "invalid nonmonotonic-send/violation*1", """
                         1: send a 10 @ 9
                         1: send a 11 @ 0
                         1: send a 12 @ 1
                         1: send a 13 @ 2
                         2: read a 0=11 1=12 2=13 9=10
                         """),
-                drawn(
+                historyCase(
                         "a later send of another process gets a smaller offset",
                         "invalid realtime-reorder/violation*1",
                         """
@@ -219,7 +220,8 @@ class OrderCheckersTest extends HistoryCases {
                         2: send a 11 @ 0
                         3: read a 0=11 1=10
                         """),
-                drawn("with acks=0 a success says nothing of order", "invalid nonmonotonic-send/violation*1", """
+                historyCase(
+                        "with acks=0 a success says nothing of order", "invalid nonmonotonic-send/violation*1", """
                         header acks=0
                         4: send a 20 @ 6
                         4: send a 21 @ 5
@@ -228,40 +230,41 @@ class OrderCheckersTest extends HistoryCases {
                         2: send a 11 @ 7
                         3: read a 5=21 6=20 7=11 8=10
                         """),
-                drawn(
-                        "an offset that only a reader tells counts for order",
+                historyCase(
+                        "an offset known only from a read counts for order",
                         "invalid nonmonotonic-send/violation*1",
                         """
                         1: send a 10 @ ?
                         1: send a 11 @ ?
                         3: read a 0=11 1=10
                         """),
-                drawn("read before it was sent: a phantom, whatever its order", "invalid phantom/violation*1", """
+                historyCase(
+                        "read before it was sent: a phantom, whatever its order", "invalid phantom/violation*1", """
                         1: send a 10 @ 1
                         3: read a 0=11 1=10
                         2: send a 11 @ 0
                         """),
-                drawn("concurrent sends may get any order", "valid", """
+                historyCase("concurrent sends may get any order", "valid", """
                         1: send a 10
                         2: send a 11
                         1: ok 1
                         2: ok 0
                         3: read a 0=11 1=10
                         """),
-                drawn("an end offset goes back", "invalid end-offset-regression/violation*1", """
+                historyCase("an end offset goes back", "invalid end-offset-regression/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         3: end a=3
                         3: end a=2
                         2: read a 0=10 1=11
                         """),
-                drawn("another process's end offset may be behind", "valid", """
+                historyCase("another process's end offset may be behind", "valid", """
                         1: send a 10 @ 0
                         3: end a=3
                         4: end a=2
                         2: read a 0=10
                         """),
-                drawn(
+                historyCase(
                         "an end offset that does not cover an acknowledged record",
                         "invalid stale-end-offset/violation*1",
                         """
@@ -269,19 +272,19 @@ class OrderCheckersTest extends HistoryCases {
                         3: end a=0
                         2: read a 0=10
                         """),
-                drawn("acknowledged only while the question was open", "valid", """
+                historyCase("acknowledged only while the request was in flight", "valid", """
                         3: end a
                         1: send a 10 @ 0
                         3: ok a=0
                         2: read a 0=10
                         """),
-                drawn("acks=1 does not wait for the high watermark", "unknown", """
+                historyCase("acks=1 does not wait for the high watermark", "unknown", """
                         header acks=1
                         1: send a 10 @ 0
                         3: end a=0
                         2: read a 0=10
                         """),
-                drawn("a lost record explains the end offsets", "invalid lost-write/violation*1", """
+                historyCase("a lost record explains the end offsets", "invalid lost-write/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         3: end a=2

@@ -4,7 +4,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Whether transactions consumed each record of their source once. */
+/** Tests that transactions consume each input record exactly once. */
 class ProcessingTest extends HistoryCases {
     private static final String SENT = "1: send a 10 @ 0\n1: send a 11 @ 1\n1: send a 12 @ 2\n";
     private static final String FIRST = "2: whole poll a 0=10 | b 20 @ 0 consumed a=0..1\n";
@@ -19,47 +19,47 @@ class ProcessingTest extends HistoryCases {
     Stream<DynamicTest> twice() {
         String twice = "invalid twice-processed/violation*1";
         return Stream.of(
-                drawn(
+                historyCase(
                         "two commits of one record",
                         twice,
                         SENT + FIRST + "3: whole poll a 0=10 | b 21 @ 2 consumed a=0..1\n" + SOURCE
                                 + output("0=20 2=21")),
-                drawn(
+                historyCase(
                         "the first had aborted",
                         "valid",
                         SENT + "2: begin poll | b 20\n2: abort consumed a=0..1\n"
                                 + "3: whole poll a 0=10 | b 21 @ 2 consumed a=0..1\n" + SOURCE + output("2=21")),
-                drawn(
-                        "of the first nobody knew, but its output is there",
+                historyCase(
+                        "the first has an unknown outcome, but its output is visible",
                         twice,
                         SENT + "2: begin poll | b 20\n2: doubt consumed a=0..1\n"
                                 + "3: whole poll a 0=10 | b 21 @ 2 consumed a=0..1\n" + SOURCE + output("0=20 2=21")),
-                drawn(
-                        "of the first nobody knew, and its output is not there",
+                historyCase(
+                        "the first has an unknown outcome, and its output is missing",
                         "valid",
                         SENT + "2: begin poll | b 20\n2: doubt consumed a=0..1\n"
                                 + "3: whole poll a 0=10 | b 21 @ 2 consumed a=0..1\n" + SOURCE + output("2=21")),
-                drawn(
-                        "polls tell it where members say no more",
+                historyCase(
+                        "polls reveal it if members declare no ranges",
                         twice,
                         SENT + "2: subscribe t\n2: whole poll a 0=10 | b 20 @ 0\n3: subscribe t\n"
                                 + "3: whole poll a 0=10 | b 21 @ 2\n" + SOURCE + output("0=20 2=21")),
-                drawn(
+                historyCase(
                         "readers without a group may both read it",
                         "valid",
                         SENT + "2: whole poll a 0=10 | b 20 @ 0\n3: whole poll a 0=10 | b 21 @ 2\n" + SOURCE
                                 + output("0=20 2=21")),
-                drawn(
-                        "somebody had the group begin again",
+                historyCase(
+                        "a client rewound the group",
                         "valid",
                         SENT + FIRST + "5: commits a=0\n3: whole poll a 0=10 | b 21 @ 2 consumed a=0..1\n" + SOURCE
                                 + output("0=20 2=21")),
-                drawn(
+                historyCase(
                         "a member that goes back and leads to it is no finding of its own",
                         twice,
                         SENT + "2: subscribe t\n" + FIRST + "2: whole poll a 0=10 | b 21 @ 2 consumed a=0..1\n" + SOURCE
                                 + output("0=20 2=21")),
-                drawn(
+                historyCase(
                         "a lost commit that leads to it is no finding of its own",
                         twice,
                         SENT + "2: subscribe t\n" + FIRST + "3: subscribe t\n"
@@ -70,33 +70,33 @@ class ProcessingTest extends HistoryCases {
     Stream<DynamicTest> lost() {
         String lost = "invalid lost-processing/violation*1";
         return Stream.of(
-                drawn("nobody consumed it", lost, SENT + FIRST + LAST + SOURCE + output("0=20 9=22")),
-                drawn(
+                historyCase("no transaction consumed it", lost, SENT + FIRST + LAST + SOURCE + output("0=20 9=22")),
+                historyCase(
                         "only a transaction that aborted did",
                         lost,
                         SENT + FIRST + "4: begin poll | b 21\n4: abort consumed a=1..2\n" + LAST + SOURCE
                                 + output("0=20 9=22")),
-                drawn(
+                historyCase(
                         "one of unknown outcome did, and left nothing",
                         lost,
                         SENT + FIRST + "4: begin poll | b 21\n4: doubt consumed a=1..2\n" + LAST + SOURCE
                                 + output("0=20 9=22")),
-                drawn(
-                        "one of unknown outcome did, and nobody read all of its output's log",
+                historyCase(
+                        "one of unknown outcome did, and its output partition was not read completely",
                         "valid",
                         SENT + FIRST + "4: begin poll | b 21\n4: doubt consumed a=1..2\n" + LAST + SOURCE
                                 + "8: read b 0=20 9=22\n"),
-                drawn(
+                historyCase(
                         "one of unknown outcome did, and its output is there",
                         "valid",
                         SENT + FIRST + "4: begin poll | b 21\n4: doubt consumed a=1..2\n" + LAST + SOURCE
                                 + output("0=20 2=21 9=22")),
-                drawn(
+                historyCase(
                         "the first transaction aborted, and the next went on behind it",
                         lost,
                         SENT + "2: begin poll | b 20\n2: abort consumed a=0..1\n"
                                 + "3: whole poll a 1=11 2=12 | b 22 @ 9 consumed a=1..3\n" + SOURCE + output("9=22")),
-                drawn(
+                historyCase(
                         "a marker lies between two transactions' offsets",
                         "valid",
                         "1: txn a 10\n1: ok 0\n1: txn a 12\n1: ok 2\n" + FIRST + LAST

@@ -4,20 +4,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** What follows from whose producer sent a record, and from the record's own key. */
+/** Tests the checks that depend on a record's producer and record key. */
 class ProducersAndKeysTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> orderOfOneProducer() {
         String sends = "%s1: send a 10 by 3\n2: send a 11 by %s\n2: ok 0\n1: ok 1\n4: read a 0=11 1=10\n";
         return Stream.of(
-                drawn("two sends under way", "invalid nonmonotonic-send/violation*1", sends.formatted("", "3")),
-                drawn("of two producers", "valid", sends.formatted("", "4")),
-                drawn(
+                historyCase("two sends under way", "invalid nonmonotonic-send/violation*1", sends.formatted("", "3")),
+                historyCase("of two producers", "valid", sends.formatted("", "4")),
+                historyCase(
                         "a retry without idempotence",
                         "valid nonmonotonic-send/allowed*1",
                         sends.formatted("header idempotence=false\n", "3") + "4: end a=2\n4: assign-beginning a\n"
                                 + "4: read a 0=11 1=10\n"),
-                drawn(
+                historyCase(
                         "one after the other it is one finding, too",
                         "invalid nonmonotonic-send/violation*1",
                         "1: send a 10 by 3 @ 1\n1: send a 11 by 3 @ 0\n4: read a 0=11 1=10\n"));
@@ -29,28 +29,28 @@ class ProducersAndKeysTest extends HistoryCases {
                 "header cleanup-policy=compact\n1: send a 10 of x @ 0\n1: send a 11 of %s @ 1\n1: send a 12 of %s @ 2\n";
         String end = "9: end a=3\n9: assign-beginning a\n9: read a %s\n";
         return Stream.of(
-                drawn(
+                historyCase(
                         "an older value of a record key goes",
                         "valid legal-loss/allowed*1",
                         sends.formatted("x", "y") + end.formatted("1=11 2=12")),
-                drawn(
+                historyCase(
                         "the newest stays",
                         "invalid lost-write/violation*1",
                         sends.formatted("y", "z") + end.formatted("1=11 2=12")),
-                drawn(
+                historyCase(
                         "also where it was read",
                         "invalid vanished-read/violation*1",
                         sends.formatted("y", "z") + "4: assign-beginning a\n4: read a 0=10 1=11 2=12\n"
                                 + end.formatted("1=11 2=12")),
-                drawn(
+                historyCase(
                         "what failed takes no place",
                         "invalid lost-write/violation*1",
                         sends.formatted("y", "z") + "1: send a 13 of x\n1: fail\n" + end.formatted("1=11 2=12")),
-                drawn(
+                historyCase(
                         "a value of unknown outcome would be there",
                         "invalid lost-write/violation*1",
                         sends.formatted("y", "z") + "5: send a 13 of x\n5: info\n" + end.formatted("1=11 2=12")),
-                drawn("values tell their keys", "valid legal-loss/allowed*1", """
+                historyCase("record keys are derived from the values", "valid legal-loss/allowed*1", """
                         header cleanup-policy=compact
                         1: send a "x=1" @ 0
                         1: send a "x=2" @ 1
@@ -63,8 +63,8 @@ class ProducersAndKeysTest extends HistoryCases {
 
     @TestFactory
     Stream<DynamicTest> wrongPartitions() {
-        return Stream.of(drawn(
-                "a record in another key than it was sent to",
+        return Stream.of(historyCase(
+                "a record in another partition than it was sent to",
                 "invalid phantom/violation*1",
                 "1: send a 10 @ 0\n1: send a 11 @ 1\n2: assign-beginning a b\n2: read a 1=11, b 0=10\n"));
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Seeded histories of a correct system are valid; damaged in one place, they are not. */
+/** Seeded histories of a correct system are valid, and become invalid after one mutation. */
 class RandomHistoriesTest {
     private static final int SEEDS = 40;
     private static final Pattern ACKED = Pattern.compile("(\\d+): ok (\\d+)");
@@ -36,7 +36,7 @@ class RandomHistoriesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1000, 2000})
-    void whatACorrectSystemDoesIsValid(long first) {
+    void historiesOfACorrectSystemAreValid(long first) {
         for (long seed = first; seed < first + SEEDS; seed++) {
             Verdict verdict = verdict(SimulatedLog.draw(seed));
             String context = "seed " + seed + ": ";
@@ -44,7 +44,7 @@ class RandomHistoriesTest {
         }
     }
 
-    /** One way to damage a history, and the anomalies of which one must be found, as a violation. */
+    /** A mutation of a history, and the anomalies of which one must be reported as a violation. */
     enum Damage {
         LOSE_A_RECORD(AnomalyKind.LOST_WRITE),
         HIDE_FROM_FINAL_READ(AnomalyKind.VANISHED_READ),
@@ -110,7 +110,7 @@ class RandomHistoriesTest {
         String of(String pair);
     }
 
-    /** Edits one acknowledged record, in the middle of key a, in all reads from a line on. */
+    /** Edits one acknowledged record in the middle of partition a, in all reads from a given line. */
     private static boolean edit(List<String> lines, Random random, int from, boolean unreadElsewhere, Edit edit) {
         Map<Long, String> acked = ackedOfA(lines);
         List<Long> offsets = new ArrayList<>(acked.keySet());
@@ -137,7 +137,7 @@ class RandomHistoriesTest {
         return unreadElsewhere || before;
     }
 
-    /** Value by offset of the acknowledged records of key a. */
+    /** Returns the acknowledged values of partition a, by offset. */
     private static Map<Long, String> ackedOfA(List<String> lines) {
         Map<String, String> open = new TreeMap<>();
         Map<Long, String> acked = new TreeMap<>();
@@ -187,7 +187,7 @@ class RandomHistoriesTest {
         return true;
     }
 
-    /** The final read sees another sent value at an offset that somebody had read. */
+    /** Makes the final read return another sent value at an offset that was read before. */
     private static boolean otherValue(List<String> lines) {
         for (int i = lastAssignment(lines); i < lines.size(); i++) {
             Matcher pair = PAIR.matcher(lines.get(i));

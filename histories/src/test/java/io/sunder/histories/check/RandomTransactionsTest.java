@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Seeded histories of a correct system with transactions break no promise; damaged in one place, they do. */
+/** Seeded transactional histories of a correct system have no violation, and have one after a mutation. */
 class RandomTransactionsTest {
     private static final int SEEDS = 60;
     private static final Pattern TWO_SENDS = Pattern.compile("commit\\S* (\\w) (\\d+) @ \\d+ \\| (\\w) (\\d+) @ \\d+");
@@ -32,7 +32,7 @@ class RandomTransactionsTest {
     }
 
     @Test
-    void oneAfterTheOtherLeavesNothingToReport() {
+    void serialTransactionsHaveNoFindings() {
         for (long seed = 0; seed < SEEDS; seed++) {
             String context = "seed " + seed + ": ";
             Verdict verdict = verdict(SimulatedTransactions.draw(seed, true));
@@ -41,7 +41,7 @@ class RandomTransactionsTest {
     }
 
     @Test
-    void atTheSameTimeBreaksNoPromise() {
+    void concurrentTransactionsHaveNoViolations() {
         Set<String> notes = new TreeSet<>();
         for (long seed = 0; seed < SEEDS; seed++) {
             String context = "seed " + seed + ": ";
@@ -84,7 +84,7 @@ class RandomTransactionsTest {
         return lines.stream().anyMatch(line -> line.startsWith("42: read ") && line.matches(".*=" + value + "\\b.*"));
     }
 
-    /** Takes a value out of all polls; a marker or another record follows it, so that readers went past it. */
+    /** Removes a value from all polls. A marker or another record follows it, so readers skip it. */
     private static void hide(List<String> lines, String value) {
         lines.replaceAll(line -> line.replaceAll(" \\d+=" + value + "\\b", "")
                 .replaceAll("(read|poll) \\w(,|$| \\|)", "$1$2")

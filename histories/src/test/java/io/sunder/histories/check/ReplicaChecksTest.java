@@ -4,9 +4,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** What replicas show: the smallest bad histories, those that come near, and what a contract allows. */
+/** Tests the replica checkers: the smallest bad histories, near misses, and the cases that a contract allows. */
 class ReplicaChecksTest extends HistoryCases {
-    /** Two records, sent and read by a client, so that only the replicas decide. */
+    /** Two records that a client sent and read, so that only the replica reads decide the verdict. */
     private static final String SENT = """
             1: send a 10 @ 0
             1: send a 11 @ 1
@@ -27,39 +27,39 @@ class ReplicaChecksTest extends HistoryCases {
         String end = "nemesis: cut f1 end 1>2\n";
         String diverged = "invalid replica-divergence/violation*1";
         return Stream.of(
-                drawn("another value below both high watermarks", diverged, SENT + other),
-                drawn("a record missing on one", diverged, SENT + lacking),
-                drawn(
-                        "one odd replica of three is one finding",
+                historyCase("another value below both high watermarks", diverged, SENT + other),
+                historyCase("a record missing on one", diverged, SENT + lacking),
+                historyCase(
+                        "one divergent replica of three is one finding",
                         diverged,
                         SENT + other + "5: replica 3 a start=0 hw=2 0=10 1=11\n"),
-                drawn(
+                historyCase(
                         "agreement",
                         "valid",
                         SENT + "5: replica 1 a start=0 hw=2 0=10 1=11\n" + "5: replica 2 a start=0 hw=2 0=10 1=11\n"),
-                drawn(
+                historyCase(
                         "a tail that is not committed on one of them",
                         "valid",
                         SENT + "5: replica 1 a start=0 hw=1 0=10 1=98\n5: replica 2 a start=0 hw=2 0=10 1=11\n"),
-                drawn(
+                historyCase(
                         "a log that starts later",
                         "valid",
                         SENT + "5: replica 1 a start=1 hw=2 1=11\n5: replica 2 a start=0 hw=2 0=10 1=11\n"),
-                drawn("read while a fault lasts: not settled", "valid", SENT + fault + other + end),
-                drawn("read after the last fault ended", diverged, SENT + fault + end + other),
-                drawn(
+                historyCase("read while a fault lasts: not settled", "valid", SENT + fault + other + end),
+                historyCase("read after the last fault ended", diverged, SENT + fault + end + other),
+                historyCase(
                         "an unclean election that is allowed",
                         "valid replica-divergence/allowed*1",
                         UNCLEAN + ISR + SENT + UNCLEAN_ELECTION + other + FINAL),
-                drawn("unclean allowed and none seen", diverged, UNCLEAN + SENT + other + FINAL),
-                drawn("compaction keeps the newest", diverged, COMPACT + SENT + lacking + FINAL),
-                drawn(
+                historyCase("unclean allowed and none seen", diverged, UNCLEAN + SENT + other + FINAL),
+                historyCase("compaction keeps the newest", diverged, COMPACT + SENT + lacking + FINAL),
+                historyCase(
                         "compaction removes",
                         "valid",
                         COMPACT + SENT + "1: send a 12 @ 2\n" + lacking + "8: end a=3\n7: assign-beginning a\n"
                                 + "7: read a 0=10 1=11 2=12\n"),
-                drawn("compaction changes nothing", diverged, COMPACT + SENT + other + FINAL),
-                drawn(
+                historyCase("compaction changes nothing", diverged, COMPACT + SENT + other + FINAL),
+                historyCase(
                         "the only disk that had to have it was wiped",
                         "valid replica-divergence/allowed*1",
                         "header min-insync-replicas=1\n" + SENT
@@ -74,19 +74,20 @@ class ReplicaChecksTest extends HistoryCases {
         String kill = "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2\n";
         String back = "invalid high-watermark-regression/violation*1";
         return Stream.of(
-                drawn("it goes back", back, SENT + before + after),
-                drawn("it goes back once and stays: one finding", back, SENT + before + after + after),
-                drawn("it goes forward", "valid", SENT + after + before),
-                drawn("another replica lags", "valid", SENT + before + after.replace("replica 2", "replica 3")),
-                drawn("after a restart of that node", "valid", SENT + before + kill + after),
-                drawn("after a restart of another node", back, SENT + before + kill.replace(" 2\n", " 3\n") + after),
-                drawn("restarted long before", back, SENT + kill + "@60s\n" + before + after),
-                drawn("a pause of that node", "valid", SENT + before + kill.replace("kill", "pause") + after),
-                drawn(
+                historyCase("it goes back", back, SENT + before + after),
+                historyCase("it goes back once and stays: one finding", back, SENT + before + after + after),
+                historyCase("it goes forward", "valid", SENT + after + before),
+                historyCase("another replica lags", "valid", SENT + before + after.replace("replica 2", "replica 3")),
+                historyCase("after a restart of that node", "valid", SENT + before + kill + after),
+                historyCase(
+                        "after a restart of another node", back, SENT + before + kill.replace(" 2\n", " 3\n") + after),
+                historyCase("restarted long before", back, SENT + kill + "@60s\n" + before + after),
+                historyCase("a pause of that node", "valid", SENT + before + kill.replace("kill", "pause") + after),
+                historyCase(
                         "a new leader lags: a note",
                         "valid high-watermark-regression/note*1",
                         "observer: a 2 epoch=4 isr=2,3\n" + SENT + before + "observer: a 3 epoch=5 isr=2,3\n" + after),
-                drawn(
+                historyCase(
                         "an unclean election that is allowed",
                         "valid high-watermark-regression/allowed*1",
                         UNCLEAN + ISR + SENT + before + UNCLEAN_ELECTION + after + FINAL));
@@ -100,50 +101,51 @@ class ReplicaChecksTest extends HistoryCases {
         String wipe = "nemesis: wipe f1 begin 2\nnemesis: wipe f1 witness gone\nnemesis: wipe f1 end 2\n";
         String truncated = "invalid committed-truncation/violation*1";
         return Stream.of(
-                drawn("a committed record is gone", truncated, SENT + before + lacks),
-                drawn("a committed record changed", truncated, SENT + before + changed),
-                drawn("gone once is one finding", truncated, SENT + before + lacks + lacks),
-                drawn(
+                historyCase("a committed record is gone", truncated, SENT + before + lacks),
+                historyCase("a committed record changed", truncated, SENT + before + changed),
+                historyCase("gone once is one finding", truncated, SENT + before + lacks + lacks),
+                historyCase(
                         "the replica that still has it adds nothing",
                         truncated,
                         SENT + before + lacks + "5: replica 1 a start=0 hw=2 0=10 1=11\n"),
-                drawn(
+                historyCase(
                         "a restart excuses the high watermark, not the records",
                         truncated,
                         SENT + before
                                 + "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2\n"
                                 + "5: replica 2 a start=0 hw=1 end=2 0=10\n"),
-                drawn(
+                historyCase(
                         "an uncommitted tail is replaced",
                         "valid",
                         SENT + "5: replica 2 a start=0 hw=1 0=10 1=98\n" + before),
-                drawn("the log's start moved", "valid", SENT + before + "5: replica 2 a start=1 hw=2 1=11\n"),
-                drawn(
+                historyCase("the log's start moved", "valid", SENT + before + "5: replica 2 a start=1 hw=2 1=11\n"),
+                historyCase(
                         "a read that ends earlier says nothing of the rest",
                         "valid",
                         SENT + before
                                 + "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2\n"
                                 + "5: replica 2 a start=0 hw=1 0=10\n"),
-                drawn(
+                historyCase(
                         "an unclean election that is allowed",
                         "valid committed-truncation/allowed*1",
                         UNCLEAN + ISR + SENT + before + UNCLEAN_ELECTION + changed + FINAL),
-                drawn(
+                historyCase(
                         "an unclean election that is not allowed",
                         truncated,
                         ISR + SENT + before + UNCLEAN_ELECTION + changed),
-                drawn("its own disk was wiped", "valid committed-truncation/allowed*1", SENT + before + wipe + lacks),
-                drawn("a wiped disk brings no other value", truncated, SENT + before + wipe + changed),
-                drawn("compaction keeps the newest", truncated, COMPACT + SENT + before + lacks + FINAL),
-                drawn(
+                historyCase(
+                        "its own disk was wiped", "valid committed-truncation/allowed*1", SENT + before + wipe + lacks),
+                historyCase("a wiped disk brings no other value", truncated, SENT + before + wipe + changed),
+                historyCase("compaction keeps the newest", truncated, COMPACT + SENT + before + lacks + FINAL),
+                historyCase(
                         "compaction removes",
                         "valid",
                         COMPACT + SENT + "1: send a 12 @ 2\n" + before + lacks + "8: end a=3\n7: assign-beginning a\n"
                                 + "7: read a 0=10 1=11 2=12\n"),
-                drawn("compaction changes nothing", truncated, COMPACT + SENT + before + changed + FINAL));
+                historyCase("compaction changes nothing", truncated, COMPACT + SENT + before + changed + FINAL));
     }
 
-    /** Broker 2 has been deposed. It shows its old log once more, and then follows the new leader. */
+    /** Broker 2 has been deposed. It exposes its old log once more, and then follows the new leader. */
     @TestFactory
     Stream<DynamicTest> aReplicaHearsOfAnUncleanElectionLate() {
         String history = ISR + """
@@ -162,30 +164,32 @@ class ReplicaChecksTest extends HistoryCases {
         String found = "vanished-read/X*1 high-watermark-regression/X*1 committed-truncation/X*1";
         String invalid = "invalid " + found.replace("X", "violation");
         return Stream.of(
-                drawn(
+                historyCase(
                         "of a record from before",
                         "valid " + found.replace("X", "allowed"),
                         UNCLEAN + history.formatted(sent + elected)),
-                drawn(
+                historyCase(
                         "it has only cut its log so far",
                         "valid vanished-read/allowed*1 high-watermark-regression/allowed*1",
                         UNCLEAN + history.formatted(sent + elected).replace("hw=1 end=2 0=10 1=12", "hw=1 0=10")),
-                drawn(
+                historyCase(
                         "the record has outlived the election",
                         "invalid high-watermark-regression/violation*1",
                         UNCLEAN + ISR + SENT + elected
                                 + "5: replica 2 a start=0 hw=2 0=10 1=11\n5: replica 2 a start=0 hw=1 0=10" + FINAL),
-                drawn(
+                historyCase(
                         "it has, and the replica changes it",
                         "invalid committed-truncation/violation*1",
                         UNCLEAN + ISR + SENT + elected
                                 + "5: replica 2 a start=0 hw=2 0=10 1=11\n5: replica 2 a start=0 hw=2 0=10 1=99"
                                 + FINAL),
-                drawn("of one from afterwards", invalid, UNCLEAN + history.formatted(elected + sent)),
-                drawn("where none is allowed", invalid, history.formatted(sent + elected)));
+                historyCase("of one from afterwards", invalid, UNCLEAN + history.formatted(elected + sent)),
+                historyCase("where none is allowed", invalid, history.formatted(sent + elected)));
     }
 
-    /** A consumer reads from that broker. The new leader's log is shorter than its position, so it begins again. */
+    /**
+     * A consumer reads from the deposed broker. The new leader's log ends below its position, so the consumer resets.
+     */
     @TestFactory
     Stream<DynamicTest> aConsumerReadsFromAReplicaThatHearsOfItLate() {
         String history = ISR + """
@@ -202,17 +206,17 @@ class ReplicaChecksTest extends HistoryCases {
         String allowed = "valid " + found.replace("X", "allowed");
         String invalid = "invalid " + found.replace("X", "violation");
         return Stream.of(
-                drawn("a record from before", allowed, UNCLEAN + history.formatted(sent + elected, lost)),
-                drawn(
+                historyCase("a record from before", allowed, UNCLEAN + history.formatted(sent + elected, lost)),
+                historyCase(
                         "as a member of a group",
                         allowed,
                         UNCLEAN + history.formatted(sent + elected + "9: subscribe t\n", lost)),
-                drawn(
+                historyCase(
                         "the record has outlived the election",
                         "invalid nonmonotonic-poll/violation*1",
                         UNCLEAN + history.formatted(sent + elected, FINAL)),
-                drawn("one from afterwards", invalid, UNCLEAN + history.formatted(elected + sent, lost)),
-                drawn("where none is allowed", invalid, history.formatted(sent + elected, lost)));
+                historyCase("one from afterwards", invalid, UNCLEAN + history.formatted(elected + sent, lost)),
+                historyCase("where none is allowed", invalid, history.formatted(sent + elected, lost)));
     }
 
     @TestFactory
@@ -220,41 +224,41 @@ class ReplicaChecksTest extends HistoryCases {
         String log = "5: replica %d a start=%d hw=2 epochs=%s 0=10 1=11\n";
         String fork = "invalid epoch-fork/violation*1";
         return Stream.of(
-                drawn(
+                historyCase(
                         "epochs go back",
                         "invalid epoch-regression/violation*1",
                         SENT + log.formatted(1, 0, "5@0+4@1") + log.formatted(1, 0, "5@0+4@1")),
-                drawn("epochs rise and leave some out", "valid", SENT + log.formatted(1, 0, "2@0+5@1")),
-                drawn(
+                historyCase("epochs rise and leave some out", "valid", SENT + log.formatted(1, 0, "2@0+5@1")),
+                historyCase(
                         "two starts of one epoch",
                         fork,
                         SENT + log.formatted(1, 0, "4@0+5@1") + log.formatted(2, 0, "4@0+5@2")),
-                drawn(
+                historyCase(
                         "two starts beyond a high watermark",
                         "valid",
                         SENT + log.formatted(1, 0, "4@0+5@2") + log.formatted(2, 0, "4@0+5@3")),
-                drawn(
+                historyCase(
                         "an epoch that left no record on one",
                         "valid",
                         SENT + log.formatted(1, 0, "3@0+4@0+5@1") + log.formatted(2, 0, "4@0+5@1")),
-                drawn(
+                historyCase(
                         "an epoch whose first records were deleted",
                         "valid",
                         SENT + "5: replica 1 a start=1 hw=2 epochs=4@1 1=11\n" + log.formatted(2, 0, "4@0")),
-                drawn(
+                historyCase(
                         "one epoch, two leaders",
                         fork,
                         "observer: a 2 epoch=5 isr=2\n" + SENT + "observer: a 3 epoch=5 isr=3\n"),
-                drawn(
+                historyCase(
                         "of a partition without traffic too",
                         fork,
                         "observer: z 2 epoch=5 isr=2\n" + SENT + "observer: z 3 epoch=5 isr=3\n"),
-                drawn(
+                historyCase(
                         "one epoch without a leader in between",
                         "valid",
                         "observer: a 2 epoch=5 isr=2\n" + SENT + "observer: a -1 epoch=5 isr=2\n"),
-                drawn(
-                        "a broker that is behind tells of the past",
+                historyCase(
+                        "a stale broker reports an old epoch",
                         "valid",
                         "observer: a 2 epoch=5 isr=2\nobserver: a 3 epoch=6 isr=3\n" + SENT
                                 + "observer: a 2 epoch=5 isr=2\n"));

@@ -4,12 +4,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Offsets that are used again, and old leaders, under different contracts. */
+/** Tests reused offsets and deposed leaders under different contracts. */
 class ReusedOffsetsTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> offsetsUsedAgain() {
         return Stream.of(
-                drawn("acks=1: an acknowledged record gave way to another leader's", "valid legal-loss/allowed*1", """
+                historyCase(
+                        "acks=1: an acknowledged record gave way to another leader's",
+                        "valid legal-loss/allowed*1",
+                        """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -20,7 +23,7 @@ class ReusedOffsetsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10 1=12
                         """),
-                drawn("acks=1 without an election: a violation", "invalid lost-write/violation*1", """
+                historyCase("acks=1 without an election: a violation", "invalid lost-write/violation*1", """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -30,7 +33,7 @@ class ReusedOffsetsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10 1=12
                         """),
-                drawn("acks=1: what was read must stay, whoever leads", "invalid vanished-read/violation*1", """
+                historyCase("acks=1: what was read must stay, whoever leads", "invalid vanished-read/violation*1", """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -42,7 +45,7 @@ class ReusedOffsetsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn(
+                historyCase(
                         "a record may be read before its acknowledgement, and be gone by then",
                         "unknown inconsistent-offsets/allowed*1",
                         """
@@ -55,7 +58,7 @@ class ReusedOffsetsTest extends HistoryCases {
                         3: send a 11 @ 0
                         4: read a 0=11
                         """),
-                drawn("an unclean election takes even what was read", "valid vanished-read/allowed*1", """
+                historyCase("an unclean election takes even what was read", "valid vanished-read/allowed*1", """
                         header unclean-leader-election=true
                         observer: a 2 epoch=4 isr=2
                         1: send a 10 @ 0
@@ -67,7 +70,7 @@ class ReusedOffsetsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                drawn(
+                historyCase(
                         "an unclean election makes readers and end offsets go back",
                         "valid vanished-read/allowed*1 end-offset-regression/allowed*1",
                         """
@@ -86,7 +89,7 @@ class ReusedOffsetsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10 1=12
                         """),
-                drawn(
+                historyCase(
                         "acks=1: a smaller offset after an election",
                         "unknown realtime-reorder/allowed*1 unseen/note*1",
                         """
@@ -97,7 +100,7 @@ class ReusedOffsetsTest extends HistoryCases {
                         2: send a 11 @ 3
                         6: read a 3=11
                         """),
-                drawn(
+                historyCase(
                         "one after the other, sends keep their order without idempotence too",
                         "invalid nonmonotonic-send/violation*1",
                         """
@@ -106,10 +109,8 @@ class ReusedOffsetsTest extends HistoryCases {
                         1: send a 11 @ 0
                         2: read a 0=11 1=10
                         """),
-                drawn(
-                        "an old leader that is cut off may answer from before its time",
-                        "valid stale-end-offset/allowed*1",
-                        """
+                historyCase(
+                        "an isolated old leader may return a stale response", "valid stale-end-offset/allowed*1", """
                         header min=1
                         observer: a 2 epoch=4 isr=2,3
                         nemesis: isolate f1 begin 2
@@ -150,12 +151,12 @@ class ReusedOffsetsTest extends HistoryCases {
         String after = history.replace("@10.5s\nnemesis: kill f2 begin 2\nnemesis: kill f2 witness dead\n", "")
                 .replace("@%s\n5: end", "@10.2s\nnemesis: kill f2 begin 2\nnemesis: kill f2 witness dead\n@%s\n5: end");
         return Stream.of(
-                drawn(
-                        "an old leader may answer before it is killed",
+                historyCase(
+                        "an old leader may respond before it is killed",
                         "valid stale-end-offset/allowed*1",
                         history.formatted("10.2s", "12s")),
-                drawn(
-                        "an old leader that was killed before the question answers nothing",
+                historyCase(
+                        "an old leader that was killed before the request cannot respond",
                         "invalid stale-end-offset/violation*1",
                         after.formatted("11.6s", "12s")));
     }

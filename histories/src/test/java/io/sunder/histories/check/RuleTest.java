@@ -1,8 +1,9 @@
 package io.sunder.histories.check;
 
 /**
- * What the tests of the rules against false alarms share. Each rule has a history at which a naive checker would cry wolf,
- * and where there is one, its neighbour that is an anomaly. The numbers are those of docs/explanation/false-alarms.md.
+ * Base class for the tests of the rules against false alarms. Each rule has a history that a naive checker would reject
+ * and, where possible, a similar history that is a real anomaly. The rule numbers refer to
+ * docs/explanation/false-alarms.md.
  */
 abstract class RuleTest extends HistoryCases {
     static final String LOST = "invalid lost-write/violation*1";

@@ -2,7 +2,7 @@ package io.sunder.histories.check;
 
 import org.junit.jupiter.api.Test;
 
-/** Rules against false alarms: what consumers and replicas show. */
+/** Rules against false alarms: consumer and replica reads. */
 class RulesOnReadsTest extends RuleTest {
     private static final String THREE = "1: send a 10 @ 0\n1: send a 11 @ 1\n1: send a 12 @ 2\n";
     private static final String ALL = "9: read a 0=10 1=11 2=12\n";
@@ -79,7 +79,7 @@ class RulesOnReadsTest extends RuleTest {
     }
 
     @Test
-    void rule18AnAbortRewindsNobody() {
+    void rule18AnAbortDoesNotRewindTheConsumer() {
         String history = THREE + "2: read a 0=10\n2: begin %s\n2: abort\n2: read a 2=12\n" + ALL;
         expect("valid", history.formatted("poll | a 77"));
         expect("invalid poll-skip/violation*1", history.formatted("a 77"));
@@ -116,7 +116,7 @@ class RulesOnReadsTest extends RuleTest {
     }
 
     @Test
-    void rule29ATopicCreatedAnewBeginsItsEpochsAgain() {
+    void rule29ARecreatedTopicRestartsItsEpochs() {
         String history = "observer: a 2 epoch=0 isr=2,3%s\n" + THREE + ALL + "observer: a 3 epoch=0 isr=2,3%s\n";
         expect("valid", history.formatted(" topic-id=x", " topic-id=y"));
         expect("invalid epoch-fork/violation*1", history.formatted(" topic-id=x", " topic-id=x"));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rules against false alarms: what a producer is told. */
+/** Rules against false alarms: the results of sends. */
 class RulesOnSendsTest extends RuleTest {
     @Test
     void rule04AnUnknownOutcomeMayAppearLaterAndAtMostOnce() {
@@ -158,7 +158,7 @@ class RulesOnSendsTest extends RuleTest {
     }
 
     @Test
-    void rule28TheOrderOfRowsDecidesAndTimesDoNot() {
+    void rule28EventOrderDecidesAndTimesDoNot() {
         expect("valid", """
                 @30s
                 1: send a 10 @ 0
@@ -186,10 +186,10 @@ class RulesOnSendsTest extends RuleTest {
 
     @ParameterizedTest
     @CsvSource({"12.0s to 14.1s, 1, 22900", "5.1s to 31s, 0, 100"})
-    void whileTheHarnessStoodStillNobodyAsked(String still, int windows, long longestMs) {
+    void aHarnessPauseIsNotUnavailability(String pause, int windows, long longestMs) {
         String history =
                 "1: send a 10 @ 0\n@5s\n2: send a 11\n@%s\nnemesis: harness h note %s\n@40s\n2: info\n1: send a 12 @ 1\n"
-                        .formatted(still.replaceAll(".*to ", ""), still);
+                        .formatted(pause.replaceAll(".*to ", ""), pause);
         var found = HistoryCheck.check(HistoryText.write(folder, history))
                 .availability()
                 .get("a");

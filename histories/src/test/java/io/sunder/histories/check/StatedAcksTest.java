@@ -9,7 +9,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.HistoryRecorder;
-import io.sunder.histories.history.HistoryRecorder.ProducerNote;
+import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
 import io.sunder.histories.history.PolledRecords;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A send whose row tells its acks is judged by them, whatever the contract says of the others. */
+/** A send whose event specifies acks is checked against that setting, regardless of the contract. */
 class StatedAcksTest {
     @TempDir
     Path folder;
@@ -47,12 +47,12 @@ class StatedAcksTest {
     }
 
     @Test
-    void aClaimIsAboutAllSendsWhateverTheirRowsSay() {
+    void aClaimOverridesTheAcksOfAllSends() {
         claim = Optional.of(Contract.strictest());
         assertEquals(Map.of("lost-write", "violation"), kinds(lossAfterChangeOfLeader(Acks.LEADER, Acks.LEADER)));
     }
 
-    /** Value 10 is acknowledged, another leader is elected, and a reader passes over it. */
+    /** Value 10 is acknowledged, another leader is elected, and a reader skips the record. */
     private Verdict lossAfterChangeOfLeader(Acks contract, Acks stated) {
         Path file = folder.resolve("history.jsonl");
         HistoryHeader header = new HistoryHeader(
@@ -65,10 +65,10 @@ class StatedAcksTest {
                 Expectations.none());
         try (HistoryRecorder recorder = HistoryRecorder.create(file, header, new AtomicLong()::incrementAndGet)) {
             recorder.observe(Map.of("orders-0", Map.of("leader", 1, "epoch", 1, "isr", List.of(1, 2, 3))));
-            recorder.invokeSend(1, "orders-0", 10, new ProducerNote(1, Optional.of(stated)), null);
+            recorder.invokeSend(1, "orders-0", 10, new ProducerInfo(1, Optional.of(stated)), null);
             recorder.completeSend(EventType.OK, 1, "orders-0", 0, 10, null);
             recorder.observe(Map.of("orders-0", Map.of("leader", 2, "epoch", 2, "isr", List.of(2, 3))));
-            recorder.invokeSend(1, "orders-0", 11, new ProducerNote(1, Optional.of(Acks.ALL)), null);
+            recorder.invokeSend(1, "orders-0", 11, new ProducerInfo(1, Optional.of(Acks.ALL)), null);
             recorder.completeSend(EventType.OK, 1, "orders-0", 1, 11, null);
             recorder.assign(EventType.INVOKE, 2, List.of("orders-0"), true, null);
             recorder.assign(EventType.OK, 2, List.of("orders-0"), true, null);

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The checkers of transactions with their smallest bad histories, and with good ones that come near. */
+/** Tests each transaction checker with its smallest bad history and with valid near misses. */
 class TransactionCheckersTest extends HistoryCases {
     private static final String UNCOMMITTED = "header isolation=read_uncommitted\n";
-    /** Ends a history with a header: all of a and b up to the offsets that follow. */
+    /** The final read of partitions a and b, with placeholders for the end offsets and records. */
     private static final String FINAL = """
             @60s
             9: end a=%d b=%d
@@ -26,34 +26,39 @@ class TransactionCheckersTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> precommittedReads() {
         return Stream.of(
-                drawn("a transaction reads its own value", "invalid precommitted-read/violation*1", """
+                historyCase("a transaction reads its own value", "invalid precommitted-read/violation*1", """
                         1: whole a 10 @ 0 | poll a 0=10
                         2: read a 0=10
                         """),
-                drawn("a transaction reads what it sends after the poll", "invalid precommitted-read/violation*1", """
+                historyCase(
+                        "a transaction reads what it sends after the poll",
+                        "invalid precommitted-read/violation*1",
+                        """
                         1: whole poll a 0=10 | a 10 @ 0
                         2: read a 0=10
                         """),
-                drawn(
+                historyCase(
                         "its own value under read_uncommitted",
                         "valid precommitted-read/allowed*1",
                         UNCOMMITTED + "1: whole a 10 @ 0 | poll a 0=10\n" + FINAL.formatted(2, 0, "a 0=10")),
-                drawn("a poll is over before the commit is requested", "invalid precommitted-read/violation*1", """
+                historyCase(
+                        "a poll is over before the commit is requested", "invalid precommitted-read/violation*1", """
                         1: begin a 10
                         2: read a 0=10
                         1: commit[3] a 10 @ 0
                         """),
-                drawn("a poll that ends after the request for the commit", "valid", """
+                historyCase("a poll that ends after the request for the commit", "valid", """
                         1: begin a 10
                         2: read a 0=10
                         1: commit[2] a 10 @ 0
                         """),
-                drawn("a poll during the transaction, whose commit is not timed", "valid", """
+                historyCase("a poll during the transaction, whose commit is not timed", "valid", """
                         1: begin a 10
                         2: read a 0=10
                         1: commit a 10 @ 0
                         """),
-                drawn("read by one that requested its commit before", "invalid precommitted-read/violation*1", """
+                historyCase(
+                        "read by one that requested its commit before", "invalid precommitted-read/violation*1", """
                         1: begin a 10
                         2: begin poll
                         3: poll
@@ -61,7 +66,7 @@ class TransactionCheckersTest extends HistoryCases {
                         2: commit[2] poll a 0=10
                         1: commit[4] a 10 @ 0
                         """),
-                drawn("read by one that requested its commit afterwards", "valid", """
+                historyCase("read by one that requested its commit afterwards", "valid", """
                         1: begin a 10
                         2: begin poll
                         3: poll
@@ -69,18 +74,21 @@ class TransactionCheckersTest extends HistoryCases {
                         2: commit[4] poll a 0=10
                         1: commit[3] a 10 @ 0
                         """),
-                drawn("read before the transaction began: a phantom, nothing else", "invalid phantom/violation*1", """
+                historyCase(
+                        "read before the transaction began: a phantom, nothing else",
+                        "invalid phantom/violation*1",
+                        """
                         2: read a 0=10
                         1: begin a 10
                         1: commit[3] a 10 @ 0
                         """),
-                drawn("an aborted value, read early: G1a, nothing else", "invalid G1a/violation*1", """
+                historyCase("an aborted value, read early: G1a, nothing else", "invalid G1a/violation*1", """
                         1: send a 9 @ 0
                         1: begin a 10
                         2: read a 0=9 1=10
                         1: abort
                         """),
-                drawn("another's value of the same transaction type", "valid", """
+                historyCase("another's value of the same transaction type", "valid", """
                         1: whole a 10 @ 0
                         2: whole a 11 @ 2 | poll a 0=10
                         3: read a 0=10 2=11
@@ -90,30 +98,33 @@ class TransactionCheckersTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> tornTransactions() {
         return Stream.of(
-                drawn("one of two keys is missing: torn, and not lost besides", "invalid torn-txn/violation*1", """
+                historyCase(
+                        "one of two partitions is missing: torn, and not lost besides",
+                        "invalid torn-txn/violation*1",
+                        """
                         1: whole a 10 @ 0 | b 11 @ 0
                         1: whole b 12 @ 2
                         2: read a 0=10, b 2=12
                         """),
-                drawn("two are missing: one finding", "invalid torn-txn/violation*1", """
+                historyCase("two are missing: one finding", "invalid torn-txn/violation*1", """
                         1: whole a 10 @ 0 | b 11 @ 0 | b 12 @ 1
                         1: whole b 13 @ 3
                         2: read a 0=10, b 3=13
                         """),
-                drawn("missing within one key", "invalid torn-txn/violation*1", """
+                historyCase("missing within one partition", "invalid torn-txn/violation*1", """
                         1: whole a 10 @ 0 | a 11 @ 1 | a 12 @ 2
                         2: read a 0=10 2=12
                         """),
-                drawn("all is missing: lost, not torn", "invalid lost-write/violation*2", """
+                historyCase("all is missing: lost, not torn", "invalid lost-write/violation*2", """
                         1: whole a 10 @ 0 | b 11 @ 0
                         1: whole a 13 @ 2 | b 12 @ 2
                         2: read a 2=13, b 2=12
                         """),
-                drawn("not yet read, and nobody went past it", "unknown unseen/note*1", """
+                historyCase("not yet read, and no client went past it", "unknown unseen/note*1", """
                         1: whole a 10 @ 0 | b 11 @ 0
                         2: read a 0=10
                         """),
-                drawn(
+                historyCase(
                         "other producers' acks=1 weakens no transaction",
                         "invalid torn-txn/violation*1",
                         """
@@ -124,7 +135,7 @@ class TransactionCheckersTest extends HistoryCases {
                         @2s
                         1: whole b 12 @ 0
                         """ + FINAL.formatted(2, 2, "a 0=10, b 0=12")),
-                drawn(
+                historyCase(
                         "an unknown outcome, all visible later",
                         "valid",
                         """
@@ -133,13 +144,13 @@ class TransactionCheckersTest extends HistoryCases {
                         1: doubt
                         2: send a 12 @ 2
                         """ + FINAL.formatted(3, 2, "a 0=10 2=12, b 0=11")),
-                drawn("an unknown outcome, nothing visible", "valid", """
+                historyCase("an unknown outcome, nothing visible", "valid", """
                         header
                         1: begin a 10 | b 11
                         1: doubt
                         2: send a 12 @ 2
                         """ + FINAL.formatted(3, 2, "a 2=12")),
-                drawn(
+                historyCase(
                         "an unknown outcome, one visible: the rest must appear",
                         "invalid torn-txn/violation*1",
                         """
@@ -149,7 +160,7 @@ class TransactionCheckersTest extends HistoryCases {
                         3: read a 0=10
                         2: send b 13 @ 2
                         """ + FINAL.formatted(2, 3, "a 0=10, b 2=13")),
-                drawn(
+                historyCase(
                         "never completed, one visible: the rest must appear",
                         "invalid torn-txn/violation*1",
                         """
@@ -158,7 +169,7 @@ class TransactionCheckersTest extends HistoryCases {
                         3: read a 0=10
                         2: send b 13 @ 2
                         """ + FINAL.formatted(2, 3, "a 0=10, b 2=13")),
-                drawn(
+                historyCase(
                         "one visible only in the final read itself proves nothing of when",
                         "valid",
                         """
@@ -167,7 +178,7 @@ class TransactionCheckersTest extends HistoryCases {
                         1: doubt
                         2: send a 12 @ 2
                         """ + FINAL.formatted(3, 2, "a 0=10 2=12")),
-                drawn(
+                historyCase(
                         "one visible, and nothing lies beyond the rest: markers may be on their way",
                         "unknown unseen/note*1",
                         """
@@ -178,7 +189,7 @@ class TransactionCheckersTest extends HistoryCases {
                         @59.9s
                         3: read a 0=10
                         """ + FINAL.formatted(3, 2, "a 0=10 2=12")),
-                drawn(
+                historyCase(
                         "the same, and the final read reached what was sent later",
                         "invalid torn-txn/violation*1",
                         """
@@ -190,7 +201,7 @@ class TransactionCheckersTest extends HistoryCases {
                         3: read a 0=10
                         2: send b 13 @ 2
                         """ + FINAL.formatted(3, 3, "a 0=10 2=12, b 2=13")),
-                drawn(
+                historyCase(
                         "an unknown outcome under read_uncommitted proves nothing",
                         "valid",
                         UNCOMMITTED + """
@@ -199,8 +210,8 @@ class TransactionCheckersTest extends HistoryCases {
                         2: send a 12 @ 2
                         3: read a 0=10
                         """ + FINAL.formatted(3, 2, "a 0=10 2=12")),
-                drawn(
-                        "unknown outcome, a reader went past the offset that it told",
+                historyCase(
+                        "unknown outcome, a reader skipped the offset that the broker returned",
                         "invalid torn-txn/violation*1",
                         """
                         1: begin a 10 | b 11
@@ -209,14 +220,14 @@ class TransactionCheckersTest extends HistoryCases {
                         3: assign-beginning a b
                         3: read a 0=10, b 2=12
                         """),
-                drawn("unknown outcome, a reader went past an offset, but nothing was seen", "valid", """
+                historyCase("unknown outcome, a reader went past an offset, but nothing was seen", "valid", """
                         1: begin a 10 | b 11
                         1: doubt a 10 @ 0 | b 11 @ 0
                         2: send b 12 @ 2
                         3: assign-beginning a b
                         3: read b 2=12
                         """),
-                drawn(
+                historyCase(
                         "compaction may have taken the rest",
                         "valid torn-txn/allowed*1",
                         """
@@ -229,42 +240,42 @@ class TransactionCheckersTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> orderWithinOneTransaction() {
         return Stream.of(
-                drawn("offsets go back", "invalid int-nonmonotonic-send/violation*1", """
+                historyCase("offsets go back", "invalid int-nonmonotonic-send/violation*1", """
                         1: whole a 10 @ 1 | a 11 @ 0
                         2: read a 0=11 1=10
                         """),
-                drawn(
+                historyCase(
                         "offsets go back where only other producers are not idempotent",
                         "invalid int-nonmonotonic-send/violation*1",
                         """
                         header idempotence=false
                         1: whole a 10 @ 1 | a 11 @ 0
                         """ + FINAL.formatted(2, 0, "a 0=11 1=10")),
-                drawn("another's record lies between: a note", "valid int-send-skip/note*1", """
+                historyCase("another's record lies between: a note", "valid int-send-skip/note*1", """
                         1: begin a 10 | a 11
                         2: send a 20 @ 1
                         1: commit a 10 @ 0 | a 11 @ 2
                         3: read a 0=10 1=20 2=11
                         """),
-                drawn("twice in one transaction: one note", "valid int-send-skip/note*1", """
+                historyCase("twice in one transaction: one note", "valid int-send-skip/note*1", """
                         1: begin a 10 | a 11 | a 12
                         2: send a 20 @ 1
                         2: send a 21 @ 3
                         1: commit a 10 @ 0 | a 11 @ 2 | a 12 @ 4
                         3: read a 0=10 1=20 2=11 3=21 4=12
                         """),
-                drawn("a gap with nothing known in it is no skip", "valid", """
+                historyCase("a gap with nothing known in it is no skip", "valid", """
                         1: whole a 10 @ 0 | a 11 @ 2
                         2: read a 0=10 2=11
                         """),
-                drawn("an aborted transaction's record between is not there", "invalid G1a/violation*1", """
+                historyCase("an aborted transaction's record between is not there", "invalid G1a/violation*1", """
                         1: begin a 10 | a 11
                         2: begin a 20
                         2: abort
                         1: commit a 10 @ 0 | a 11 @ 2
                         3: read a 0=10 1=20 2=11
                         """),
-                drawn(
+                historyCase(
                         "a record between that is out of order has its own finding",
                         "invalid nonmonotonic-send/violation*1",
                         """
@@ -274,11 +285,11 @@ class TransactionCheckersTest extends HistoryCases {
                         1: commit a 10 @ 0 | a 11 @ 2
                         3: read a 0=10 1=20 2=11 5=21
                         """),
-                drawn("offsets unknown", "valid", """
+                historyCase("offsets unknown", "valid", """
                         1: whole a 10 @ ? | a 11 @ ?
                         2: read a 0=10 1=11
                         """),
-                drawn("records in two keys have no order", "valid", """
+                historyCase("records in two partitions have no order", "valid", """
                         1: whole a 10 @ 7 | b 11 @ 0
                         2: read a 7=10, b 0=11
                         """));
@@ -290,7 +301,7 @@ class TransactionCheckersTest extends HistoryCases {
                 observer: a 2 epoch=4 isr=2,3
                 1: whole a 10 @ 0
                 %s
-                nemesis: isolate f1 begin 2 does deafens=%d
+                nemesis: isolate f1 begin 2 effects controller-partition=%d
                 nemesis: isolate f1 witness 100 bytes held
                 @3s
                 observer: a 3 epoch=5 isr=3
@@ -300,13 +311,16 @@ class TransactionCheckersTest extends HistoryCases {
                 nemesis: isolate f1 end 2
                 """;
         return Stream.of(
-                drawn("takes the transaction for open", "valid stale-end-offset/allowed*1", history.formatted("#", 2)),
-                drawn(
+                historyCase(
+                        "considers the transaction open",
+                        "valid stale-end-offset/allowed*1",
+                        history.formatted("#", 2)),
+                historyCase(
                         "unless it was read in its time",
                         "invalid stale-end-offset/violation*1",
                         history.formatted("5: read a 0=10", 2)),
-                drawn(
-                        "or nothing kept the news from it",
+                historyCase(
+                        "or no fault delayed its metadata",
                         "invalid stale-end-offset/violation*1",
                         history.formatted("#", 1)));
     }
@@ -314,30 +328,30 @@ class TransactionCheckersTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> stableOffsets() {
         return Stream.of(
-                drawn("an open transaction holds the end offset back", "valid stale-end-offset/allowed*1", """
+                historyCase("an open transaction holds the end offset back", "valid stale-end-offset/allowed*1", """
                         1: begin a 10
                         2: send a 20 @ 1
                         3: end a=0
                         1: commit a 10 @ 0
                         4: read a 0=10 1=20
                         """),
-                drawn("markers come after the commit", "valid stale-end-offset/allowed*1", """
+                historyCase("markers come after the commit", "valid stale-end-offset/allowed*1", """
                         1: whole a 10 @ 0
                         3: end a=0
                         4: read a 0=10
                         """),
-                drawn("markers have no deadline", "valid stale-end-offset/allowed*1", """
+                historyCase("markers have no deadline", "valid stale-end-offset/allowed*1", """
                         1: whole a 10 @ 0
                         @30s
                         3: end a=0
                         4: read a 0=10
                         """),
-                drawn("what was read is decided", "invalid stale-end-offset/violation*1", """
+                historyCase("what was read is decided", "invalid stale-end-offset/violation*1", """
                         1: whole a 10 @ 0
                         4: read a 0=10
                         3: end a=0
                         """),
-                drawn(
+                historyCase(
                         "a transaction that was over before the record below was sent",
                         "invalid stale-end-offset/violation*1",
                         """
@@ -348,7 +362,7 @@ class TransactionCheckersTest extends HistoryCases {
                         3: end a=3
                         4: read a 2=20 3=21
                         """),
-                drawn(
+                historyCase(
                         "under read_uncommitted nothing holds it back",
                         "invalid stale-end-offset/violation*1",
                         UNCOMMITTED + """
@@ -357,7 +371,7 @@ class TransactionCheckersTest extends HistoryCases {
                         3: end a=0
                         1: commit a 10 @ 0
                         """ + FINAL.formatted(3, 0, "a 0=10 1=20")),
-                drawn(
+                historyCase(
                         "a transaction that hangs to the end hides what lies beyond it",
                         "unknown stale-end-offset/allowed*1 unseen/note*1",
                         """
@@ -367,7 +381,7 @@ class TransactionCheckersTest extends HistoryCases {
                         1: doubt
                         2: send a 21 @ 2
                         """ + FINAL.formatted(1, 0, "a 0=20")),
-                drawn(
+                historyCase(
                         "without transactions it may not be hidden",
                         "invalid unseen/violation*1",
                         """

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Cycles of transactions, smallest first, and histories that come near. */
+/** Tests dependency cycles of transactions, smallest first, and near misses. */
 class TransactionCyclesTest extends HistoryCases {
     private static final String READ_OF_EACH_OTHER = """
             1: begin a 10 | poll
@@ -23,8 +23,8 @@ class TransactionCyclesTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> reads() {
         return Stream.of(
-                drawn("two transactions read each other's writes", "invalid G1c/violation*1", READ_OF_EACH_OTHER),
-                drawn(
+                historyCase("two transactions read each other's writes", "invalid G1c/violation*1", READ_OF_EACH_OTHER),
+                historyCase(
                         "the same under read_uncommitted",
                         "valid G1c/allowed*1",
                         "header isolation=read_uncommitted\n" + READ_OF_EACH_OTHER + """
@@ -32,7 +32,7 @@ class TransactionCyclesTest extends HistoryCases {
                                 9: assign-beginning a b
                                 9: read a 0=10, b 0=20
                                 """),
-                drawn("three in a cycle", "invalid G1c/violation*1", """
+                historyCase("three in a cycle", "invalid G1c/violation*1", """
                         1: begin a 10 | poll
                         2: begin b 20 | poll
                         3: begin c 30 | poll
@@ -41,35 +41,36 @@ class TransactionCyclesTest extends HistoryCases {
                         3: commit c 30 @ 0 | poll a 0=10
                         4: read a 0=10, b 0=20, c 0=30
                         """),
-                drawn("two cycles are two findings", "invalid G1c/violation*2", READ_OF_EACH_OTHER + """
+                historyCase("two cycles are two findings", "invalid G1c/violation*2", READ_OF_EACH_OTHER + """
                         4: begin c 10 | poll
                         5: begin d 20 | poll
                         4: commit c 10 @ 0 | poll d 0=20
                         5: commit d 20 @ 0 | poll c 0=10
                         6: read c 0=10, d 0=20
                         """),
-                drawn("one reads the other", "valid", """
+                historyCase("one reads the other", "valid", """
                         1: begin a 10 | poll
                         2: begin b 20 | poll
                         1: commit a 10 @ 0 | poll
                         2: commit b 20 @ 0 | poll a 0=10
                         3: read a 0=10, b 0=20
                         """),
-                drawn("one of them aborted: G1a, nothing else", "invalid G1a/violation*1", """
+                historyCase("one of them aborted: G1a, nothing else", "invalid G1a/violation*1", """
                         1: begin a 10 | poll
                         2: begin b 20 | poll
                         1: commit a 10 @ 0 | poll b 0=20
                         2: abort
                         3: read a 0=10
                         """),
-                drawn("a cycle over one of unknown outcome, which told nothing of its reads", "valid", """
+                historyCase(
+                        "a cycle through a transaction of unknown outcome whose reads are not recorded", "valid", """
                         1: begin a 10 | poll
                         2: begin b 20 | poll
                         1: commit a 10 @ 0 | poll b 0=20
                         2: doubt
                         3: read a 0=10, b 0=20
                         """),
-                drawn("one writes first what the other's read follows: legal", "valid G1c/note*1", """
+                historyCase("one writes first what the other's read follows: legal", "valid G1c/note*1", """
                         1: begin a 10 | poll
                         2: begin a 20 | b 21
                         2: commit a 20 @ 1 | b 21 @ 0
@@ -81,28 +82,31 @@ class TransactionCyclesTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> readsInOrderOfProcessesAndTime() {
         return Stream.of(
-                drawn("a process read it, then wrote what it reads", "invalid G1c-process/violation*1", """
+                historyCase("a process read it, then wrote what it reads", "invalid G1c-process/violation*1", """
                         1: begin a 10 | poll
                         2: whole poll a 0=10
                         2: whole b 20 @ 0
                         1: commit a 10 @ 0 | poll b 0=20
                         3: read a 0=10, b 0=20
                         """),
-                drawn("one read it, then another wrote what it reads", "invalid G1c-realtime/violation*1", """
+                historyCase("one read it, then another wrote what it reads", "invalid G1c-realtime/violation*1", """
                         1: begin a 10 | poll
                         2: whole poll a 0=10
                         4: whole b 20 @ 0
                         1: commit a 10 @ 0 | poll b 0=20
                         3: read a 0=10, b 0=20
                         """),
-                drawn("the same with a poll and a send outside transactions", "invalid G1c-realtime/violation*1", """
+                historyCase(
+                        "the same with a poll and a send outside transactions",
+                        "invalid G1c-realtime/violation*1",
+                        """
                         1: begin a 10 | poll
                         2: read a 0=10
                         4: send b 20 @ 0
                         1: commit a 10 @ 0 | poll b 0=20
                         3: read a 0=10, b 0=20
                         """),
-                drawn("the poll was not over when the send began", "valid", """
+                historyCase("the poll was not over when the send began", "valid", """
                         1: begin a 10 | poll
                         2: poll
                         4: send b 20
@@ -111,7 +115,7 @@ class TransactionCyclesTest extends HistoryCases {
                         1: commit a 10 @ 0 | poll b 0=20
                         3: read a 0=10, b 0=20
                         """),
-                drawn("under read_uncommitted", "valid G1c-realtime/allowed*1", """
+                historyCase("under read_uncommitted", "valid G1c-realtime/allowed*1", """
                         header isolation=read_uncommitted
                         1: begin a 10 | poll
                         2: read a 0=10
@@ -121,7 +125,7 @@ class TransactionCyclesTest extends HistoryCases {
                         9: assign-beginning a b
                         9: read a 0=10, b 0=20
                         """),
-                drawn(
+                historyCase(
                         "a read before the request for the commit is that finding alone",
                         "invalid precommitted-read/violation*1",
                         """
@@ -136,49 +140,50 @@ class TransactionCyclesTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> writes() {
         return Stream.of(
-                drawn("records alternate in two keys", "valid G0/note*1", """
+                historyCase("records alternate in two partitions", "valid G0/note*1", """
                         1: begin a 10 | b 11
                         2: begin a 20 | b 21
                         1: commit a 10 @ 0 | b 11 @ 1
                         2: commit a 20 @ 1 | b 21 @ 0
                         3: read a 0=10 1=20, b 0=21 1=11
                         """),
-                drawn("records alternate in one key", "valid int-send-skip/note*1 G0/note*1", """
+                historyCase("records alternate in one partition", "valid int-send-skip/note*1 G0/note*1", """
                         1: begin a 10 | a 11
                         2: begin a 20
                         1: commit a 10 @ 0 | a 11 @ 2
                         2: commit a 20 @ 1
                         3: read a 0=10 1=20 2=11
                         """),
-                drawn("one after the other in both keys", "valid", """
+                historyCase("one after the other in both partitions", "valid", """
                         1: begin a 10 | b 11
                         2: begin a 20 | b 21
                         1: commit a 10 @ 0 | b 11 @ 0
                         2: commit a 20 @ 1 | b 21 @ 1
                         3: read a 0=10 1=20, b 0=11 1=21
                         """),
-                drawn("a third that spans two of one process", "valid G0-process/note*1", """
+                historyCase("a third that spans two of one process", "valid G0-process/note*1", """
                         2: begin a 20 | b 21
                         1: whole a 10 @ 1
                         1: whole b 11 @ 0
                         2: commit a 20 @ 0 | b 21 @ 1
                         3: read a 0=20 1=10, b 0=11 1=21
                         """),
-                drawn("a third that spans two, one after the other", "valid G0-realtime/note*1", """
+                historyCase("a third that spans two, one after the other", "valid G0-realtime/note*1", """
                         2: begin a 20 | b 21
                         1: whole a 10 @ 1
                         4: whole b 11 @ 0
                         2: commit a 20 @ 0 | b 21 @ 1
                         3: read a 0=20 1=10, b 0=11 1=21
                         """),
-                drawn("single sends write, but are no transactions", "valid", """
+                historyCase("single sends write, but are no transactions", "valid", """
                         2: begin a 20 | b 21
                         1: send a 10 @ 1
                         1: send b 11 @ 0
                         2: commit a 20 @ 0 | b 21 @ 1
                         3: read a 0=20 1=10, b 0=11 1=21
                         """),
-                drawn("offsets against time are that finding alone", "invalid realtime-reorder/violation*1", """
+                historyCase(
+                        "offsets against time are that finding alone", "invalid realtime-reorder/violation*1", """
                         1: begin a 10
                         1: commit a 10 @ 1
                         2: whole a 20 @ 0
@@ -189,35 +194,36 @@ class TransactionCyclesTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> missedWrites() {
         return Stream.of(
-                drawn("half of a transaction is read", "valid G-single/note*1", """
+                historyCase("half of a transaction is read", "valid G-single/note*1", """
                         5: send a 9 @ 0
                         1: begin poll | poll
                         2: whole a 20 @ 1 | b 21 @ 0
                         1: commit poll a 0=9 | poll b 0=21
                         3: read a 0=9 1=20, b 0=21
                         """),
-                drawn("all of it is read", "valid", """
+                historyCase("all of it is read", "valid", """
                         5: send a 9 @ 0
                         1: begin poll | poll
                         2: whole a 20 @ 1 | b 21 @ 0
                         1: commit poll a 0=9 1=20 | poll b 0=21
                         3: read a 0=9 1=20, b 0=21
                         """),
-                drawn("a reader that lags behind missed nothing", "valid", """
+                historyCase("a reader that lags behind missed nothing", "valid", """
                         5: send a 9 @ 0
                         2: whole a 20 @ 1 | b 21 @ 0
                         1: begin poll | poll
                         1: commit poll a 0=9 | poll b 0=21
                         3: read a 0=9 1=20, b 0=21
                         """),
-                drawn("polls outside transactions are no snapshots", "valid", """
+                historyCase("polls outside transactions are no snapshots", "valid", """
                         5: send a 9 @ 0
                         1: poll
                         2: whole a 20 @ 1 | b 21 @ 0
                         1: ok a 0=9, b 0=21
                         3: read a 0=9 1=20, b 0=21
                         """),
-                drawn("a process goes on while another's transaction is open", "valid G-single-process/note*1", """
+                historyCase(
+                        "a process goes on while another's transaction is open", "valid G-single-process/note*1", """
                         5: send a 9 @ 0
                         2: begin a 20 | c 21
                         1: whole c 30 @ 1
@@ -225,7 +231,7 @@ class TransactionCyclesTest extends HistoryCases {
                         2: commit a 20 @ 1 | c 21 @ 0
                         3: read a 0=9 1=20, c 0=21 1=30
                         """),
-                drawn("the same with two processes", "valid G-single-realtime/note*1", """
+                historyCase("the same with two processes", "valid G-single-realtime/note*1", """
                         5: send a 9 @ 0
                         2: begin a 20 | c 21
                         1: whole c 30 @ 1
@@ -233,7 +239,7 @@ class TransactionCyclesTest extends HistoryCases {
                         2: commit a 20 @ 1 | c 21 @ 0
                         3: read a 0=9 1=20, c 0=21 1=30
                         """),
-                drawn("each misses the other's write", "valid G2/note*1", """
+                historyCase("each misses the other's write", "valid G2/note*1", """
                         5: send a 9 @ 0
                         5: send b 8 @ 0
                         1: begin poll | a 12
@@ -242,7 +248,7 @@ class TransactionCyclesTest extends HistoryCases {
                         2: commit poll a 0=9 | b 13 @ 1
                         3: read a 0=9 1=12, b 0=8 1=13
                         """),
-                drawn("two miss writes, one process between", "valid G2-process/note*1", """
+                historyCase("two miss writes, one process between", "valid G2-process/note*1", """
                         5: send a 9 @ 0
                         5: send b 8 @ 0
                         4: begin b 30 | c 31
@@ -253,7 +259,7 @@ class TransactionCyclesTest extends HistoryCases {
                         4: commit b 30 @ 1 | c 31 @ 0
                         3: read a 0=9 1=20, b 0=8 1=30, c 0=31
                         """),
-                drawn("two miss writes, one after the other", "valid G2-realtime/note*1", """
+                historyCase("two miss writes, one after the other", "valid G2-realtime/note*1", """
                         5: send a 9 @ 0
                         5: send b 8 @ 0
                         4: begin b 30 | c 31
@@ -267,11 +273,11 @@ class TransactionCyclesTest extends HistoryCases {
     }
 
     @Test
-    void tellsTheCircleAndItsEvents() {
+    void describesTheCycleAndItsEvents() {
         AnomalyExample example =
                 verdict(READ_OF_EACH_OTHER).findings().get(0).examples().get(0);
         assertEquals(List.of(0L, 1L, 2L, 3L), example.events());
-        assertEquals("a", example.key());
+        assertEquals("a", example.partition());
         assertEquals("10", example.value().orElseThrow().text());
         String sentence = example.explanation();
         assertTrue(

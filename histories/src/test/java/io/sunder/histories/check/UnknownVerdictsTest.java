@@ -1,7 +1,13 @@
 package io.sunder.histories.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.notation.HistoryText;
+import io.sunder.histories.verdict.UnknownReason;
+import io.sunder.histories.verdict.UnknownReason.Category;
+import io.sunder.histories.verdict.UnknownReason.Kind;
 import io.sunder.histories.verdict.Verdict;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,10 +15,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** What makes a verdict unknown, and what does not. */
+/** Tests which histories have an unknown verdict, and for which reasons. */
 class UnknownVerdictsTest extends HistoryCases {
     @Test
-    void unknownReasonsNameWhatWentWrong() {
+    void unknownReasonsDescribeFaultAndRecoveryProblems() {
         Verdict verdict = verdict("""
                 header min=1
                 1: send a 10 @ 0
@@ -27,15 +33,52 @@ class UnknownVerdictsTest extends HistoryCases {
                 """);
         assertEquals(
                 List.of(
-                        "fault f1 (kill 1) went wrong: broker-3 was spared; broker-1 does not start",
-                        "fault f2 (cut), which never began, went wrong: no such link",
+                        "fault f1 (kill 1) failed: broker-3 was spared; broker-1 does not start",
+                        "fault f2 (cut) failed without having been injected: no such link",
                         "recovery: broker-2 ended by itself",
                         "recovery: not whole again: a-0"),
-                verdict.unknown());
+                verdict.unknownMessages());
+        assertEquals(
+                List.of(Kind.FAULT_FAILED, Kind.FAULT_FAILED, Kind.NOT_RECOVERED, Kind.NOT_RECOVERED),
+                verdict.unknown().stream().map(UnknownReason::kind).toList());
     }
 
     @Test
-    void whoeverStoppedTheRunIsTheReasonForWhatDidNotBegin() {
+    void unknownReasonsAreTyped() {
+        String traffic = "1: send a 10 @ 0\n2: read a 0=10\n";
+
+        assertEquals(List.of(Kind.TOO_FEW_ACKNOWLEDGED, Kind.NO_SUCCESSFUL_POLL), kinds(""));
+        assertEquals(List.of(Kind.NO_FINAL_READ), kinds("header\n" + traffic));
+        assertEquals(List.of(Kind.UNREAD_RECORDS), kinds(traffic + "1: send a 11 @ 1"));
+        assertEquals(
+                List.of(Kind.FAULT_WITHOUT_EFFECT, Kind.FAULT_NOT_HEALED),
+                kinds(traffic + "nemesis: cut f1 begin 1>2"));
+        assertEquals(
+                List.of(Kind.TOO_FEW_EFFECTIVE_FAULTS),
+                kinds(traffic + "nemesis: cut f1 begin 1>2 ?\nnemesis: cut f1 end 1>2 ?"));
+    }
+
+    @Test
+    void aCrashedCheckerIsAHarnessFailure() {
+        HistoryIndex history = HistoryIndex.of(HistoryText.write(folder, "1: send a 10 @ 0\n2: read a 0=10"));
+        CheckedPartitions crashed =
+                new CheckedPartitions(List.of(), List.of("the checker for cycles crashed"), List.of());
+
+        Verdict verdict = HistoryCheck.verdict("history", history, crashed);
+
+        assertEquals(Verdict.Outcome.UNKNOWN, verdict.outcome());
+        assertTrue(verdict.hasUnknown(Category.HARNESS));
+        assertFalse(verdict.hasUnknown(Category.CLUSTER));
+        String expected = "\"unknown\":[\"the checker for cycles crashed\"],\"unknown-kinds\":[\"checker-crashed\"]";
+        assertTrue(verdict.toJson().contains(expected), verdict::toJson);
+    }
+
+    private List<Kind> kinds(String history) {
+        return verdict(history).unknown().stream().map(UnknownReason::kind).toList();
+    }
+
+    @Test
+    void stoppingTheRunEarlyIsAnUnknownReason() {
         Verdict verdict = verdict("""
                 header min=1
                 1: send a 10 @ 0
@@ -44,34 +87,34 @@ class UnknownVerdictsTest extends HistoryCases {
                 4: assign-beginning a
                 4: read a 0=10
                 """);
-        assertEquals(List.of("stopped at 4.7 s of 14 s, before these faults had begun: f3"), verdict.unknown());
+        assertEquals(List.of("stopped at 4.7 s of 14 s, before these faults had begun: f3"), verdict.unknownMessages());
     }
 
     @TestFactory
     Stream<DynamicTest> unknowns() {
         return Stream.of(
-                drawn("nothing happened", "unknown", ""),
-                drawn("no poll", "unknown unseen/note*1", "1: send a 10 @ 0"),
-                drawn("too few acknowledgements", "unknown", """
+                historyCase("nothing happened", "unknown", ""),
+                historyCase("no poll", "unknown unseen/note*1", "1: send a 10 @ 0"),
+                historyCase("too few acknowledgements", "unknown", """
                         header min=2
                         1: send a 10 @ 0
                         3: end a=1
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn("enough, and a complete final read", "valid", """
+                historyCase("enough, and a complete final read", "valid", """
                         header min=1
                         1: send a 10 @ 0
                         3: end a=1
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn("no final read in a run of our own", "unknown", """
+                historyCase("no final read in a run of our own", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         4: read a 0=10
                         """),
-                drawn("the final read stopped early", "unknown unseen/note*1", """
+                historyCase("the final read stopped early", "unknown unseen/note*1", """
                         header min=1
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -79,7 +122,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn("the latest try counts", "valid", """
+                historyCase("the latest attempt counts", "valid", """
                         header min=1
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -90,7 +133,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         5: assign-beginning a
                         5: read a 0=10 1=11
                         """),
-                drawn("a final read before the heal is none", "unknown", """
+                historyCase("a final read before the heal is none", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         nemesis: kill f1 begin 1
@@ -100,7 +143,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: read a 0=10
                         nemesis: kill f1 end 1
                         """),
-                drawn("a fault with a witness, then a final read", "valid", """
+                historyCase("a fault with a witness, then a final read", "valid", """
                         header min=1
                         1: send a 10 @ 0
                         nemesis: kill f1 begin 1
@@ -110,13 +153,13 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn("a fault without a witness is vacuous", "unknown", """
+                historyCase("a fault without a witness is vacuous", "unknown", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1
                         nemesis: cut f1 end 2>1
                         2: read a 0=10
                         """),
-                drawn("optional faults may miss if half of them did not", "valid", """
+                historyCase("optional faults may miss if half of them did not", "valid", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1 ?
                         nemesis: cut f1 witness 3 connections reset
@@ -125,7 +168,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         nemesis: cut f2 end 3>1
                         2: read a 0=10
                         """),
-                drawn("the only optional fault may miss beside a fault that took effect", "valid", """
+                historyCase("the only optional fault may miss beside a fault that took effect", "valid", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1
                         nemesis: cut f1 witness 3 connections reset
@@ -134,13 +177,13 @@ class UnknownVerdictsTest extends HistoryCases {
                         nemesis: cut f2 end 3>1
                         2: read a 0=10
                         """),
-                drawn("the only fault is optional and missed", "unknown", """
+                historyCase("the only fault is optional and missed", "unknown", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 3>1 ?
                         nemesis: cut f1 end 3>1
                         2: read a 0=10
                         """),
-                drawn("most optional faults missed", "unknown", """
+                historyCase("most optional faults missed", "unknown", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1 ?
                         nemesis: cut f1 witness 3 connections reset
@@ -151,7 +194,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         nemesis: cut f3 end 3>1
                         2: read a 0=10
                         """),
-                drawn("an optional fault excuses no other one", "unknown", """
+                historyCase("an optional fault excuses no other one", "unknown", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1 ?
                         nemesis: cut f1 witness 3 connections reset
@@ -160,25 +203,25 @@ class UnknownVerdictsTest extends HistoryCases {
                         nemesis: cut f2 end 3>1
                         2: read a 0=10
                         """),
-                drawn("an optional fault that could not be healed", "unknown", """
+                historyCase("an optional fault that could not be healed", "unknown", """
                         1: send a 10 @ 0
                         nemesis: kill f1 begin 1 ?
                         nemesis: kill f1 witness dead
                         nemesis: kill f1 end 1 ! broker-1 does not start
                         2: read a 0=10
                         """),
-                drawn("a fault that was never healed", "unknown", """
+                historyCase("a fault that was never healed", "unknown", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1
                         nemesis: cut f1 witness 3 connections reset
                         2: read a 0=10
                         """),
-                drawn("a violation outranks what is unknown", "invalid phantom/violation*1", """
+                historyCase("a violation outranks what is unknown", "invalid phantom/violation*1", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1
                         2: read a 0=10 1=11
                         """),
-                drawn("a fault that could not be healed wholly", "unknown", """
+                historyCase("a fault that could not be fully healed", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         nemesis: kill f1 begin 1
@@ -188,7 +231,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn("a fault that could not strike wholly", "unknown", """
+                historyCase("a fault that could not be fully injected", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         nemesis: kill f1 begin 1 ! broker-2 was spared
@@ -198,7 +241,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn("an end with an error and no beginning", "unknown", """
+                historyCase("an end with an error and no beginning", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         nemesis: kill f1 end 1 ! no such broker
@@ -206,7 +249,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn("the cluster was not whole before the final read", "unknown", """
+                historyCase("the cluster had not recovered before the final read", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         nemesis: recovery recovery note broker-2 ended by itself
@@ -214,7 +257,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn("a note that all is well voids nothing, even after the final read", "valid", """
+                historyCase("a note that all is well voids nothing, even after the final read", "valid", """
                         header min=1
                         1: send a 10 @ 0
                         3: end a=1
@@ -222,7 +265,8 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: read a 0=10
                         nemesis: recovery recovery note
                         """),
-                drawn("a reader that asked for nothing does not displace one that asked itself", "valid", """
+                historyCase(
+                        "a reader without its own end offsets does not replace one that requested them", "valid", """
                         header min=1
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -232,7 +276,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         5: assign-beginning a
                         5: read a 0=10
                         """),
-                drawn("a later try that stops early does not displace a complete one", "valid", """
+                historyCase("a later attempt that stops early does not replace a complete one", "valid", """
                         header min=1
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -242,7 +286,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         5: assign-beginning a
                         5: read a 0=10
                         """),
-                drawn("not even one of the same reader", "valid", """
+                historyCase("not even one of the same reader", "valid", """
                         header min=1
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -252,7 +296,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                drawn(
+                historyCase(
                         "a reader that asked itself and stopped early is not made up for by one that did not",
                         "unknown",
                         """
@@ -265,7 +309,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         5: assign-beginning a
                         5: read a 0=10 1=11
                         """),
-                drawn("after another fault the complete read of before counts for nothing", "unknown", """
+                historyCase("after another fault the complete read of before counts for nothing", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         4: end a=1
@@ -277,7 +321,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         5: assign-beginning a
                         5: read a 0=10
                         """),
-                drawn("and then a reader that did not ask itself will do again", "valid", """
+                historyCase("and then a reader that did not ask itself will do again", "valid", """
                         header min=1
                         1: send a 10 @ 0
                         4: end a=1
@@ -290,7 +334,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         5: assign-beginning a
                         5: read a 0=10
                         """),
-                drawn("a key left out of the final read", "unknown", """
+                historyCase("a partition omitted from the final read", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         1: send b 20 @ 0

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a verdict says, as JSON and as text, and availability apart from safety. */
+/** Tests the JSON and text forms of a verdict, and the availability report. */
 class VerdictRenderingTest {
     @TempDir
     Path folder;
@@ -73,7 +73,7 @@ class VerdictRenderingTest {
     }
 
     @Test
-    void textTellsTheWordTheFindingsTheFaultsAndTheReasons() {
+    void textListsOutcomeFindingsFaultsAndReasons() {
         String text = VerdictText.render(verdict("""
                 1: send a 10 @ 0
                 nemesis: cut f1 begin 2>1
@@ -82,8 +82,7 @@ class VerdictRenderingTest {
                 """), false);
         assertTrue(text.startsWith("INVALID  "), text);
         assertTrue(
-                text.contains("value 99 was read at offset 1 of a (event 5 at 0.005 s), but nobody ever sent it"),
-                text);
+                text.contains("value 99 was read at offset 1 of a (event 5 at 0.005 s), but it was never sent"), text);
         assertTrue(text.contains("phantom"), text);
         assertTrue(text.contains("no witness"), text);
         assertTrue(text.contains("vacuous: fault f1 (cut 2>1)"), text);
@@ -116,7 +115,7 @@ class VerdictRenderingTest {
     }
 
     @Test
-    void silenceIsNoUnavailability() {
+    void anIdlePeriodIsNotUnavailability() {
         Verdict verdict = verdict("""
                 @1s
                 1: send a 10 @ 0

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What consumers print is what they read; that nobody recorded the senders' side is said. */
+/** Imports the output of consumers as reads. The header records that sends are absent. */
 class ConsumerLogsTest {
     @TempDir
     Path folder;
@@ -38,31 +38,31 @@ class ConsumerLogsTest {
                 ImportedLogs.of(folder, "x", line.replace("<TAB>", "\t") + "\nProcessed a total of 1 messages\n");
         assertEquals(
                 List.of("0 invoke poll [[\"poll\"]]", "0 ok poll [[\"poll\",{\"topic-2\":[[7,\"" + value + "\"]]}]]"),
-                found.rows());
+                found.events());
         assertFalse(found.hasSends());
-        assertEquals(line.contains("Delivery:1") ? "share" : "subscribe", found.promised("assignment"));
+        assertEquals(line.contains("Delivery:1") ? "share" : "subscribe", found.contractField("assignment"));
     }
 
     @Test
     void headersAreNeitherKeyNorValue() throws IOException {
         String text = "Partition:0|Offset:0|h1:x,h2:y|k|a\nPartition:0|Offset:1|NO_HEADERS|k|b\n";
-        assertTrue(ImportedLogs.of(folder, "x", text).rows().get(1).contains("[[0,\"a\"],[1,\"b\"]]"));
+        assertTrue(ImportedLogs.of(folder, "x", text).events().get(1).contains("[[0,\"a\"],[1,\"b\"]]"));
     }
 
     @Test
     void aValueWithTabsIsNoKeyUnlessEveryLineHasOne() throws IOException {
         String text = "Partition:0\tOffset:0\ta\tb\nPartition:0\tOffset:1\tc\n";
-        assertTrue(ImportedLogs.of(folder, "x", text).rows().get(1).contains("[[0,\"a\\tb\"],[1,\"c\"]]"));
+        assertTrue(ImportedLogs.of(folder, "x", text).events().get(1).contains("[[0,\"a\\tb\"],[1,\"c\"]]"));
     }
 
     @Test
-    void offsetsWithoutPartitionsSayNothingAboutOrder() throws IOException {
+    void offsetsWithoutPartitionsAreIgnored() throws IOException {
         ImportedLogs found = ImportedLogs.of(folder, "x", "Offset:7\ta\nOffset:7\tb\n");
         assertEquals(
                 "0 ok poll [[\"poll\",{\"topic-0\":[[null,\"a\"],[null,\"b\"]]}]]",
-                found.rows().get(1));
+                found.events().get(1));
         assertEquals(
-                List.of("2 times: record(s) come without partition and offset, so their order is not judged"),
+                List.of("2 times: record(s) have no partition and offset, so their order is not checked"),
                 found.notes());
     }
 
@@ -74,10 +74,10 @@ class ConsumerLogsTest {
     }
 
     @Test
-    void aStepBackBeginsAnotherPoll() throws IOException {
+    void aLowerOffsetStartsANewPoll() throws IOException {
         ImportedLogs found = ImportedLogs.of(folder, "x", "Partition:0\tOffset:7\ta\nPartition:0\tOffset:6\tb\n");
-        assertEquals(4, found.rows().size());
-        assertTrue(found.rows().get(3).contains("[[6,\"b\"]]"));
+        assertEquals(4, found.events().size());
+        assertTrue(found.events().get(3).contains("[[6,\"b\"]]"));
     }
 
     private static String kcat(long offset, String payload) {
@@ -91,19 +91,19 @@ class ConsumerLogsTest {
         ImportedLogs found = ImportedLogs.of(folder, "x", kcat(0, "\"5\"") + kcat(1, "null") + kcat(2, "null"));
         assertEquals(
                 "0 ok poll [[\"poll\",{\"t-0\":[[0,5],[1,\"null@1\"],[2,\"null@2\"]]}]]",
-                found.rows().get(1));
-        assertEquals("assign", found.promised("assignment"));
+                found.events().get(1));
+        assertEquals("assign", found.contractField("assignment"));
         assertFalse(found.hasSends());
     }
 
     @Test
-    void standardInputWillDo() throws IOException {
+    void readsStandardInput() throws IOException {
         HistorySource piped = HistorySource.standardInput(
                 new ByteArrayInputStream(kcat(0, "\"5\"").getBytes(StandardCharsets.UTF_8)));
         assertEquals(
                 2,
                 ImportedLogs.of(new HistoryImport.Sources(List.of(piped)))
-                        .rows()
+                        .events()
                         .size());
         HistorySource bad = HistorySource.standardInput(new ByteArrayInputStream(new byte[] {'x'}));
         HistoryException thrown =
@@ -112,10 +112,10 @@ class ConsumerLogsTest {
     }
 
     @Test
-    void aLogThatNamesNoTopicIsOfTheOneThatTheOthersName() throws IOException {
+    void aLogWithoutATopicUsesTheTopicOfTheOthers() throws IOException {
         String console = "Partition:0\tOffset:0\t5\n";
         ImportedLogs found = ImportedLogs.of(folder, "a", console, "b", kcat(0, "\"5\""));
-        assertTrue(found.rows().stream().allMatch(row -> row.contains("\"t-0\":") || row.contains("invoke")));
+        assertTrue(found.events().stream().allMatch(row -> row.contains("\"t-0\":") || row.contains("invoke")));
         HistoryException thrown = assertThrows(
                 HistoryException.class,
                 () -> ImportedLogs.of(
@@ -126,6 +126,6 @@ class ConsumerLogsTest {
                         kcat(0, "\"5\""),
                         "c",
                         kcat(0, "\"5\"").replace("\"t\"", "\"u\"")));
-        assertTrue(thrown.getMessage().contains("doesn't name its topic"), thrown::getMessage);
+        assertTrue(thrown.getMessage().contains("does not name its topic"), thrown::getMessage);
     }
 }

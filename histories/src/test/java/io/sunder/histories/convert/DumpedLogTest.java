@@ -13,14 +13,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Dumps of a replica's files show its log: records, leader epochs, start and end. */
+/** Imports kafka-dump-log output as a replica's log: records, leader epochs, and start and end offsets. */
 class DumpedLogTest {
     private static final String HEAD = "Dumping /data/orders-0/00000000000000000000.log\nLog starting offset: 0\n";
 
     @TempDir
     Path folder;
 
-    /** A line of kafka-dump-log 4.4.0 for a batch; its checksum is 100 and its first offset. */
+    /** Returns a batch line of kafka-dump-log 4.4.0. The checksum is 100 plus the first offset. */
     static String batch(long first, long last, long count, int epoch, boolean control) {
         return "baseOffset: " + first + " lastOffset: " + last + " count: " + count + " baseSequence: 0 lastSequence: 1"
                 + " producerId: 57 producerEpoch: 0 partitionLeaderEpoch: " + epoch + " isTransactional: " + control
@@ -35,7 +35,7 @@ class DumpedLogTest {
     }
 
     @Test
-    void recordsEpochsAndTombstonesAreToldAndMarkersAreNot() throws IOException {
+    void importsRecordsEpochsAndTombstonesButNotMarkers() throws IOException {
         ImportedLogs found = ImportedLogs.of(
                 folder,
                 "dump.txt",
@@ -55,7 +55,7 @@ class DumpedLogTest {
                         "0 invoke replica-read {\"replica\":1,\"keys\":[\"orders-0\"]}",
                         "0 ok replica-read {\"replica\":1,\"orders-0\":{\"start\":0,\"hw\":8,\"end\":8,\"records\":"
                                 + "[[0,2704],[1,\"27 05\"],[2,\"null@2\"],[7,\"\"]],\"epochs\":[[3,0],[4,2],[5,7]]}}"),
-                found.rows());
+                found.events());
     }
 
     private String findings(String... dumps) throws IOException {
@@ -83,12 +83,12 @@ class DumpedLogTest {
     }
 
     @Test
-    void segmentsOfOneLogComeTogetherInTheirOrder() throws IOException {
+    void segmentsOfOneLogAreJoinedInOrder() throws IOException {
         String first = HEAD + batch(0, 0, 1, 0, false);
         String second =
                 "Dumping /data/orders-0/00000000000000000001.log\nLog starting offset: 1\n" + batch(1, 1, 1, 0, false);
         assertTrue(ImportedLogs.of(folder, "dump.txt", first + second)
-                .rows()
+                .events()
                 .get(1)
                 .contains("\"start\":0,\"hw\":2,\"end\":2"));
         HistoryException thrown = assertThrows(HistoryException.class, () -> findings("dump.txt", second + first));

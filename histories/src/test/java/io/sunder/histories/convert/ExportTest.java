@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What is exported means what it meant before. */
+/** An export preserves the meaning of a history. */
 class ExportTest {
     private static final JsonMapper EXACT = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -124,7 +124,8 @@ class ExportTest {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         for (int i = random.nextInt(4); i > 0; i--) {
             String name = string(random);
-            node.set(name.matches("\\uD83D\\d*") ? "x" : name, value(random, depth)); // half a pair is no name
+            // an unpaired surrogate is not a valid name
+            node.set(name.matches("\\uD83D\\d*") ? "x" : name, value(random, depth));
         }
         return node;
     }

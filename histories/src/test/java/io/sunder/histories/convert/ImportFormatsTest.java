@@ -18,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every format is told from all others by its content, and no file is called imported that can't be read. */
+/** Every format is detected from its content, and an unreadable file is never reported as imported. */
 class ImportFormatsTest {
-    /** The beginning of a file of each format, and a line that can't follow; a format that isn't here fails the test. */
+    /** The start of a file in each format, and an invalid next line. A format that is missing here fails the test. */
     private static final Map<String, List<String>> EXAMPLES = Map.of(
             "jepsen",
             List.of("{:index 0, :time 0, :type :invoke, :process 0, :f :send, :value [[:send 1 10]]}\n", "{:a 1}\n"),
@@ -60,24 +60,24 @@ class ImportFormatsTest {
 
     @TestFactory
     Stream<DynamicTest> aFileFitsItsOwnFormatOnly() {
-        return told().map(format -> DynamicTest.dynamicTest(format.word(), () -> {
-            List<String> start = EXAMPLES.get(format.word()).get(0).lines().toList();
+        return told().map(format -> DynamicTest.dynamicTest(format.name(), () -> {
+            List<String> start = EXAMPLES.get(format.name()).get(0).lines().toList();
             assertEquals(
                     List.of(format),
-                    ImportFormats.ALL.stream().filter(any -> any.fits(start)).toList());
+                    ImportFormats.ALL.stream().filter(any -> any.matches(start)).toList());
             assertFalse(format.description().isBlank() || format.source().isBlank());
         }));
     }
 
     @TestFactory
     Stream<DynamicTest> whatCannotStandInAFileIsAnErrorThatNamesItsLine() {
-        return told().map(format -> DynamicTest.dynamicTest(format.word(), () -> {
-            String good = EXAMPLES.get(format.word()).get(0);
+        return told().map(format -> DynamicTest.dynamicTest(format.name(), () -> {
+            String good = EXAMPLES.get(format.name()).get(0);
             ImportedLogs.of(folder, "good", good);
             HistoryException thrown = assertThrows(
                     HistoryException.class,
                     () -> ImportedLogs.of(
-                            folder, "bad", good + EXAMPLES.get(format.word()).get(1)));
+                            folder, "bad", good + EXAMPLES.get(format.name()).get(1)));
             assertEquals(good.lines().count() + 1, thrown.line(), thrown::getMessage);
         }));
     }
@@ -85,14 +85,14 @@ class ImportFormatsTest {
     @TestFactory
     Stream<DynamicTest> aTornLastLineIsLeftOutAndTold() {
         return told().filter(format -> format instanceof ClientLog)
-                .map(format -> DynamicTest.dynamicTest(format.word(), () -> {
-                    List<String> example = EXAMPLES.get(format.word());
+                .map(format -> DynamicTest.dynamicTest(format.name(), () -> {
+                    List<String> example = EXAMPLES.get(format.name());
                     ImportedLogs whole = ImportedLogs.of(folder, "whole", example.get(0));
                     ImportedLogs torn = ImportedLogs.of(
                             folder, "torn", example.get(0) + example.get(1).strip());
-                    assertEquals(whole.rows(), torn.rows());
+                    assertEquals(whole.events(), torn.events());
                     assertTrue(
-                            torn.notes().contains("torn: the last line is torn and was left out"),
+                            torn.notes().contains("torn: the last line is truncated and was ignored"),
                             torn.notes()::toString);
                 }));
     }
@@ -112,7 +112,7 @@ class ImportFormatsTest {
                 "1\tx\ty\n",
                 "Offset: 7\n"
             })
-    void whatIsInNoFormatIsRefused(String text) throws IOException {
+    void unknownFormatIsRejected(String text) throws IOException {
         HistoryException thrown = assertThrows(HistoryException.class, () -> ImportedLogs.of(folder, "x.log", text));
         assertTrue(thrown.getMessage().contains("expected a history in EDN or JSON Lines"), thrown::getMessage);
         assertTrue(thrown.getMessage().contains("; or output of kcat -J"), thrown::getMessage);
@@ -127,7 +127,7 @@ class ImportFormatsTest {
             })
     void aLogWithoutAnyRecordIsRefused(String text) {
         HistoryException thrown = assertThrows(HistoryException.class, () -> ImportedLogs.of(folder, "x.log", text));
-        assertTrue(thrown.getMessage().contains("tells of no record that was sent or read"), thrown::getMessage);
+        assertTrue(thrown.getMessage().contains("contains no record that was sent or read"), thrown::getMessage);
     }
 
     @TestFactory
@@ -135,6 +135,6 @@ class ImportFormatsTest {
         String docs = Files.readString(Path.of("..", "docs", "reference", "import-export.md"));
         return ImportFormats.ALL.stream()
                 .map(format -> DynamicTest.dynamicTest(
-                        format.word(), () -> assertTrue(docs.contains("| `" + format.word() + "` |"), format.word())));
+                        format.name(), () -> assertTrue(docs.contains("| `" + format.name() + "` |"), format.name())));
     }
 }

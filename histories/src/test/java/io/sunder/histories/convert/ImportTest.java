@@ -21,9 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What other tools recorded is checked as they meant it, and what they did not record is held against nobody. */
+/** Histories of other tools keep their meaning, and missing information causes no false positives. */
 class ImportTest {
-    /** In the manner of Jepsen's Kafka workload; the record at offset 1 of key 5 is lost. */
+    /** A history in the style of Jepsen's Kafka workload. The record at offset 1 of partition 5 is lost. */
     private static final String JEPSEN = """
             {:type :invoke, :f :assign, :value [5 6], :process 1, :time 1000, :index 0, :seek-to-beginning? true}
             {:type :ok, :f :assign, :value [5 6], :process 1, :time 2000, :index 1, :seek-to-beginning? true}
@@ -81,12 +81,12 @@ class ImportTest {
     void aHealthyHistoryOfJepsenIsValidThoughItsFaultsShowNoWitness() throws IOException {
         Imported found = imported("{}", file("history.edn", JEPSEN));
         assertEquals("valid", found.verdict.outcome().json(), found.verdict::toPrettyJson);
-        assertTrue(found.verdict.faults().isEmpty(), "what has no witness counts as no fault");
+        assertTrue(found.verdict.faults().isEmpty(), "a fault without a witness is not counted");
         assertEquals(
-                List.of("rows of the nemesis without id and phase, which neither prove nor excuse anything: 2"
+                List.of("nemesis events without an id and a phase were ignored: 2"
                         + " start-partition, 1 stop-partition"),
                 found.verdict.warnings());
-        assertTrue(found.text.contains("\"isolated\",{\"n1\":[\"n"), "the rows are kept");
+        assertTrue(found.text.contains("\"isolated\",{\"n1\":[\"n"), "the events are kept");
         assertEquals(19, found.verdict.events());
     }
 
@@ -126,7 +126,7 @@ class ImportTest {
                 new Case("\n\n{:index 0, :type :begin, :process 1, :f :poll}\n", "line 3: type must be one of"),
                 new Case("{:index 0 :process 1 :type :invoke :f :poll}\n42\n", "line 2: expected a map"),
                 new Case("{:index 0, :a }\n{}", "line 1: is not valid EDN"),
-                new Case("[{:index 0 :process 1 :type :invoke :f :poll}] {:a 1}", "something follows the end"),
+                new Case("[{:index 0 :process 1 :type :invoke :f :poll}] {:a 1}", "unexpected content after the end"),
                 new Case("{:index 0, :x {5 1, \"5\" 2}}\n", "line 1: two keys of a map are both 5"),
                 new Case("{:index 0 :process 1 :type :ok :f :poll}\n", "line 1: process 1 completes poll"))) {
             Path file = file("bad.edn", one.text);
@@ -142,7 +142,7 @@ class ImportTest {
                 new String[] {JEPSEN + "{:type :inv", JEPSEN + "{:type \"inv", "[" + JEPSEN, "[" + JEPSEN + "{"}) {
             Verdict verdict = HistoryCheck.check(file("torn.edn", cut));
             assertEquals("unknown", verdict.outcome().json(), cut);
-            assertTrue(verdict.unknown().get(0).startsWith("the history is cut off"), verdict::toJson);
+            assertTrue(verdict.unknownMessages().get(0).startsWith("the history is truncated"), verdict::toJson);
             assertEquals(19, verdict.events());
         }
     }

@@ -14,14 +14,14 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * An import of small logs, and its rows in short: {@code 0 ok poll [["poll",{"t-0":[[0,1]]}]]} is what process 0 did. Further
- * fields follow as {@code group="g"}.
+ * The result of importing small logs, with events in a short notation: {@code 0 ok poll [["poll",{"t-0":[[0,1]]}]]} is
+ * an event of process 0. Additional fields follow as {@code group="g"}.
  */
-record ImportedLogs(JsonNode header, List<String> rows, List<String> notes, String text) {
+record ImportedLogs(JsonNode header, List<String> events, List<String> notes, String text) {
     private static final JsonMapper JSON = new JsonMapper();
     private static final List<String> SHOWN = List.of("index", "time", "process", "type", "f", "value");
 
-    /** Imports files that have names and texts, in the order in which they are given. */
+    /** Imports files, given as alternating names and contents, in order. */
     static ImportedLogs of(Path folder, String... namesAndTexts) throws IOException {
         List<HistorySource> files = new ArrayList<>();
         for (int i = 0; i < namesAndTexts.length; i += 2) {
@@ -54,17 +54,17 @@ record ImportedLogs(JsonNode header, List<String> rows, List<String> notes, Stri
         return text.toString();
     }
 
-    /** A field of the contract. */
-    String promised(String field) {
+    /** Returns a field of the contract. */
+    String contractField(String field) {
         return header.get("contract").path(field).asString("");
     }
 
-    /** Whether the senders' side was recorded. */
+    /** Returns whether sends are recorded. */
     boolean hasSends() {
         return header.get("expect").path("sends").asBoolean(true);
     }
 
-    /** The time of the i-th row in milliseconds. */
+    /** Returns the time of the i-th event in milliseconds. */
     long millis(int i) {
         return JSON.readTree(text.lines().skip(i + 1L).findFirst().orElseThrow())
                         .get("time")

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Logs of other testers, and plain lists. */
+/** Imports the logs of other test tools, and plain lists. */
 class TesterLogsTest {
     @TempDir
     Path folder;
@@ -47,11 +47,11 @@ class TesterLogsTest {
                         "1 ok send [[\"send\",\"topic-3\",[9,8]]]",
                         "2 invoke poll [[\"poll\"]]",
                         "2 ok poll [[\"poll\",{\"topic-3\":[[7,7]]}]]"),
-                found.rows());
+                found.events());
     }
 
     @Test
-    void whatSomebodyElseWroteIsTextAndNoCorruption() throws IOException {
+    void recordsOfOtherProducersAreNotPhantoms() throws IOException {
         ImportedLogs found = ImportedLogs.of(
                 folder,
                 "kgo.log",
@@ -65,26 +65,28 @@ class TesterLogsTest {
                         "Consumed 000000.000000000000000012 on p=0 at o=12"));
         assertEquals(
                 "0 invoke send [[\"send\",\"topic-0\",\"user-1@8\"]]",
-                found.rows().get(0),
+                found.events().get(0),
                 "it was sent");
-        String rows = String.join("\n", found.rows());
+        String rows = String.join("\n", found.events());
         assertTrue(rows.contains("[7,7]") && rows.contains("[8,\"user-1@8\"]"), rows);
-        assertFalse(rows.contains("\"send\",\"topic-0\",12"), "nobody sent 12, and nobody else writes such names");
+        assertFalse(
+                rows.contains("\"send\",\"topic-0\",12"),
+                "12 was never sent, and other producers do not use such names");
     }
 
     @Test
-    void aNewPassOfKgoVerifierIsNoStepBack() throws IOException {
+    void aNewPassOfKgoVerifierStartsANewConsumer() throws IOException {
         String read = "Consumed 000000.000000000000000007 on p=0 at o=7";
         String pass = "Starting sequential read pass";
         ImportedLogs passes = ImportedLogs.of(folder, "kgo.log", kgo(pass, read, pass, read));
         assertEquals(
-                "1 ok poll [[\"poll\",{\"topic-0\":[[7,7]]}]]", passes.rows().get(3), "another process");
+                "1 ok poll [[\"poll\",{\"topic-0\":[[7,7]]}]]", passes.events().get(3), "another process");
         ImportedLogs random = ImportedLogs.of(folder, "kgo.log", kgo("Reading 2 random offsets", read, read));
-        assertEquals(passes.rows(), random.rows());
+        assertEquals(passes.events(), random.events());
     }
 
     @Test
-    void whatKgoVerifierAbortsHasNoEffect() throws IOException {
+    void abortedSendsOfKgoVerifierFail() throws IOException {
         ImportedLogs found = ImportedLogs.of(
                 folder,
                 "kgo.log",
@@ -97,20 +99,20 @@ class TesterLogsTest {
                         "Wrote partition 0 at 2"));
         assertEquals(
                 "0 fail send [[\"send\",\"topic-0\",0]] error=\"its transaction is aborted\"",
-                found.rows().get(1));
-        assertEquals("0 ok send [[\"send\",\"topic-0\",[2,2]]]", found.rows().get(3));
+                found.events().get(1));
+        assertEquals("0 ok send [[\"send\",\"topic-0\",[2,2]]]", found.events().get(3));
     }
 
     @Test
-    void sendsOfTwoClocksHaveNoOrder() {
+    void twoLogsWithSendTimesAreRejected() {
         String log = kgo("Writing partition 0 at 0", "Wrote partition 0 at 0");
         HistoryException thrown =
                 assertThrows(HistoryException.class, () -> ImportedLogs.of(folder, "a.log", log, "b.log", log));
-        assertTrue(thrown.getMessage().contains("b.log, line 1: another log, too"), thrown::getMessage);
+        assertTrue(thrown.getMessage().contains("b.log, line 1: another log also records"), thrown::getMessage);
     }
 
     @Test
-    void openChaosKnowsNoOffsets() throws IOException {
+    void openChaosHasNoOffsets() throws IOException {
         ImportedLogs found = ImportedLogs.of(folder, "history", """
                 0	enqueue	REQUEST	0-1	k0	1700000000001	null
                 0	enqueue	RESPONSE	SUCCESS	0-1	k0	1700000000005	4	null	0
@@ -132,7 +134,7 @@ class TesterLogsTest {
                         "1 ok poll [[\"poll\",{\"k0-0\":[[null,\"0-1\"]]}]]",
                         "1 invoke poll [[\"poll\"]]",
                         "1 ok poll [[\"poll\",{}]]"),
-                found.rows());
+                found.events());
         assertEquals(9, found.millis(6));
     }
 
@@ -163,17 +165,17 @@ class TesterLogsTest {
                         "1 ok send [[\"send\",\"topic-2\",[40,\"w1/7\"]]]",
                         "1 invoke send [[\"send\",\"topic-2\",\"w1/8\"]] producer=1",
                         "1 info send [[\"send\",\"topic-2\",\"w1/8\"]] error=\"1\""),
-                found.rows().subList(0, 5));
+                found.events().subList(0, 5));
         assertEquals(
                 List.of(
                         "2 ok poll [[\"poll\",{\"topic-2\":[[40,\"w1/7\"],[41,\"w2/7\"]]}]]",
                         "2 invoke commit {\"topic-2\":42} group=\"imported\"",
                         "2 ok commit {\"topic-2\":42}"),
-                found.rows().subList(found.rows().size() - 3, found.rows().size()));
+                found.events().subList(found.events().size() - 3, found.events().size()));
     }
 
     @Test
-    void aChaosWorkloadThatSendsOnIsATransactionThatConsumes() throws IOException {
+    void aForwardingChaosWorkloadBecomesAConsumingTransaction() throws IOException {
         String log = """
                 3	500	started	w1	streaming
                 3	25	read	5083	w1	1	3308
@@ -196,7 +198,7 @@ class TesterLogsTest {
                 " txn [[\"poll\",{\"source-1\":[[5083,\"w1/3308\"]]}]] consumed={\"group\":\"imported\",\"source-1\":"
                         + "[5083,5084]}";
         List<String> ended =
-                found.rows().stream().filter(row -> !row.contains("invoke")).toList();
+                found.events().stream().filter(row -> !row.contains("invoke")).toList();
         assertEquals("0 info" + value, ended.get(0));
         assertEquals("1 fail" + value, ended.get(1));
         assertEquals("1 ok" + value, ended.get(2));
@@ -204,7 +206,7 @@ class TesterLogsTest {
         assertEquals(List.of("the workload itself found a violation: seen twice"), found.notes());
         HistoryException thrown = assertThrows(
                 HistoryException.class, () -> ImportedLogs.of(folder, "workload.log", log + "3\t1\ttx\t7\n"));
-        assertTrue(thrown.getMessage().contains("line 16: is of the workload tx_single"), thrown::getMessage);
+        assertTrue(thrown.getMessage().contains("line 16: belongs to the workload tx_single"), thrown::getMessage);
     }
 
     private HistorySource list(String name, String text) throws IOException {
@@ -212,7 +214,7 @@ class TesterLogsTest {
     }
 
     @Test
-    void plainListsTellWhatWasSentAndWhatCameBack() throws IOException {
+    void plainListsBecomeSendsAndReads() throws IOException {
         ImportedLogs found = ImportedLogs.of(new HistoryImport.Sources(
                 List.of(), List.of(list("sent", "5\na b\n\n7\n")), List.of(list("back", "7\r\n5\n5\n"))));
         assertEquals(
@@ -225,16 +227,17 @@ class TesterLogsTest {
                         "2 ok send [[\"send\",\"topic-0\",[null,7]]]",
                         "3 invoke poll [[\"poll\"]]",
                         "3 ok poll [[\"poll\",{\"topic-0\":[[null,7],[null,5],[null,5]]}]]"),
-                found.rows());
+                found.events());
     }
 
     @Test
-    void aListIsNoLogAndHasNoValueTwice() throws IOException {
+    void aListMustNotBeALogOrRepeatAValue() throws IOException {
         HistorySource log = list("kgo.log", kgo("Wrote partition 0 at 0"));
         HistoryException thrown = assertThrows(
                 HistoryException.class,
                 () -> ImportedLogs.of(new HistoryImport.Sources(List.of(), List.of(log), List.of())));
-        assertTrue(thrown.getMessage().contains("is no plain list, but the log of kgo-verifier"), thrown::getMessage);
+        assertTrue(
+                thrown.getMessage().contains("is not a plain list, but the log of kgo-verifier"), thrown::getMessage);
         HistorySource twice = list("sent", "5\n6\n5\n");
         HistoryException sent = assertThrows(
                 HistoryException.class,

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The logs of verifiable clients are judged as they were meant, and what they don't tell is held against nobody. */
+/** Logs of verifiable clients keep their meaning, and missing information causes no false positives. */
 class VerifiableClientTest {
     @TempDir
     Path folder;
@@ -85,8 +85,8 @@ class VerifiableClientTest {
     }
 
     @Test
-    void logsOfOneRunComeTogetherByTheirTimes() throws IOException {
-        // Acknowledged out of order, read before it was acknowledged, with lines of logging in between.
+    void logsOfOneRunAreMergedByTime() throws IOException {
+        // Acknowledged out of order and read before the acknowledgement, with logging statements in between.
         ImportedLogs found = ImportedLogs.of(
                 folder,
                 "producer.log",
@@ -107,15 +107,15 @@ class VerifiableClientTest {
         assertEquals(3, verdict.operations().get("send").ok());
         assertEquals(2, verdict.operations().get("poll").ok());
         assertTrue(
-                found.rows().indexOf("3 ok poll [[\"poll\",{\"t-0\":[[0,1]]}]]")
-                        < found.rows().indexOf("0 ok send [[\"send\",\"t-0\",[0,1]]]"),
-                found.rows()::toString);
-        assertEquals("false", found.promised("retries"), "the producer sets retries=0");
+                found.events().indexOf("3 ok poll [[\"poll\",{\"t-0\":[[0,1]]}]]")
+                        < found.events().indexOf("0 ok send [[\"send\",\"t-0\",[0,1]]]"),
+                found.events()::toString);
+        assertEquals("false", found.contractField("retries"), "the producer sets retries=0");
         String older = found.text().replaceFirst(",\"retries\":false", "");
         assertFalse(older.contains("retries"), older);
         Path file = Files.writeString(folder.resolve("older.jsonl"), older);
-        assertFalse(HistoryCheck.check(file).contract().retries(), "older imports did not say so");
-        assertEquals("false", found.promised("idempotence"), "and so switches idempotence off");
+        assertFalse(HistoryCheck.check(file).contract().retries(), "older imports did not record it");
+        assertEquals("false", found.contractField("idempotence"), "and so switches idempotence off");
         assertTrue(found.hasSends());
     }
 
@@ -128,41 +128,44 @@ class VerifiableClientTest {
     }
 
     @Test
-    void aLossIsFoundWhereOnlyCountsAndOffsetsAreTold() throws IOException {
+    void aLossIsFoundFromCountsAndOffsetsAlone() throws IOException {
         String producer = acked(1, 0, 0, 1030) + acked(2, 0, 1, 1031) + acked(3, 0, 2, 1032) + acked(4, 0, 3, 1033);
         ImportedLogs lost = ImportedLogs.of(folder, "producer.log", producer, "consumer.log", consumed(0, 3, 3, 1040));
         assertEquals("1 lost-write violation", findings(check(lost)));
-        assertTrue(lost.notes().toString().contains("which ones are missing isn't told"), lost.notes()::toString);
+        assertTrue(lost.notes().toString().contains("the log does not show which are missing"), lost.notes()::toString);
         ImportedLogs whole = ImportedLogs.of(folder, "producer.log", producer, "consumer.log", consumed(0, 3, 4, 1040));
         assertEquals("", findings(check(whole)));
-        assertTrue(whole.rows().toString().contains("{\"t-0\":[[0,1],[1,2],[2,3],[3,4]]}"), whole.rows()::toString);
+        assertTrue(whole.events().toString().contains("{\"t-0\":[[0,1],[1,2],[2,3],[3,4]]}"), whole.events()::toString);
         ImportedLogs alone = ImportedLogs.of(folder, "consumer.log", consumed(5, 6, 2, 1040));
-        assertTrue(alone.rows().get(1).contains("[[5,\"offset 5\"],[6,\"offset 6\"]]"), alone.rows()::toString);
+        assertTrue(alone.events().get(1).contains("[[5,\"offset 5\"],[6,\"offset 6\"]]"), alone.events()::toString);
         assertFalse(alone.hasSends());
     }
 
     @Test
-    void countsThatCannotBeAreRefused() {
+    void impossibleCountsAreRejected() {
         HistoryException thrown = assertThrows(
                 HistoryException.class, () -> ImportedLogs.of(folder, "consumer.log", "\n" + consumed(5, 6, 3, 1040)));
         assertTrue(
-                thrown.getMessage().contains("line 2: there can't be 3 records from offset 5 to 6"),
+                thrown.getMessage().contains("line 2: there cannot be 3 records from offset 5 to 6"),
                 thrown::getMessage);
     }
 
     @Test
-    void whatNoLogTellsTheEndOfIsNoPhantom() throws IOException {
+    void aValueWithoutALoggedSendIsNotAPhantom() throws IOException {
         String producer = acked(1, 0, 0, 1030) + failed(4, 1033) + failed(5, 1034);
         String consumer = read(1, 0, 0, 1020) + read(9, 0, 1, 1040) + consumed(0, 1, 2, 1040) + read(4, 1, 0, 1041);
         ImportedLogs found = ImportedLogs.of(folder, "producer.log", producer, "consumer.log", consumer);
         assertEquals("valid", check(found).outcome().json());
-        assertTrue(found.notes().toString().contains("1 value(s) were read whose sends"), found.notes()::toString);
-        assertTrue(found.rows().contains("1 invoke send [[\"send\",\"t-1\",4]]"), "it went where it was read");
-        assertTrue(found.rows().contains("2 info send [[\"send\",\"t-0\",5]] error=\"class TimeoutException: late\""));
+        assertTrue(
+                found.notes().toString().contains("1 value(s) were read without a logged send"),
+                found.notes()::toString);
+        assertTrue(found.events().contains("1 invoke send [[\"send\",\"t-1\",4]]"), "it went where it was read");
+        assertTrue(
+                found.events().contains("2 info send [[\"send\",\"t-0\",5]] error=\"class TimeoutException: late\""));
     }
 
     @Test
-    void rebalancesAndCommitsAreTold() throws IOException {
+    void rebalancesAndCommitsAreImported() throws IOException {
         ImportedLogs found = ImportedLogs.of(
                 folder,
                 "consumer.log",
@@ -188,9 +191,9 @@ class VerifiableClientTest {
                         "1 info commit {\"t-0\":6} error=\"late\"",
                         "0" + rebalance + "{},\"revoked\":[\"t-0\",\"t-1\"],\"lost\":[]}",
                         "0" + rebalance + "{},\"revoked\":[],\"lost\":[]}"),
-                found.rows());
-        assertEquals("subscribe", found.promised("assignment"));
-        assertEquals(1, found.millis(3), "a poll begins when what came before it was told");
+                found.events());
+        assertEquals("subscribe", found.contractField("assignment"));
+        assertEquals(1, found.millis(3), "a poll starts at the time of the previous line");
     }
 
     @Test
@@ -198,9 +201,9 @@ class VerifiableClientTest {
         String one = partitions("partitions_assigned", 1, 0) + read(1, 0, 0, 2) + read(2, 0, 1, 2) + read(3, 0, 2, 2);
         String other = partitions("partitions_assigned", 5, 0) + read(3, 0, 2, 6) + read(4, 0, 3, 6);
         ImportedLogs again = ImportedLogs.of(folder, "one.log", one, "other.log", one);
-        assertTrue(again.rows().toString().contains("group=\"other.log\""), again.rows()::toString);
+        assertTrue(again.events().toString().contains("group=\"other.log\""), again.events()::toString);
         ImportedLogs further = ImportedLogs.of(folder, "one.log", one, "other.log", other);
-        assertFalse(further.rows().toString().contains("other.log"), "one record came twice, as after a rebalance");
+        assertFalse(further.events().toString().contains("other.log"), "one record came twice, as after a rebalance");
     }
 
     @Test
@@ -227,8 +230,8 @@ class VerifiableClientTest {
                         "0 ok poll [[\"poll\",{\"t-0\":[[0,\"offset 0\"],[2,\"offset 2\"]]}]]",
                         "0 invoke acknowledge {\"t-0\":[0,2]}",
                         "0 ok acknowledge {\"t-0\":[0,2]}"),
-                found.rows().subList(1, 4));
-        assertEquals("share", found.promised("assignment"));
+                found.events().subList(1, 4));
+        assertEquals("share", found.contractField("assignment"));
     }
 
     @Test
@@ -242,18 +245,18 @@ class VerifiableClientTest {
         HistoryException failedToo = assertThrows(
                 HistoryException.class,
                 () -> ImportedLogs.of(folder, "one.log", acked(1, 0, 0, 1030), "other.log", failed(1, 1031)));
-        assertTrue(failedToo.getMessage().contains("failed and was acknowledged too"), failedToo::getMessage);
+        assertTrue(failedToo.getMessage().contains("both failed and was acknowledged"), failedToo::getMessage);
     }
 
     @Test
-    void logsAreToldFromHistories() throws IOException {
+    void logsAreDistinguishedFromHistories() throws IOException {
         Path log = Files.writeString(folder.resolve("log"), acked(1, 0, 0, 1030));
         HistoryException unchecked = assertThrows(HistoryException.class, () -> HistoryCheck.check(log));
-        assertTrue(unchecked.getMessage().contains("'sunder import' makes one of it"), unchecked::getMessage);
+        assertTrue(unchecked.getMessage().contains("convert it with 'sunder import'"), unchecked::getMessage);
         HistoryException mixed = assertThrows(
                 HistoryException.class,
                 () -> ImportedLogs.of(
                         folder, "log", acked(1, 0, 0, 1030), "h", "{:process 1, :type :invoke, :f :poll}"));
-        assertTrue(mixed.getMessage().contains("is a whole history"), mixed::getMessage);
+        assertTrue(mixed.getMessage().contains("is a complete history"), mixed::getMessage);
     }
 }

@@ -33,14 +33,14 @@ class DeltaDebuggingTest {
     }
 
     @Test
-    void takesAllAwayIfNoneMattersAndNothingIfAllDo() {
+    void removesAllUnitsIfNoneMattersAndNoneIfAllDo() {
         assertEquals(List.of(), DeltaDebugging.minimal(THOUSAND, left -> true, 1_000));
         assertEquals(List.of(), DeltaDebugging.minimal(List.of(), left -> true, 1_000));
         assertEquals(TWENTY, DeltaDebugging.minimal(TWENTY, left -> left.size() == 20, ANY));
     }
 
     @Test
-    void whereSeveralPartsHoldItFindsOneOfWhichNothingCanBeLeftOut() {
+    void findsAMinimalSubsetIfSeveralHold() {
         List<Integer> least = DeltaDebugging.minimal(TWENTY, DeltaDebuggingTest::hasTwoThatAddUp, ANY);
 
         assertTrue(hasTwoThatAddUp(least));
@@ -72,7 +72,7 @@ class DeltaDebuggingTest {
     }
 
     @Test
-    void asksNoMoreOftenThanItMay() {
+    void respectsTheTestBudget() {
         AtomicInteger asked = new AtomicInteger();
         List<Integer> needed = List.of(1, 999);
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.explain.Explainer.NoSuchRecordException;
-import io.sunder.histories.explain.Explainer.Question;
+import io.sunder.histories.explain.Explainer.Query;
 import io.sunder.histories.history.HistoryLines;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -25,9 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The story of a record: nothing left out, nothing of other records, in order. */
+/** A record's timeline is complete, ordered, and contains nothing about other records. */
 class ExplainerTest {
-    /** A record is lost to a clean election and another takes its place. */
+    /** A record is lost in a clean election, and another record replaces it. */
     private static final String REPLACED = """
             header
             observer: a 1 epoch=0 isr=1,2
@@ -60,34 +60,34 @@ class ExplainerTest {
     @TempDir
     Path folder;
 
-    private static List<String> told(Explanation explanation) {
-        return explanation.happenings().stream()
+    private static List<String> timeline(Explanation explanation) {
+        return explanation.timelineEntries().stream()
                 .map(happening -> happening.event() + " " + happening.kind().json() + ": " + happening.text())
                 .toList();
     }
 
     @Test
-    void tellsOfALostRecordAndWhatReplacedIt() {
+    void explainsALostRecordAndItsReplacement() {
         Path file = HistoryText.write(folder, REPLACED);
 
-        Explanation explanation = Explainer.explain(file, new Question.AtOffset("a", 1));
+        Explanation explanation = Explainer.explain(file, new Query.AtOffset("a", 1));
 
         assertEquals(
                 List.of(
                         "0 cluster: cluster: leader 1, epoch 0, ISR 1,2",
                         "3 invoked: process 1 sends value 11",
-                        "4 completed: process 1 got value 11 acknowledged at offset 1",
-                        "9 fault: fault f1 (kill 1) begins; witness: gone",
+                        "4 completed: process 1 received the acknowledgement of value 11 at offset 1",
+                        "9 fault: fault f1 (kill 1) is injected; witness: gone",
                         "11 cluster: cluster: leader 2, epoch 1, ISR 2",
                         "12 invoked: process 3 sends value 12",
-                        "13 completed: process 3 got value 12 acknowledged at offset 1",
+                        "13 completed: process 3 received the acknowledgement of value 12 at offset 1",
                         "15 read: process 2 read value 12 at offset 1",
-                        "21 passed: process 4 went past offset 1 without it: it read offset 0 and next 2",
-                        "22 fault: fault f1 (kill 1) ends",
-                        "24 final-read: the final read, by process 5, begins, and the log ends at 3; it reaches 3, so it is"
+                        "21 passed: process 4 skipped offset 1: it read offset 0 and then 2",
+                        "22 fault: fault f1 (kill 1) is healed",
+                        "24 final-read: the final read, by process 5, starts, and the log end offset is 3; it reaches 3, so it is"
                                 + " complete, and returns value 12",
                         "28 read: process 5 read value 12 at offset 1"),
-                told(explanation));
+                timeline(explanation));
         assertEquals(List.of(1L), explanation.offsets());
         assertEquals(
                 "11 12", explanation.values().stream().map(Object::toString).collect(Collectors.joining(" ")));
@@ -95,17 +95,17 @@ class ExplainerTest {
     }
 
     @Test
-    void saysThatNothingIsWrongWithASoundRecord() {
+    void reportsNoAnomaliesForAnIntactRecord() {
         Path file = HistoryText.write(folder, REPLACED);
 
-        Explanation explanation = Explainer.explain(file, new Question.OfValue("10", Optional.empty()));
+        Explanation explanation = Explainer.explain(file, new Query.OfValue("10", Optional.empty()));
 
-        assertTrue(explanation.toText().contains("nothing is wrong with it"), explanation.toText());
+        assertTrue(explanation.toText().contains("no anomalies for this record"), explanation.toText());
         assertFalse(explanation.toText().contains("value 12"), explanation.toText());
     }
 
     @Test
-    void tellsWhatTheProducerDoesNotKnow() {
+    void explainsUnacknowledgedSends() {
         Path file = HistoryText.write(folder, """
                 1: send a 10
                 2: send a 11
@@ -119,12 +119,15 @@ class ExplainerTest {
         assertEquals(
                 List.of(
                         "0 invoked: process 1 sends value 10",
-                        "3 completed: process 1 does not know what became of value 10: it may have been written, or be"
+                        "3 completed: process 1 received no definite result for value 10: it may have been written, or be"
                                 + " written later"),
-                told(Explainer.explain(file, new Question.OfValue("10", Optional.of("a")))));
-        assertTrue(told(Explainer.explain(file, new Question.OfEvent(4))).get(1).contains("failed to send value 11"));
-        assertTrue(told(Explainer.explain(file, new Question.OfEvent(2))).get(1).contains("aborted the transaction"));
-        assertTrue(told(Explainer.explain(file, new Question.OfEvent(6))).get(1).contains("never completed"));
+                timeline(Explainer.explain(file, new Query.OfValue("10", Optional.of("a")))));
+        assertTrue(
+                timeline(Explainer.explain(file, new Query.OfEvent(4))).get(1).contains("failed to send value 11"));
+        assertTrue(
+                timeline(Explainer.explain(file, new Query.OfEvent(2))).get(1).contains("aborted the transaction"));
+        assertTrue(
+                timeline(Explainer.explain(file, new Query.OfEvent(6))).get(1).contains("never completed"));
     }
 
     @Test
@@ -136,24 +139,26 @@ class ExplainerTest {
                 2: read a 0=10 2=12
                 """);
 
-        Explanation explanation = Explainer.explain(file, new Question.OfEvent(7));
+        Explanation explanation = Explainer.explain(file, new Query.OfEvent(7));
 
         assertEquals(List.of(1L), explanation.offsets());
         assertEquals(1, explanation.findings().size());
     }
 
     @Test
-    void countsWhatHappensTooOftenToTell() {
+    void summarizesFrequentEntries() {
         StringBuilder history = new StringBuilder("1: send a 10 @ 0\n1: send a 11 @ 1\n");
         for (int reader = 100; reader < 200; reader++) {
             history.append(reader).append(": read a 0=10 1=11\n").append(reader).append(": end a=2\n");
         }
         Path file = HistoryText.write(folder, history.toString());
 
-        List<String> told = told(Explainer.explain(file, new Question.AtOffset("a", 1)));
+        List<String> timeline = timeline(Explainer.explain(file, new Query.AtOffset("a", 1)));
 
-        assertTrue(told.size() < 25, told::toString);
-        assertTrue(told.stream().anyMatch(line -> line.contains("... 92 more polls that returned it")), told::toString);
+        assertTrue(timeline.size() < 25, timeline::toString);
+        assertTrue(
+                timeline.stream().anyMatch(line -> line.contains("... 92 polls that returned the record omitted")),
+                timeline::toString);
     }
 
     @Test
@@ -169,7 +174,7 @@ class ExplainerTest {
         history.append("2: read a 0=1000 99=1099\n");
         Path file = HistoryText.write(folder, history.toString());
 
-        Explanation explanation = Explainer.explain(file, new Question.AtOffset("a", 77));
+        Explanation explanation = Explainer.explain(file, new Query.AtOffset("a", 77));
 
         assertEquals(AnomalyKind.LOST_WRITE, explanation.findings().get(0).kind());
         assertEquals(1, explanation.findings().size());
@@ -178,28 +183,27 @@ class ExplainerTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             a | 2 | the nearest ones are 0 (value 10) and 4 (value 20)
-            a | 9 | the highest offset that is known is 4 (value 20)
-            c | 0 | the history has no key c; its keys are a, b
+            a | 9 | the highest known offset is 4 (value 20)
+            c | 0 | the history has no partition c; its partitions are a, b
             """)
-    void saysWhatComesNearAnOffset(String key, long offset, String words) {
-        assertRefused(new Question.AtOffset(key, offset), words);
+    void suggestsTheNearestOffsets(String key, long offset, String expectedText) {
+        assertRefused(new Query.AtOffset(key, offset), expectedText);
     }
 
     @Test
-    void saysWhatComesNearAValueOrAnEvent() {
-        assertRefused(new Question.OfValue("10", Optional.of("b")), "it was sent to a");
-        assertRefused(
-                new Question.OfValue("20", Optional.empty()), "value 20 is in a, b; name one of them with --partition");
-        assertRefused(new Question.OfValue("99", Optional.empty()), "value 99 was neither sent nor read");
-        assertRefused(new Question.OfEvent(50), "the history has no event 50; the last one is event 7");
-        assertRefused(new Question.OfEvent(7), "event 7 is the completion (ok) of a poll by process 2, with 3 records");
+    void suggestsAlternativesForAValueOrAnEvent() {
+        assertRefused(new Query.OfValue("10", Optional.of("b")), "it was sent to a");
+        assertRefused(new Query.OfValue("20", Optional.empty()), "value 20 is in a, b; select one with --partition");
+        assertRefused(new Query.OfValue("99", Optional.empty()), "value 99 was neither sent nor read");
+        assertRefused(new Query.OfEvent(50), "the history has no event 50; the last one is event 7");
+        assertRefused(new Query.OfEvent(7), "event 7 is the completion (ok) of a poll by process 2, with 3 records");
     }
 
-    private void assertRefused(Question question, String words) {
+    private void assertRefused(Query question, String expectedText) {
         Path file = HistoryText.write(folder, TWO_KEYS);
         String message = assertThrows(NoSuchRecordException.class, () -> Explainer.explain(file, question))
                 .getMessage();
-        assertTrue(message.contains(words), message);
+        assertTrue(message.contains(expectedText), message);
     }
 
     @ParameterizedTest
@@ -211,7 +215,7 @@ class ExplainerTest {
         }
 
         JsonNode json = new JsonMapper()
-                .readTree(Explainer.explain(file, new Question.AtOffset("a", 1)).toJson());
+                .readTree(Explainer.explain(file, new Query.AtOffset("a", 1)).toJson());
 
         assertEquals("sunder-explain/1", json.path("format").asString());
         assertEquals(29, json.path("events").asInt());

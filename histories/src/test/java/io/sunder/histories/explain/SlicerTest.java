@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A slice shows what it was cut for, and is a history of the events that it was cut from. */
+/** A slice reproduces its finding, and consists of events of the original history. */
 class SlicerTest {
     private static final Path EXAMPLES = Path.of("examples");
     private static final JsonMapper MAPPER = new JsonMapper();
@@ -58,7 +58,7 @@ class SlicerTest {
                 .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> sliceAll(file, "")));
     }
 
-    /** Damages of all sorts, so that findings come in company and overlap. */
+    /** Applies many kinds of mutation, so that findings overlap. */
     @ParameterizedTest
     @ValueSource(longs = {0, 100, 200})
     void everyFindingOfADamagedHistoryCanBeSliced(long first) throws IOException {
@@ -96,10 +96,10 @@ class SlicerTest {
                 FindingChoice choice = new FindingChoice.OfKind(findings.kind(), number(whole, findings, example));
                 HistorySlice slice = Slicer.cut(file, choice, slice());
                 String about = context + findings.kind() + " " + example.explanation();
-                assertEquals(findings.kind(), slice.shown().kind(), about);
-                assertEquals(findings.anomalyClass(), slice.shown().anomalyClass(), about);
-                assertEquals(example.key(), slice.shown().example().key(), about);
-                assertEquals(example.offset(), slice.shown().example().offset(), about);
+                assertEquals(findings.kind(), slice.reproduced().kind(), about);
+                assertEquals(findings.anomalyClass(), slice.reproduced().anomalyClass(), about);
+                assertEquals(example.partition(), slice.reproduced().example().partition(), about);
+                assertEquals(example.offset(), slice.reproduced().example().offset(), about);
                 assertTrue(HistoryCheck.check(slice()).count(findings.kind(), findings.anomalyClass()) > 0, about);
                 assertPartOf(file, about);
                 sliced++;
@@ -116,7 +116,7 @@ class SlicerTest {
         return Math.toIntExact(graver) + findings.examples().indexOf(example) + 1;
     }
 
-    /** Indexes rise, and each event is that of the whole history but for records that were left out. */
+    /** Asserts that indexes increase, and that each event equals the original except for omitted records. */
     private void assertPartOf(Path whole, String about) throws IOException {
         Map<Long, JsonNode> events = new HashMap<>();
         for (String line : Files.readAllLines(whole)) {
@@ -190,16 +190,16 @@ class SlicerTest {
 
         HistorySlice slice = Slicer.cut(slice(), new FindingChoice.Around(4739), again);
 
-        assertEquals(2_345, slice.shown().example().offset().orElseThrow());
+        assertEquals(2_345, slice.reproduced().example().offset().orElseThrow());
     }
 
     @Test
-    void refusesWhatIsNoFindingAndSaysWhatThereIs() {
+    void rejectsAMissingFindingAndListsTheExistingOnes() {
         Path file = largeWithALoss();
 
         SliceException event =
                 assertThrows(SliceException.class, () -> Slicer.cut(file, new FindingChoice.Around(3), slice()));
-        assertTrue(event.getMessage().contains("names event 3; it has 1 lost-write"), event.getMessage());
+        assertTrue(event.getMessage().contains("refers to event 3; it has 1 lost-write"), event.getMessage());
         SliceException second = assertThrows(
                 SliceException.class,
                 () -> Slicer.cut(file, new FindingChoice.OfKind(AnomalyKind.LOST_WRITE, 2), slice()));

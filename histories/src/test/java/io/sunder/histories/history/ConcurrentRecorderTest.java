@@ -49,7 +49,7 @@ class ConcurrentRecorderTest {
     }
 
     @Test
-    void whatManyThreadsRecordedIsWellFormed() throws Exception {
+    void concurrentlyRecordedHistoryIsWellFormed() throws Exception {
         Path file = folder.resolve("history.jsonl.zst");
         recordConcurrently(file);
         Verdict verdict = HistoryCheck.check(file);
@@ -57,7 +57,7 @@ class ConcurrentRecorderTest {
         assertEquals((long) THREADS * SENDS, verdict.operations().get("send").ok());
     }
 
-    /** Indexes of the invocation and the completion of every send. */
+    /** The indexes of the invocation and the completion of every send. */
     private static List<long[]> recordConcurrently(Path file) throws Exception {
         List<long[]> spans = new ArrayList<>();
         AtomicLong clock = new AtomicLong();

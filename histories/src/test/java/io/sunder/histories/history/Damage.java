@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Damages a history at random: a token, a line, some bytes. */
+/** Randomly corrupts a token, a line or some bytes of a history. */
 final class Damage {
     private static final String[] TOKENS = {
         "null",

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.convert.HistoryExport;
 import io.sunder.histories.convert.HistoryExport.ExportFormat;
+import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Damaged at random, by seed: a verdict or an error that names the file comes out, and nothing else. */
+/** Checking a randomly corrupted history gives either a verdict or an error that names the file. */
 class FuzzedHistoryTest {
     private static final int TRIES = Integer.getInteger("sunder.fuzz.tries", 120);
 
@@ -33,7 +34,7 @@ class FuzzedHistoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"jsonl", "gz", "zst", "edn", "edn.zst"})
-    void whateverIsDamagedIsCheckedOrRefused(String form) throws IOException {
+    void corruptedHistoryIsCheckedOrRejected(String form) throws IOException {
         SplittableRandom random = new SplittableRandom(form.hashCode());
         List<String> examples = examples(form.startsWith("edn"));
         int refused = 0;
@@ -44,7 +45,10 @@ class FuzzedHistoryTest {
             Path file = Files.write(folder.resolve("fuzz." + form), damaged);
             try {
                 Verdict verdict = HistoryCheck.check(file);
-                assertTrue(verdict.unknown().stream().noneMatch(reason -> reason.contains("crashed")), verdict::toJson);
+                assertTrue(
+                        verdict.unknown().stream()
+                                .noneMatch(reason -> reason.kind() == UnknownReason.Kind.CHECKER_CRASHED),
+                        verdict::toJson);
                 HistoryExport.export(HistorySource.of(file), ExportFormat.CSV, Writer.nullWriter());
                 read++;
             } catch (HistoryException e) {
@@ -52,7 +56,7 @@ class FuzzedHistoryTest {
                 refused++;
             } catch (RuntimeException | AssertionError | StackOverflowError | OutOfMemoryError e) {
                 Path kept = Files.write(Path.of("target", "fuzz-" + form + "-" + i), damaged);
-                fail("try " + i + " of " + form + ", kept as " + kept, e);
+                fail("trial " + i + " of " + form + ", kept as " + kept, e);
             }
         }
         assertTrue(refused > TRIES / 10 && read > TRIES / 50, refused + " refused, " + read + " read");

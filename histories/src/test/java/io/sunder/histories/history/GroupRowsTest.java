@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What rows tell of groups, of what transactions consumed, of producers and of records' own keys. */
+/** Reads the event fields for consumer groups, consumed offsets, producers and record keys. */
 class GroupRowsTest {
     @TempDir
     Path folder;
@@ -29,7 +29,7 @@ class GroupRowsTest {
     }
 
     @Test
-    void aRebalanceComesWhileItsMembersPollIsOpen() throws IOException {
+    void rebalanceMayOccurDuringAnOpenPoll() throws IOException {
         String read = read(
                 "'process':1,'type':'invoke','f':'poll','value':[['poll']]",
                 "'process':1,'type':'info','f':'rebalance','value':{'group':'g','assigned':{'a-0':7,'a-1':null},'revoked':['a-2'],'lost':[]}",
@@ -40,7 +40,7 @@ class GroupRowsTest {
     }
 
     @Test
-    void aCommitTellsWhereItsGroupGoesOn() throws IOException {
+    void commitHasItsGroupAndOffsets() throws IOException {
         String read = read(
                 "'process':1,'type':'invoke','f':'commit','value':{'a-0':7},'group':'g'",
                 "'process':1,'type':'ok','f':'commit','value':{'a-0':7},'group':'g'");
@@ -49,7 +49,7 @@ class GroupRowsTest {
     }
 
     @Test
-    void aTransactionTellsWhatItConsumedAndItsRecordsTheirKeys() throws IOException {
+    void transactionHasConsumedRangesAndRecordKeys() throws IOException {
         String read = read(
                 "'process':1,'type':'invoke','f':'txn','value':[['poll'],['send','b-0',5],['send','b-0',6]],'record-keys':[null,'u-1',null]",
                 "'process':1,'type':'ok','f':'txn','value':[['poll',{'a-0':[[7,70]]}],['send','b-0',[0,5]],['send','b-0',[1,6]]],'consumed':{'group':'g','a-0':[7,8]}");
@@ -58,7 +58,7 @@ class GroupRowsTest {
     }
 
     @Test
-    void aSendTellsWhoseProducerItWas() throws IOException {
+    void sendHasItsProducerId() throws IOException {
         assertHas(
                 "false-13 sends",
                 read("'process':1,'type':'invoke','f':'send','value':[['send','a-0',5]],'producer':3"));

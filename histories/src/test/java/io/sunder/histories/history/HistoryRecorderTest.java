@@ -8,7 +8,7 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.HistoryRecorder.HistoryWriteException;
-import io.sunder.histories.history.HistoryRecorder.ProducerNote;
+import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -58,8 +58,8 @@ class HistoryRecorderTest {
             recorder.crash(5, "gone");
             recorder.nemesis("cut", Map.of("id", "f1"));
             assertEquals(12, recorder.observe(Map.of("orders-0", Map.of("leader", 2))));
-            recorder.invokeSend(3, "orders-0", 320, new ProducerNote(4, Optional.of(Acks.LEADER)), null);
-            recorder.invokeSend(6, "orders-0", 321, new ProducerNote(5, Optional.empty()), "user-1");
+            recorder.invokeSend(3, "orders-0", 320, new ProducerInfo(4, Optional.of(Acks.LEADER)), null);
+            recorder.invokeSend(6, "orders-0", 321, new ProducerInfo(5, Optional.empty()), "user-1");
             recorder.rebalance(
                     7, "sunder", Map.of("orders-0", HistoryRecorder.UNKNOWN_OFFSET), List.of("orders-1"), List.of());
             recorder.acknowledge(EventType.INVOKE, 8, Map.of("orders-0", List.of(3L, 5L)), null);
@@ -159,12 +159,12 @@ class HistoryRecorderTest {
         }
         stuck.countDown();
         caller.join();
-        assertTrue(String.valueOf(seen.get()).contains("the history's writer died"), () -> "saw " + seen.get());
+        assertTrue(String.valueOf(seen.get()).contains("the history writer thread died"), () -> "saw " + seen.get());
         HistoryWriteException thrown = assertThrows(HistoryWriteException.class, recorder::close);
         assertTrue(thrown.getMessage().contains("no room for the compressor"), thrown.getMessage());
     }
 
-    /** Takes so many bytes, then says what a full disk says. */
+    /** Accepts a fixed number of bytes, then fails like a full disk. */
     private static final class FullDisk extends OutputStream {
         private int left;
 

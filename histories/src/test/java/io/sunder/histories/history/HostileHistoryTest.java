@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Huge, deep and compressed to nothing: each is read or refused in bounded memory. */
+/** Huge, deeply nested and highly compressed input is read or rejected in bounded memory. */
 class HostileHistoryTest {
     private static final String INVOKE =
             "{\"index\":0,\"time\":1,\"process\":1,\"type\":\"invoke\",\"f\":\"poll\",\"value\":[[\"poll\"]]}\n";
@@ -42,17 +42,17 @@ class HostileHistoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[", "{\"a\":", "[{\"a\":["})
-    void towersOfBracketsAreRefused(String brick) throws IOException {
+    void deeplyNestedJsonIsRejected(String opening) throws IOException {
         for (String field : new String[] {"note", "value", "error"}) {
-            Path file = file("deep.jsonl", INVOKE + "{\"index\":1,\"" + field + "\":" + brick.repeat(100_000) + "\n");
+            Path file = file("deep.jsonl", INVOKE + "{\"index\":1,\"" + field + "\":" + opening.repeat(100_000) + "\n");
             assertTrue(refusal(file).contains("line 2: "), field);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"[", "(", "{:a ", "#{", "#a ", "#_ ", "#a [", "^", "[[{:a #b ("})
-    void towersOfEdnAreRefused(String brick) throws IOException {
-        Path file = file("deep.edn", "{:index 0, :note " + brick.repeat(200_000) + "\n}\n{:index 1}\n");
+    void deeplyNestedEdnIsRejected(String opening) throws IOException {
+        Path file = file("deep.edn", "{:index 0, :note " + opening.repeat(200_000) + "\n}\n{:index 1}\n");
         assertTrue(refusal(file).contains("line 1"), () -> refusal(file));
     }
 
@@ -70,11 +70,11 @@ class HostileHistoryTest {
         }
         Verdict verdict =
                 HistoryCheck.check(file("million.jsonl", text.append("]}]]}\n").toString()));
-        assertEquals(1_000_000, verdict.findings().get(0).count(), "phantoms, for nobody sent them");
+        assertEquals(1_000_000, verdict.findings().get(0).count(), "phantoms, because they were never sent");
     }
 
     @Test
-    void offsetsMayBeAsLargeAsTheyLike() throws IOException {
+    void veryLargeOffsetsAreAccepted() throws IOException {
         long huge = 1L << 40;
         String text = "";
         long[] offsets = {0, 1, huge, huge + 1, Long.MAX_VALUE / 2, Long.MAX_VALUE - 1};
@@ -96,7 +96,7 @@ class HostileHistoryTest {
     }
 
     @Test
-    void invalidUtf8IsNamedWhereverItStands() throws IOException {
+    void invalidUtf8IsReportedAtAnyPosition() throws IOException {
         byte[][] bad = {{(byte) 0xFF}, {(byte) 0xC3, 'x'}, {(byte) 0xED, (byte) 0xA0}, {(byte) 0xC0, (byte) 0x80}};
         for (byte[] bytes : bad) {
             for (String before : new String[] {"{\"index\":1,\"note\":\"", "{\"index\":1,\"f\":\"", "{\"", "{"}) {
@@ -119,23 +119,23 @@ class HostileHistoryTest {
     }
 
     @Test
-    void tooManyKeysAreRefused() throws IOException {
+    void tooManyPartitionsAreRejected() throws IOException {
         StringBuilder text =
                 new StringBuilder("{\"index\":0,\"process\":1,\"type\":\"invoke\",\"f\":\"assign\",\"value\":[0");
         for (int i = 1; i <= 200_000; i++) {
             text.append(',').append(i);
         }
-        assertTrue(refusal(file("keys.jsonl", text.append("]}\n").toString())).contains("more than 200000 keys"));
+        assertTrue(refusal(file("keys.jsonl", text.append("]}\n").toString())).contains("more than 200000 partitions"));
     }
 
     @Test
-    void aFrameThatWantsTooMuchMemoryIsRefused() throws IOException {
+    void zstdFrameWithHugeWindowIsRejected() throws IOException {
         assertEquals(1, HistoryCheck.check(frame(Compression.ZSTD_WINDOW_LOG)).events());
         Path file = frame(Compression.ZSTD_WINDOW_LOG + 1);
         assertTrue(refusal(file).contains("cannot be read"), () -> refusal(file));
     }
 
-    /** One uncompressed block in a frame that asks for a window of that size, as RFC 8878 lays it out. */
+    /** Builds a zstd frame (RFC 8878) with one raw block and the given window size. */
     private Path frame(int windowLog) throws IOException {
         byte[] content = INVOKE.getBytes(StandardCharsets.UTF_8);
         int block = (content.length << 3) | 1;
@@ -149,7 +149,7 @@ class HostileHistoryTest {
     }
 
     @Test
-    void anEmptyFileOrOneOfBlanksIsAHistoryOfNothing() throws IOException {
+    void emptyOrBlankFileIsAnEmptyHistory() throws IOException {
         for (String text : new String[] {"", "\n", " \r\n\t\n\n", "\uFEFF", "; a comment in EDN\n"}) {
             Path file = file("empty", text);
             Verdict verdict = HistoryCheck.check(file);
@@ -165,9 +165,9 @@ class HostileHistoryTest {
         assertEquals("valid", HistoryCheck.check(file).outcome().json());
     }
 
-    /** What a few kilobytes can become. */
+    /** Inputs that decompress from a few kilobytes to a huge size. */
     enum Bomb {
-        ONE_LONG_LINE("{\"index\":0,\"note\":\"", "a", "\"}", "longer than 64 MiB|beyond a limit"),
+        ONE_LONG_LINE("{\"index\":0,\"note\":\"", "a", "\"}", "longer than 64 MiB|exceeds a limit"),
         A_LINE_OF_BLANKS("", " ", "", "longer than 64 MiB"),
         A_TREE(
                 "{\"index\":1,\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"x\",\"value\":[",
@@ -176,19 +176,19 @@ class HostileHistoryTest {
                 "too large"),
         A_TREE_BEFORE_ITS_F("{\"index\":1,\"value\":[", "[],", "1]}", "too large"),
         A_HEADER("{\"format\":\"sunder-history/1\",\"x\":[", "{},", "1]}", "too large"),
-        A_NUMBER("{\"index\":", "1", "}", "beyond a limit"),
-        A_NAME("{\"", "n", "\":1}", "beyond a limit"),
+        A_NUMBER("{\"index\":", "1", "}", "exceeds a limit"),
+        A_NAME("{\"", "n", "\":1}", "exceeds a limit"),
         AN_EDN_MAP("{:index 0 :note [", "[] ", "]}", "longer than 1 Mi characters"),
         AN_EDN_STRING("{:index 0 :note \"", "x", "\"}", "longer than 1 Mi characters");
 
         private final String before;
-        private final String brick;
+        private final String opening;
         private final String after;
         private final String refusal;
 
-        Bomb(String before, String brick, String after, String refusal) {
+        Bomb(String before, String opening, String after, String refusal) {
             this.before = before;
-            this.brick = brick;
+            this.opening = opening;
             this.after = after;
             this.refusal = refusal;
         }
@@ -212,7 +212,8 @@ class HostileHistoryTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertTrue(process.waitFor(60, TimeUnit.SECONDS));
         List<String> lines = output.lines()
-                .filter(line -> line.startsWith("refused: ") || line.equals("accepted")) // newer JDKs have more to say
+                // newer JDKs print additional warnings
+                .filter(line -> line.startsWith("refused: ") || line.equals("accepted"))
                 .toList();
         assertEquals(Bomb.values().length + 1, lines.size(), output);
         for (int i = 0; i < Bomb.values().length; i++) {
@@ -223,7 +224,7 @@ class HostileHistoryTest {
 
     private Path write(Bomb bomb, String suffix) throws IOException {
         Path file = folder.resolve(bomb + "." + suffix);
-        byte[] bricks = bomb.brick.repeat(1 << 16).getBytes(StandardCharsets.UTF_8);
+        byte[] bricks = bomb.opening.repeat(1 << 16).getBytes(StandardCharsets.UTF_8);
         try (OutputStream raw = new BufferedOutputStream(Files.newOutputStream(file));
                 OutputStream out = suffix.equals("gz") ? new GZIPOutputStream(raw) : new ZstdOutputStream(raw, 1)) {
             out.write(bomb.before.getBytes(StandardCharsets.UTF_8));
@@ -235,7 +236,7 @@ class HostileHistoryTest {
         return file;
     }
 
-    /** Checks files and says how each was refused. */
+    /** Checks files and prints why each was rejected. */
     static final class CheckInSmallHeap {
         private CheckInSmallHeap() {}
 

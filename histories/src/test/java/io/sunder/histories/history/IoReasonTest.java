@@ -17,24 +17,24 @@ class IoReasonTest {
     Path folder;
 
     @Test
-    void saysWhatIsWrongWhereJavaNamesThePathAlone() throws IOException {
+    void addsAReasonIfTheMessageIsOnlyAPath() throws IOException {
         Path missing = folder.resolve("missing/file");
         Path file = Files.createFile(folder.resolve("file"));
 
         assertEquals(
-                "no such file or folder: " + missing,
+                "no such file or directory: " + missing,
                 IoReason.of(assertThrows(IOException.class, () -> Files.writeString(missing, ""))));
         assertEquals(
-                "a file of that name is there already: " + file,
+                "file already exists: " + file,
                 IoReason.of(assertThrows(IOException.class, () -> Files.createDirectories(file))));
         assertEquals(
-                "the folder is not empty: " + folder,
+                "directory is not empty: " + folder,
                 IoReason.of(assertThrows(IOException.class, () -> Files.delete(folder))));
         assertEquals("permission denied: /x", IoReason.of(new AccessDeniedException("/x")));
     }
 
     @Test
-    void keepsAReasonThatIsThere() {
+    void keepsAnExistingReason() {
         assertEquals(
                 "/x: No space left on device",
                 IoReason.of(new FileSystemException("/x", null, "No space left on device")));

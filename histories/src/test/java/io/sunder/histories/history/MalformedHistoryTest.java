@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is no history ends with file, line and reason; nothing is silently skipped. */
+/** A malformed history is rejected with the file, line and reason. No line is silently skipped. */
 class MalformedHistoryTest {
     private static final String INVOKE =
             "{'index':0,'time':1,'process':1,'type':'invoke','f':'send','value':[['send','a',10]]}\n";
@@ -60,7 +60,7 @@ class MalformedHistoryTest {
                                 + ok("[5,10]").strip()
                                 + INVOKE.replace("'index':0", "'index':2").replace("10", "11")),
                 json(
-                        "a torn object that the next line seems to go on with",
+                        "a truncated object that the next line appears to continue",
                         2,
                         "does not end on its line",
                         INVOKE + "{'index':1,\n'time':2,,\n" + INVOKE),
@@ -94,7 +94,11 @@ class MalformedHistoryTest {
                         "a value must be an integer or a string",
                         INVOKE.replace("10]", "[1,[]]]")),
                 json("a fractional value", 1, "a value must be an integer or a string", INVOKE.replace("10]", "1.5]")),
-                json("a key that is an object", 1, "a key must be a string or an integer", INVOKE.replace("'a'", "{}")),
+                json(
+                        "a key that is an object",
+                        1,
+                        "a partition must be a string or an integer",
+                        INVOKE.replace("'a'", "{}")),
                 json(
                         "an unknown micro-operation",
                         1,
@@ -105,10 +109,10 @@ class MalformedHistoryTest {
                         1,
                         "expected a list of micro-operations",
                         INVOKE.replace("[['send','a',10]]", "7")),
-                json("a send with too many parts", 1, "too many parts", INVOKE.replace("10]", "10,11]")),
+                json("a send with too many parts", 1, "too many elements", INVOKE.replace("10]", "10,11]")),
                 json("a header of another format", 1, "format must be", "{'format':'sunder-history/9'}\n"),
                 json(
-                        "a contract that can't be",
+                        "an invalid contract",
                         1,
                         "acks must be one of 0, 1, all",
                         "{'format':'sunder-history/1','contract':{'acks':'most'}}\n"),
@@ -125,7 +129,7 @@ class MalformedHistoryTest {
                 json(
                         "an index that goes back",
                         2,
-                        "does not rise",
+                        "does not increase",
                         INVOKE + INVOKE.replace("'process':1", "'process':2")),
                 drawn("a completion without an invocation", 1, "without having invoked it", "1: ok a 0=10"),
                 drawn("two completions", 3, "completes it twice", """
@@ -137,16 +141,24 @@ class MalformedHistoryTest {
                         1: poll
                         1: send a 10
                         """),
-                drawn("a completion of something else", 2, "what it invoked at event 0 was send", """
+                drawn("a completion of something else", 2, "the operation that it invoked at event 0 was send", """
                         1: send a 10
                         1: crash
                         """),
-                drawn("a process that goes on after info", 3, "goes on after an operation of unknown effect", """
+                drawn(
+                        "a process that continues after info",
+                        3,
+                        "continues after an operation with an unknown outcome",
+                        """
                         1: send a 10
                         1: info
                         1: send a 11
                         """),
-                drawn("a process that goes on after a crash", 2, "goes on after an operation of unknown effect", """
+                drawn(
+                        "a process that continues after a crash",
+                        2,
+                        "continues after an operation with an unknown outcome",
+                        """
                         1: crash
                         1: send a 11
                         """),
@@ -155,7 +167,7 @@ class MalformedHistoryTest {
                         1: send a 10
                         """),
                 json("a completion with another value", 2, "does not list value 10", INVOKE + ok("[5,11]")),
-                json("answered end offsets without offsets", 2, "must be a map from key to offset", """
+                json("an end offsets response without offsets", 2, "must be a map from partition to offset", """
                         {'index':0,'time':1,'process':1,'type':'invoke','f':'end-offsets','value':['a']}
                         {'index':1,'time':1,'process':1,'type':'ok','f':'end-offsets','value':['a']}
                         """));
@@ -169,13 +181,13 @@ class MalformedHistoryTest {
     }
 
     @Test
-    void aFolderIsNoHistory() {
+    void directoryIsRejected() {
         HistoryException thrown = assertThrows(HistoryException.class, () -> HistoryCheck.check(folder));
         assertEquals(folder + ": is not a file", thrown.getMessage());
     }
 
     @Test
-    void theContentTellsHowItIsCompressedAndNotTheName() throws IOException {
+    void compressionIsDetectedFromTheContent() throws IOException {
         byte[] plain = Files.readAllBytes(Path.of("examples", "healed-partition.jsonl"));
         for (String suffix : new String[] {"jsonl", "jsonl.gz", "jsonl.zst", "txt"}) {
             for (Compression compression : Compression.values()) {
@@ -189,7 +201,7 @@ class MalformedHistoryTest {
     }
 
     @Test
-    void aDamagedStreamIsAnErrorAndNotACutOne() throws IOException {
+    void corruptStreamIsAnErrorRatherThanTruncation() throws IOException {
         byte[] plain = Files.readAllBytes(Path.of("examples", "healed-partition.jsonl"));
         for (Compression compression : new Compression[] {Compression.GZIP, Compression.ZSTD}) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Rows that are read straight from the bytes come out as the parser would give them, or are left to it. */
+/** The EDN fast path either gives the same result as the EDN parser or declines the row. */
 class PlainEdnTest {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -54,9 +54,9 @@ class PlainEdnTest {
                 "{:value {:a true, :b false, :c (1 2 3), :d {}}, :seek-to-beginning? true, :f :assign,\n :process 2}",
                 "{:f :txn, :error [:timeout nil], :node \"n1\", :note \"a ; b } c\", :process 1}"
             })
-    void aPlainRowIsWhatTheParserMakesOfIt(String row) throws IOException {
+    void fastPathAndParserAgree(String row) throws IOException {
         assertTrue(isPlain(row));
-        String parsed = row.replaceFirst("\\{", "{;\n"); // a comment goes to the parser
+        String parsed = row.replaceFirst("\\{", "{;\n"); // a comment forces the row through the parser
         assertFalse(isPlain(parsed));
         assertEquals(rows(bytes(parsed)), rows(bytes(row)));
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class PolledRecordsTest {
     @Test
-    void keepsKeysInTheOrderInWhichTheyCame() {
+    void keepsPartitionsInInsertionOrder() {
         PolledRecords records = new PolledRecords();
         records.add("b", 1, 10);
         records.add("a", 7, 70);

@@ -20,7 +20,7 @@ class RecordedTransactionTest {
     Path folder;
 
     @Test
-    void tellsWhatIsKnownOnceItIsKnown() throws IOException {
+    void resultsAppearOnlyInTheCompletion() throws IOException {
         Path file = folder.resolve("history.jsonl");
         try (HistoryRecorder recorder = HistoryRecorder.create(file, HistoryRecorderTest.header(), () -> 7)) {
             recorder.subscribe(EventType.INVOKE, 1, "sunder", List.of("orders"), null);
@@ -58,7 +58,7 @@ class RecordedTransactionTest {
                         .toList());
     }
 
-    /** What was recorded is judged: the reader of an aborted transaction's record finds it. */
+    /** The checkers detect a read of a record whose recorded transaction aborted. */
     @Test
     void isReadBackByTheCheckers() {
         Path file = folder.resolve("history.jsonl");

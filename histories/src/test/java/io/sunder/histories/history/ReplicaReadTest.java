@@ -19,9 +19,9 @@ class ReplicaReadTest {
     @TempDir
     Path folder;
 
-    /** Words what it is told of replicas. */
-    private static final class Told implements HistoryVisitor {
-        private final Keys keys = new Keys();
+    /** Formats the replica reads that it receives as text. */
+    private static final class ReplicaReadFormatter implements HistoryVisitor {
+        private final PartitionIds keys = new PartitionIds();
         private final List<String> completed = new ArrayList<>();
 
         @Override
@@ -29,7 +29,10 @@ class ReplicaReadTest {
             ReplicaLogs logs = event.replicaLogs();
             StringBuilder told = new StringBuilder(event.type().json() + " " + logs.replica());
             for (int log = 0; log < logs.logs(); log++) {
-                told.append(' ').append(keys.name(logs.key(log))).append(' ').append(logs.start(log));
+                told.append(' ')
+                        .append(keys.name(logs.partition(log)))
+                        .append(' ')
+                        .append(logs.start(log));
                 told.append(' ').append(logs.highWatermark(log)).append(' ').append(logs.end(log));
                 for (int i = logs.recordStart(log); i < logs.recordEnd(log); i++) {
                     told.append(' ').append(event.recordOffset(i)).append('=').append(event.recordValue(i));
@@ -43,13 +46,13 @@ class ReplicaReadTest {
     }
 
     private List<String> read(Path file) {
-        Told told = new Told();
-        HistoryReader.read(file, told.keys, new ValueNumbers(), told);
+        ReplicaReadFormatter told = new ReplicaReadFormatter();
+        HistoryReader.read(file, told.keys, new ValueIds(), told);
         return told.completed;
     }
 
     @Test
-    void whatWasRecordedIsReadBack() throws IOException {
+    void recordedReplicaReadIsReadBack() throws IOException {
         Path file = folder.resolve("history.jsonl");
         ReplicaLogRead logs = new ReplicaLogRead(2).log("orders-0", 5, 1010, 1012);
         logs.record(1009, 317).record(1L << 40, 318).epoch(4, 5).epoch(5, 1009);
@@ -70,7 +73,7 @@ class ReplicaReadTest {
     }
 
     @Test
-    void theBuilderRefusesWhatTheReaderWould() {
+    void builderValidatesLikeTheReader() {
         ReplicaLogRead read = new ReplicaLogRead(1);
         assertThrows(IllegalStateException.class, () -> read.record(0, 1));
         read.log("a", 0, 2, 2).record(1, 10);
@@ -85,15 +88,15 @@ class ReplicaReadTest {
                 "{'replica':-1,'a':{'start':0,'hw':1}}; replica must not be negative",
                 "{'replica':4294967296,'a':{'start':0,'hw':1}}; replica must fit in 32 bits",
                 "{'replica':1,'a':{'hw':1}}; a log must have start and hw",
-                "{'replica':1,'a':{'start':0,'hw':2,'records':[[1,10],[1,11]]}}; log must rise",
+                "{'replica':1,'a':{'start':0,'hw':2,'records':[[1,10],[1,11]]}}; log must increase",
                 "{'replica':1,'a':{'start':0,'hw':2,'records':7}}; expected a list of records",
-                "{'replica':1,'a':{'start':0,'hw':2,'epochs':[[1,2,3]]}}; too many parts",
+                "{'replica':1,'a':{'start':0,'hw':2,'epochs':[[1,2,3]]}}; too many elements",
                 "{'replica':1,'a':{'start':0,'hw':2,'epochs':[4]}}; expected an epoch",
                 "{'replica':1,'a':7}; expected a log",
                 "[7]; expected a map with replica"
             },
             quoteCharacter = '`')
-    void namesWhatIsWrongWithARow(String value, String reason) throws IOException {
+    void malformedValueIsReported(String value, String reason) throws IOException {
         Path file = folder.resolve("bad.jsonl");
         String row = "{'index':%d,'process':5,'type':'%s','f':'replica-read','value':%s}\n";
         String text = row.formatted(0, "invoke", "null") + row.formatted(1, "ok", value);

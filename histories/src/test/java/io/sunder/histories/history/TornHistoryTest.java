@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a killed recorder leaves is read up to the last complete line, with a warning. */
+/** A truncated history is read up to its last complete line, with a warning. */
 class TornHistoryTest {
     private static final int EVENTS = 2_000;
 
@@ -38,7 +38,7 @@ class TornHistoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"jsonl", "jsonl.gz", "jsonl.zst"})
-    void aFileCutAnywhereIsReadable(String suffix) throws IOException {
+    void fileTruncatedAtAnyByteIsReadable(String suffix) throws IOException {
         byte[] whole = recorded(suffix);
         long events = -1;
         int step = Math.max(1, whole.length / 41);
@@ -55,7 +55,7 @@ class TornHistoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"jsonl", "jsonl.gz", "jsonl.zst"})
-    void aWholeFileGivesNoWarning(String suffix) throws IOException {
+    void completeFileGivesNoWarning(String suffix) throws IOException {
         recorded(suffix);
         Verdict verdict = HistoryCheck.check(folder.resolve("whole." + suffix));
         assertEquals(EVENTS, verdict.events());
@@ -64,24 +64,24 @@ class TornHistoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"jsonl.gz", "jsonl.zst"})
-    void aCutStreamGivesAWarning(String suffix) throws IOException {
+    void truncatedStreamGivesAWarning(String suffix) throws IOException {
         byte[] whole = recorded(suffix);
         Path file = folder.resolve("cut." + suffix);
         Files.write(file, Arrays.copyOf(whole, whole.length / 2));
         Verdict verdict = HistoryCheck.check(file);
-        assertTrue(String.join(" ", verdict.warnings()).contains("cut off"), verdict::toJson);
+        assertTrue(String.join(" ", verdict.warnings()).contains("truncated"), verdict::toJson);
         assertEquals("unknown", verdict.outcome().json());
     }
 
     @Test
-    void aCutHistoryIsNeverValid() throws IOException {
+    void truncatedHistoryIsNeverValid() throws IOException {
         String whole = Files.readString(Path.of("examples", "timeouts.jsonl"));
         assertEquals(
                 "valid",
                 HistoryCheck.check(write("whole.jsonl", whole)).outcome().json());
         Verdict torn = HistoryCheck.check(write("torn.jsonl", whole + "{\"index\":99,\"ti"));
         assertEquals("unknown", torn.outcome().json());
-        assertTrue(torn.unknown().get(0).startsWith("the history is cut off: line "), torn::toJson);
+        assertTrue(torn.unknownMessages().get(0).startsWith("the history is truncated: line "), torn::toJson);
         assertTrue(torn.toJson().contains("\"warnings\":[\"line "), torn::toJson);
         String[] text = VerdictText.render(torn, false).split("\n", -1);
         assertTrue(text[0].startsWith("UNKNOWN"), text[0]);
@@ -89,16 +89,16 @@ class TornHistoryTest {
     }
 
     @Test
-    void aViolationThatCameBeforeTheCutStands() throws IOException {
+    void violationBeforeTheTruncationIsReported() throws IOException {
         String whole = Files.readString(Path.of("examples", "lost-write.jsonl"));
         Verdict torn = HistoryCheck.check(write("torn.jsonl", whole + "{\"index\":99,\"ti"));
         assertEquals("invalid", torn.outcome().json());
         assertTrue(VerdictText.render(torn, false).contains("warning: line "));
-        assertTrue(torn.toJson().contains("the history is cut off"), torn::toJson);
+        assertTrue(torn.toJson().contains("the history is truncated"), torn::toJson);
     }
 
     @Test
-    void whatDoesNotEvenBeginAsARowIsNoTornRow() throws IOException {
+    void arbitraryTextIsNotTreatedAsATruncatedEvent() throws IOException {
         HistoryException thrown = org.junit.jupiter.api.Assertions.assertThrows(
                 HistoryException.class, () -> HistoryCheck.check(write("notes.txt", "Shopping list")));
         assertTrue(thrown.getMessage().contains("line 1: is not valid JSON"), thrown::getMessage);
@@ -119,7 +119,7 @@ class TornHistoryTest {
     }
 
     @Test
-    void aLastLineThatLacksOnlyItsNewlineIsWhole() throws IOException {
+    void lastLineWithoutNewlineIsComplete() throws IOException {
         byte[] whole = recorded("jsonl");
         Path file = folder.resolve("torn.jsonl");
         Files.write(file, Arrays.copyOf(whole, whole.length - 1));
@@ -129,7 +129,7 @@ class TornHistoryTest {
     }
 
     @Test
-    void anEmptyFileIsAHistoryOfWhichNothingIsKnown() throws IOException {
+    void emptyFileHasAnUnknownVerdict() throws IOException {
         for (String name : new String[] {"empty.jsonl", "empty.jsonl.gz", "empty.jsonl.zst"}) {
             Path file = Files.createFile(folder.resolve(name));
             assertEquals("unknown", HistoryCheck.check(file).outcome().json(), name);

@@ -4,22 +4,22 @@ import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.HistoryReader.ReadSummary;
 import java.nio.file.Path;
 
-/** Everything that reading a history tells, as text. */
+/** Records all visitor calls as text. */
 final class Transcript implements HistoryVisitor {
     private final StringBuilder text = new StringBuilder();
-    private final Keys keys = new Keys();
-    private final ValueNumbers values = new ValueNumbers();
+    private final PartitionIds keys = new PartitionIds();
+    private final ValueIds values = new ValueIds();
 
     private Transcript() {}
 
-    /** What is read, and at its end the summary or why the rest was refused. */
+    /** Returns the visitor calls, followed by the summary or the error. */
     static String of(Path file) {
         Transcript transcript = new Transcript();
         try {
             ReadSummary summary = HistoryReader.read(file, transcript.keys, transcript.values, transcript);
             transcript.text.append(summary);
         } catch (HistoryException e) {
-            // where in its line a parser stands depends on the blanks
+            // the column depends on white space
             transcript.text.append("refused: ").append(e.getMessage().replaceAll("column: \\d+", ""));
         }
         return transcript.text.toString();
@@ -77,12 +77,15 @@ final class Transcript implements HistoryVisitor {
         text.append(event.seekToBeginning()).append(event.commitInvoked()).append(event.producer());
         text.append(event.groupName()).append(" sends");
         for (int i = 0; i < event.sends(); i++) {
-            text.append(' ').append(keys.name(event.sendKey(i))).append('@').append(event.sendOffset(i));
+            text.append(' ')
+                    .append(keys.name(event.sendPartition(i)))
+                    .append('@')
+                    .append(event.sendOffset(i));
             text.append('=').append(values.text(event.sendValue(i)));
             text.append(event.recordKey(i) == Event.NO_RECORD_KEY ? "" : " of " + values.text(event.recordKey(i)));
         }
         for (int range = 0; range < event.ranges(); range++) {
-            text.append(' ').append(keys.name(event.rangeKey(range))).append('[');
+            text.append(' ').append(keys.name(event.rangePartition(range))).append('[');
             text.append(event.rangeStart(range))
                     .append("..")
                     .append(event.rangeEnd(range))
@@ -90,14 +93,14 @@ final class Transcript implements HistoryVisitor {
         }
         text.append(" records ").append(event.records());
         for (int group = 0; group < event.groups(); group++) {
-            text.append(' ').append(keys.name(event.groupKey(group)));
+            text.append(' ').append(keys.name(event.groupPartition(group)));
             for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
                 text.append(' ').append(event.recordOffset(i)).append('=');
                 text.append(values.text(event.recordValue(i)));
             }
         }
-        for (int i = 0; i < event.keys(); i++) {
-            text.append(' ').append(keys.name(event.key(i))).append('@').append(event.endOffset(i));
+        for (int i = 0; i < event.partitionCount(); i++) {
+            text.append(' ').append(keys.name(event.partition(i))).append('@').append(event.endOffset(i));
         }
         text.append('\n');
     }

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The smallest history of each anomaly, to be judged under each contract: the rows and columns of the table in
- * docs/reference/anomalies.md. A column is a header and what happens in the middle of the history, at the line {@code CHANGE}.
+ * The smallest history of each anomaly, to be checked under each contract: the rows and columns of the table in
+ * docs/reference/anomalies.md. A column consists of a header and the events that replace the line {@code CHANGE}.
  */
 public final class ContractHistories {
     private static final String LED = "observer: a 2 epoch=4 isr=2,3\nobserver: b 2 epoch=4 isr=2,3\n";
@@ -27,7 +27,7 @@ public final class ContractHistories {
 
     private ContractHistories() {}
 
-    /** With some time before and after, so that nobody can take what follows for news that travel. */
+    /** Adds time before and after, so that metadata propagation cannot explain the following events. */
     private static String later(String change) {
         return "@10s\n" + change + "@20s\n";
     }
@@ -454,7 +454,7 @@ public final class ContractHistories {
         return COLUMNS.keySet();
     }
 
-    /** The history of a row under the contract of a column. */
+    /** Returns the history of a row under the contract of a column. */
     public static String of(String row, String column) {
         Column under = COLUMNS.get(column);
         return ("header " + under.header()).strip() + "\n" + LED + ROWS.get(row).replace("CHANGE\n", under.change());

@@ -12,40 +12,40 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Turns lines of a readable notation into a history file. A line is an event, or two where an operation completes at once:
+ * Converts a compact notation into a history file. A line is one event, or two if the operation completes immediately:
  *
  * <pre>
- * header acks=1 claim.acks=all min=10      also sends=false: nobody recorded them; first line only; contract fields, claimed fields, expectations
- * 1: send a 10                             process 1 invokes a send of value 10 to key a
+ * header acks=1 claim.acks=all min=10      first line only: contract, claim, expectations (sends=false: none recorded)
+ * 1: send a 10                             process 1 invokes a send of value 10 to partition a
  * 1: ok 5 | 1: ok ? | 1: fail | 1: info    it completes: offset 5, unknown offset, failed, unknown effect
  * 1: send a 10 @ 5                         both: invocation and ok
  * 1: send a 10 of u1 by 3 @ 5              the record's own key is u1, producer 3 sends it; either may be left out
  * 1: txn a 10                              the same as a transaction
  * 1: begin a 10 | b 11 | poll              invokes a transaction of several micro-operations
  * 1: commit a 10 @ 5 | b 11 @ ? | poll a 3=7 4=8, b 0=1     it committed; also as commit[42] with commit-invoked
- * 1: abort | 1: doubt | 1: doubt a 10 @ 5 | b 11            it aborted; its outcome is unknown, with what it was told
+ * 1: abort | 1: doubt | 1: doubt a 10 @ 5 | b 11            it aborted; its outcome is unknown, with the returned offsets
  * 1: whole a 10 @ 5 | poll                 both: begin and commit
  * 2: poll                                  then 2: ok a 0=10 1=11, b 3=7 | 2: ok | 2: fail | 2: info
  * 2: read a 0=10 1=11, b 3=7               both: poll and ok; ?=10 without an offset
  * 2: assign a b | 2: assign-beginning a b  assignment, invoked and ok
  * 2: subscribe t                           subscription, invoked and ok
- * 2: commits a=5 b=7                       the group goes on there; invoked and ok
+ * 2: commits a=5 b=7                       an offset commit; invoked and ok
  * 2: commits a=5 ? | 2: commits a=5 !      the same of unknown outcome | refused
- * 2: rebalanced a=5 b=? -c                 the group gives a member keys and takes others; may stand within a poll
- * 2: whole poll a 5=10 consumed a=5..6     what a transaction consumed; also behind commit, abort and doubt
- * 2: acknowledges a 5 7                    a member of a share group is done with records; invoked and ok
- * 3: end a                                 question for end offsets; then 3: ok a=5
+ * 2: rebalanced a=5 b=? -c                 the group assigns and revokes partitions; may occur within a poll
+ * 2: whole poll a 5=10 consumed a=5..6     what a transaction consumed; also after commit, abort and doubt
+ * 2: acknowledges a 5 7                    a member of a share group acknowledges records; invoked and ok
+ * 3: end a                                 end offsets request; then 3: ok a=5
  * 3: end a=5                               both
- * 5: replica 2 a start=0 hw=2 end=3 epochs=4@0+5@1 0=10 1=11   a replica's log, asked for and read
+ * 5: replica 2 a start=0 hw=2 end=3 epochs=4@0+5@1 0=10 1=11   a replica read, invoked and ok
  * 4: crash
  * nemesis: kill f1 begin 1                 kind, id, phase, target (or, of a witness, what was seen)
- * nemesis: kill f1 begin 1 does ends=1,deafens=2             the same with what it does to whom
+ * nemesis: kill f1 begin 1 effects crash=1,pause=2           the same, with explicit effects
  * nemesis: kill f1 end 1 ! no shell        the same with an error
- * nemesis: harness h note 12.4s to 15s     the harness itself stood still
- * nemesis: kill f1 begin 1 ?               of a fault that the run can do without
+ * nemesis: harness h note 12.4s to 15s     the harness was paused
+ * nemesis: kill f1 begin 1 ?               an optional fault
  * nemesis: recovery recovery note x; y     a note with problems
- * observer: a 2 epoch=5 isr=2,3            leader, epoch and ISR of key a
- * observer: a 2 follower                   the role that a broker takes, as it tells itself
+ * observer: a 2 epoch=5 isr=2,3            leader, epoch and ISR of partition a
+ * observer: a 2 follower                   a role change that the broker reports
  * @12.4s                                   the clock; otherwise every event takes a millisecond
  * # anything                               a comment
  * </pre>
@@ -58,14 +58,14 @@ public final class HistoryText {
 
     private HistoryText() {}
 
-    /** The JSON lines of a history. */
+    /** Returns the JSON lines of a history. */
     public static List<String> lines(String text) {
         HistoryText history = new HistoryText();
         text.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(history::line);
         return history.lines;
     }
 
-    /** Writes a history to a new file in a folder. */
+    /** Writes a history to a new file in a directory. */
     public static Path write(Path folder, String text) {
         try {
             Path file = Files.createTempFile(folder, "history", ".jsonl");
@@ -201,7 +201,7 @@ public final class HistoryText {
         return open.remove(process).substring("begin ".length());
     }
 
-    /** Micro-operations as invoked, or as completed with offsets and polled records. */
+    /** Returns micro-operations in their invoked form, or in their completed form with offsets and polled records. */
     private static String microOps(String text, boolean completed) {
         List<String> operations = new ArrayList<>();
         for (String operation : text.split(" *\\| *", -1)) {
@@ -356,11 +356,11 @@ public final class HistoryText {
     }
 
     private static String targets(String all) {
-        String[] parts = all.split(" does(?: (?=[\\w-]+=)|$)", 2);
-        return targetsAlone(parts[0]) + (parts.length == 1 ? "" : does(parts[1]));
+        String[] parts = all.split(" effects(?: (?=[\\w-]+=)|$)", 2);
+        return targetsAlone(parts[0]) + (parts.length == 1 ? "" : effects(parts[1]));
     }
 
-    private static String does(String told) {
+    private static String effects(String told) {
         Map<String, List<String>> lists = new LinkedHashMap<>();
         for (String one : told.isEmpty() ? new String[0] : told.split(",", -1)) {
             String[] field = one.split("=", 2);
@@ -369,7 +369,7 @@ public final class HistoryText {
         }
         return lists.entrySet().stream()
                 .map(list -> "\"" + list.getKey() + "\":[" + String.join(",", list.getValue()) + "]")
-                .collect(Collectors.joining(",", ",\"does\":{", "}"));
+                .collect(Collectors.joining(",", ",\"effects\":{", "}"));
     }
 
     private static String targetsAlone(String target) {

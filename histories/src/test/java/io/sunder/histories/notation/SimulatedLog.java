@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * A correct system in miniature: draws the history that random clients make with a log that loses nothing. Sends take
- * effect at some moment between invocation and completion, or later if nobody knows; some offsets go to markers.
+ * A small model of a correct system. Generates the history of random clients on a log that loses nothing. A send takes
+ * effect between its invocation and completion, or later if its outcome is unknown. Markers occupy some offsets.
  */
 public final class SimulatedLog {
     private static final int STEPS = 400;
@@ -43,7 +43,7 @@ public final class SimulatedLog {
         }
     }
 
-    /** The lines of a valid history in {@link HistoryText}'s notation, with a header and a complete final read. */
+    /** Returns a valid history in {@link HistoryText}'s notation, with a header and a complete final read. */
     public static List<String> draw(long seed) {
         SimulatedLog log = new SimulatedLog(seed);
         log.run();
@@ -60,7 +60,7 @@ public final class SimulatedLog {
                 case 0, 1, 2, 3, 4 -> producer(producers, random.nextInt(producers.size()));
                 case 5, 6, 7 -> poll(consumers.get(random.nextInt(consumers.size())));
                 case 8 -> lines.add("21: end a=" + ends.get("a") + " b=" + ends.get("b"));
-                default -> odd(consumers);
+                default -> rareEvent(consumers);
             }
         }
         producers.stream().filter(sends::containsKey).forEach(this::acknowledge);
@@ -105,7 +105,7 @@ public final class SimulatedLog {
         ends.put(send.key, send.offset + 1);
     }
 
-    private void odd(List<Integer> consumers) {
+    private void rareEvent(List<Integer> consumers) {
         switch (random.nextInt(3)) {
             case 0 -> {
                 if (!late.isEmpty()) {
@@ -116,7 +116,7 @@ public final class SimulatedLog {
                 String key = KEYS[random.nextInt(KEYS.length)];
                 long last = ends.get(key);
                 if (!logs.get(key).isEmpty() && logs.get(key).get(logs.get(key).size() - 1)[0] == last - 1) {
-                    ends.put(key, last + 1); // a marker, and a record behind it so that readers can tell
+                    ends.put(key, last + 1); // a marker, followed by a record so that readers observe the gap
                     append(quiet(key));
                 }
             }
@@ -124,7 +124,7 @@ public final class SimulatedLog {
         }
     }
 
-    /** A record of unknown effect, so that a marker is never the end of a log. */
+    /** Appends a record with an unknown outcome, so that a log never ends with a marker. */
     private Send quiet(String key) {
         Send send = new Send(key, nextValue++);
         int process = nextProcess++;

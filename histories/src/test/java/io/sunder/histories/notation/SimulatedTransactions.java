@@ -8,10 +8,10 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A correct system with transactions in miniature, seen by read_committed clients. Transactions and single sends write to the
- * logs as they come. A commit takes effect at one moment, but its markers reach one key after the other, before or after the
- * client hears of it; until then nobody reads that key beyond the transaction's first record there. Some outcomes nobody is
- * told. Drawn one after the other instead, transactions leave nothing to report at all.
+ * A small model of a correct transactional system, as seen by read_committed clients. Transactions and single sends
+ * append to the logs immediately. A commit takes effect at one moment, but its markers reach one partition after
+ * another, before or after the client receives the response. Until then, no client reads a partition beyond the
+ * transaction's first record. Some outcomes are never reported. In serial mode, the history has no findings at all.
  */
 public final class SimulatedTransactions {
     private static final String[] KEYS = {"a", "b", "c"};
@@ -54,7 +54,7 @@ public final class SimulatedTransactions {
         }
     }
 
-    /** The lines of a valid history, with a header and a complete final read. */
+    /** Returns a valid history with a header and a complete final read. */
     public static List<String> draw(long seed, boolean serial) {
         SimulatedTransactions system = new SimulatedTransactions(seed, serial);
         system.run();
@@ -72,7 +72,7 @@ public final class SimulatedTransactions {
                 case 8 -> read(11);
                 case 9 -> mark();
                 case 10 -> decide();
-                default -> odd();
+                default -> rareEvent();
             }
         }
         finish();
@@ -140,7 +140,7 @@ public final class SimulatedTransactions {
             boolean silent = told.contains("poll") || random.nextBoolean();
             event(1, process + (silent ? ": doubt" : ": doubt " + told));
             if (random.nextBoolean() && !transaction.marked.containsValue(true) && unmarked.remove(transaction)) {
-                transaction.state = State.OPEN; // the coordinator gets to it later, with an outcome of its own
+                transaction.state = State.OPEN; // the coordinator decides the outcome later
                 undecided.add(transaction);
             }
             processes.set(which, nextProcess);
@@ -166,7 +166,7 @@ public final class SimulatedTransactions {
         }
     }
 
-    /** One marker arrives somewhere. */
+    /** Writes one pending marker. */
     private void mark() {
         if (!unmarked.isEmpty()) {
             Transaction transaction = unmarked.get(random.nextInt(unmarked.size()));
@@ -187,7 +187,7 @@ public final class SimulatedTransactions {
         }
     }
 
-    private void odd() {
+    private void rareEvent() {
         if (random.nextBoolean()) {
             assign(11);
         } else {
@@ -200,7 +200,7 @@ public final class SimulatedTransactions {
         event(2, process + ": assign-beginning a b c");
     }
 
-    /** The last stable offset: where the first record lies whose transaction is not decided there. */
+    /** Returns the last stable offset: the first offset whose transaction has no marker in the partition. */
     private int stable(String key) {
         List<Entry> log = logs.get(key);
         for (int offset = 0; offset < log.size(); offset++) {

@@ -1,3 +1,3 @@
-/** A small notation in which tests draw histories. */
+/** A compact notation for histories in tests. */
 @org.jspecify.annotations.NullMarked
 package io.sunder.histories.notation;

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 class FaultSummaryTest {
     @Test
     void namesFewTargetsAndCountsMany() {
-        assertEquals("run", FaultSummary.what("run", List.of()));
-        assertEquals("cut 1>2, 2>1", FaultSummary.what("cut", List.of("1>2", "2>1")));
+        assertEquals("run", FaultSummary.describe("run", List.of()));
+        assertEquals("cut 1>2, 2>1", FaultSummary.describe("cut", List.of("1>2", "2>1")));
         assertEquals(
                 "shuffle-leaders t-0, t-1, t-2 and 21 more",
-                FaultSummary.what(
+                FaultSummary.describe(
                         "shuffle-leaders",
                         IntStream.range(0, 24).mapToObj(n -> "t-" + n).toList()));
     }

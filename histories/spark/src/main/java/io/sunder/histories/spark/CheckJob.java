@@ -22,17 +22,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code sunder check} for {@code spark-submit}. */
+/** The {@code spark-submit} entry point that corresponds to {@code sunder check}. */
 @Command(
         name = "spark-submit sunder-spark.jar",
-        description = "Checks histories on Spark. The verdict is that of 'sunder check'.",
+        description = "Checks histories on Spark, with the same verdict as 'sunder check'.",
         exitCodeOnInvalidInput = CheckJob.BAD_INPUT,
-        exitCodeOnExecutionException = CheckJob.BROKE_DOWN,
+        exitCodeOnExecutionException = CheckJob.JOB_FAILED,
         footer =
-                "%nExit code: 0 valid, 1 invalid, 2 unknown, 254 bad input, 255 the job failed. spark-submit also ends with 1 if it can't start the job: then there is no new verdict.json.")
+                "%nExit code: 0 valid, 1 invalid, 2 unknown, 254 bad input, 255 the job failed. spark-submit also exits with 1 if it cannot start the job; in that case no verdict.json is written.")
 public final class CheckJob implements Callable<Integer> {
     static final int BAD_INPUT = 254;
-    static final int BROKE_DOWN = 255;
+    static final int JOB_FAILED = 255;
 
     private static final String VERDICT = "verdict.json";
     private static final List<Integer> WORST_FIRST = List.of(1, BAD_INPUT, 2, 0);
@@ -40,7 +40,7 @@ public final class CheckJob implements Callable<Integer> {
     @Parameters(
             paramLabel = "HISTORY",
             arity = "1..*",
-            description = "A file; or a folder or a quoted pattern, whose files together are one history.")
+            description = "A file, or a directory or quoted glob pattern whose files form one history.")
     private List<String> histories = new ArrayList<>();
 
     @Option(
@@ -48,23 +48,23 @@ public final class CheckJob implements Callable<Integer> {
             paramLabel = "DIR",
             required = true,
             description =
-                    "Gets verdict.json; for several histories 1/verdict.json, 2/verdict.json and so on. All executors must reach it, for temporary files.")
+                    "Directory for verdict.json (1/verdict.json, 2/verdict.json and so on for several histories). It also holds temporary files, so all executors need access.")
     private String out = "";
 
     @Option(
             names = "--piece-bytes",
             paramLabel = "N",
-            description = "How much of an uncompressed file one task parses (default: ${DEFAULT-VALUE}).")
+            description = "Bytes of an uncompressed file that one task parses (default: ${DEFAULT-VALUE}).")
     private long pieceBytes = 1L << 30;
 
     private CheckJob() {}
 
     public static void main(String[] args) {
-        int code = BROKE_DOWN;
+        int code = JOB_FAILED;
         try {
             code = new CommandLine(new CheckJob()).execute(args);
-        } catch (OutOfMemoryError | LinkageError e) { // else Java ends with 1, which is a verdict
-            System.err.println("sunder: the driver broke down: " + e);
+        } catch (OutOfMemoryError | LinkageError e) { // otherwise the JVM exits with 1, which means invalid
+            System.err.println("sunder: the driver failed: " + e);
         }
         if (code != 0) {
             System.exit(code);
@@ -77,30 +77,31 @@ public final class CheckJob implements Callable<Integer> {
             System.err.println("sunder: --piece-bytes must be at least 1, not " + pieceBytes);
             return BAD_INPUT;
         }
-        // A cluster's default may be Kryo, which is not sure to carry records and exceptions. Little travels anyway.
+        // A cluster may default to Kryo, which may not support records and exceptions. Little data is serialized
+        // anyway.
         SparkConf conf = new SparkConf().set("spark.serializer", "org.apache.spark.serializer.JavaSerializer");
         try (JavaSparkContext spark = new JavaSparkContext(conf)) {
             SparkCheck check = new SparkCheck(spark, pieceBytes, Findings.DEFAULT_EXAMPLES);
             FileSystem files = new Path(out).getFileSystem(spark.hadoopConfiguration());
-            List<Path> folders = new ArrayList<>();
+            List<Path> directories = new ArrayList<>();
             for (int number = 1; number <= histories.size(); number++) {
-                Path folder = histories.size() == 1 ? new Path(out) : new Path(out, Integer.toString(number));
-                // An old verdict must not pass for that of a job which failed.
-                files.delete(new Path(folder, VERDICT), false);
-                folders.add(files.makeQualified(folder));
+                Path directory = histories.size() == 1 ? new Path(out) : new Path(out, Integer.toString(number));
+                // Delete an old verdict, so that it is not mistaken for the result of a failed job.
+                files.delete(new Path(directory, VERDICT), false);
+                directories.add(files.makeQualified(directory));
             }
             List<Integer> codes = new ArrayList<>();
             for (int i = 0; i < histories.size(); i++) {
-                codes.add(check(check, new Path(histories.get(i)), files, folders.get(i)));
+                codes.add(check(check, new Path(histories.get(i)), files, directories.get(i)));
             }
             return Collections.min(codes, Comparator.comparingInt(WORST_FIRST::indexOf));
         }
     }
 
-    private static int check(SparkCheck check, Path history, FileSystem files, Path folder) throws IOException {
+    private static int check(SparkCheck check, Path history, FileSystem files, Path directory) throws IOException {
         try {
-            Verdict verdict = check.check(history, folder);
-            try (OutputStream json = files.create(new Path(folder, VERDICT))) {
+            Verdict verdict = check.check(history, directory);
+            try (OutputStream json = files.create(new Path(directory, VERDICT))) {
                 json.write((verdict.toPrettyJson() + "\n").getBytes(StandardCharsets.UTF_8));
             }
             System.out.println(VerdictText.render(verdict, false));

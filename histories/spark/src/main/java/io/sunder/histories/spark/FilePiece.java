@@ -23,14 +23,14 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 
 /**
- * The lines of a file that begin in a range of its bytes: what one task parses.
+ * The input of one parsing task: the lines of a file that start within a byte range.
  *
- * @param to the first byte behind the range
- * @param last whether the file ends there
+ * @param to the exclusive end of the range
+ * @param last whether the range extends to the end of the file
  */
 record FilePiece(String file, long from, long to, boolean last) implements Serializable {
     /**
-     * The pieces of a file, of all files in a folder, or of all that match a pattern.
+     * Splits a file, all files in a directory, or all files that match a glob pattern into pieces.
      *
      * @throws HistoryException if there is no such file
      */
@@ -38,15 +38,15 @@ record FilePiece(String file, long from, long to, boolean last) implements Seria
         FileSystem files = history.getFileSystem(hadoop);
         List<FilePiece> pieces = new ArrayList<>();
         for (FileStatus match : Objects.requireNonNullElse(files.globStatus(history), new FileStatus[0])) {
-            // Hadoop and Spark keep their own notes in such files as _SUCCESS.
+            // Skip metadata files of Hadoop and Spark, such as _SUCCESS.
             for (FileStatus file :
                     files.listStatus(match.getPath(), path -> !path.getName().matches("[_.].*"))) {
                 if (file.isDirectory()) {
                     throw new HistoryException(
-                            file.getPath().toString(), 0, "is not a file; name the history's files alone");
+                            file.getPath().toString(), 0, "is not a file; specify only the history's files");
                 }
                 long length = file.getLen();
-                long step = length > pieceBytes && canBeCut(files, file) ? pieceBytes : length;
+                long step = length > pieceBytes && isSplittable(files, file) ? pieceBytes : length;
                 long from = 0;
                 do {
                     pieces.add(new FilePiece(
@@ -61,8 +61,11 @@ record FilePiece(String file, long from, long to, boolean last) implements Seria
         return pieces;
     }
 
-    /** Plain JSON Lines. Not with a torn last line: the verdict names its number, which no piece would know. */
-    private static boolean canBeCut(FileSystem files, FileStatus file) throws IOException {
+    /**
+     * Only uncompressed JSON Lines can be split, and only if the last line is complete: the verdict reports the number
+     * of a truncated line, which a piece cannot know.
+     */
+    private static boolean isSplittable(FileSystem files, FileStatus file) throws IOException {
         try (FSDataInputStream in = files.open(file.getPath())) {
             boolean json = in.read() == '{'
                     && in.read() == '"'
@@ -72,7 +75,7 @@ record FilePiece(String file, long from, long to, boolean last) implements Seria
         }
     }
 
-    /** Packs it into a new file, since Spark may run a task twice at once. */
+    /** Packs this piece into a uniquely named file, because Spark may run two attempts of a task concurrently. */
     PackedPiece pack(Configuration hadoop, Path scratch) throws IOException, InterruptedException {
         Path path = new Path(file);
         Path packed = new Path(scratch, UUID.randomUUID().toString());
@@ -89,7 +92,7 @@ record FilePiece(String file, long from, long to, boolean last) implements Seria
         }
     }
 
-    /** Where the first line begins that does not begin before a byte. */
+    /** Returns the start of the first line at or after a position. */
     private static long lineFrom(FSDataInputStream in, long position) throws IOException {
         in.seek(position - 1);
         int next = in.read();
@@ -100,11 +103,11 @@ record FilePiece(String file, long from, long to, boolean last) implements Seria
     }
 
     /**
-     * Puts packed pieces in the order of their events, whatever their files are called. A missing file would look like lost
-     * records, so several files must have all indexes between them, from 0 on.
+     * Sorts packed pieces by event index, regardless of file names. A missing file would look like lost records, so
+     * multiple files must cover consecutive indexes from 0.
      *
-     * @param packed one for each of the pieces
-     * @throws HistoryException if they are not one history
+     * @param packed the packed form of each piece
+     * @throws HistoryException if the pieces do not form one history
      */
     static List<PackedPiece> inOrder(List<FilePiece> pieces, List<PackedPiece> packed) {
         Map<String, List<PackedPiece>> byFile = new LinkedHashMap<>();
@@ -124,20 +127,20 @@ record FilePiece(String file, long from, long to, boolean last) implements Seria
                         0,
                         "begins with index " + first + ", expected " + next
                                 + (first > next
-                                        ? "; a file before it is missing or cut off"
-                                        : "; the files overlap, or are of different histories"));
+                                        ? "; a file before it is missing or truncated"
+                                        : "; the files overlap or belong to different histories"));
             }
             next = file.stream().mapToLong(PackedPiece::lastIndex).max().orElseThrow() + 1;
         }
         List<PackedPiece> ordered = files.stream().flatMap(List::stream).toList();
-        List<PackedPiece> headed =
+        List<PackedPiece> withHeader =
                 ordered.stream().filter(piece -> piece.header().isPresent()).toList();
-        for (PackedPiece piece : headed) {
-            if (!piece.header().equals(headed.get(0).header())) {
+        for (PackedPiece piece : withHeader) {
+            if (!piece.header().equals(withHeader.get(0).header())) {
                 throw new HistoryException(
                         piece.where(),
                         0,
-                        "has another header than " + headed.get(0).where());
+                        "has a different header than " + withHeader.get(0).where());
             }
         }
         return ordered;
@@ -151,7 +154,10 @@ record FilePiece(String file, long from, long to, boolean last) implements Seria
                 .orElse(-1);
     }
 
-    /** The next bytes of a stream. Its failures are unchecked, so that they are not blamed on the history, and Spark tries again. */
+    /**
+     * A limited range of a stream. Failures are unchecked, so that Spark retries the task and the history is not
+     * blamed.
+     */
     private static final class ByteRange extends InputStream {
         private final InputStream in;
         private long left;

@@ -1,8 +1,8 @@
 package io.sunder.histories.spark;
 
-import io.sunder.histories.check.Turns;
-import io.sunder.histories.check.Turns.TakenTurn;
-import io.sunder.histories.check.Turns.Turn;
+import io.sunder.histories.check.MultiPassCheck;
+import io.sunder.histories.check.MultiPassCheck.Pass;
+import io.sunder.histories.check.MultiPassCheck.PassResult;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryPacker.PackedPiece;
 import io.sunder.histories.verdict.Verdict;
@@ -21,37 +21,41 @@ import org.apache.spark.util.SerializableConfiguration;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A check in two stages: a task for each {@link FilePiece} packs it, then a task for each of the {@link Turns} checks some keys. They
- * meet in a shared folder and not in a shuffle, which would store a copy of the history's outline for each turn.
+ * Checks a history in two Spark stages: one task packs each {@link FilePiece}, then one task per pass of {@link MultiPassCheck}
+ * checks a subset of the partitions. The stages exchange data through a shared directory, because a shuffle would store
+ * a copy of the history's outline for each pass.
  */
 final class SparkCheck {
-    /** What travels between driver and tasks is plain data, but not {@link Serializable}. */
+    /** Serializes the data exchanged between driver and tasks, which is not {@link Serializable}. */
     private static final JsonMapper JSON = new JsonMapper();
 
     private final JavaSparkContext spark;
     private final Broadcast<SerializableConfiguration> settings;
     private final long pieceBytes;
-    private final int mostExamples;
+    private final int maxExamples;
 
-    /** A task's result, or what is wrong with the history: that is no failure, which Spark would try again. */
-    private record TaskAnswer(String json, List<HistoryException> malformed) implements Serializable {}
+    /**
+     * A task's result, or the error in the history. The error is returned, because Spark would retry a task that
+     * throws.
+     */
+    private record TaskResult(String json, List<HistoryException> malformed) implements Serializable {}
 
-    SparkCheck(JavaSparkContext spark, long pieceBytes, int mostExamples) {
+    SparkCheck(JavaSparkContext spark, long pieceBytes, int maxExamples) {
         this.spark = spark;
         this.settings = spark.broadcast(new SerializableConfiguration(spark.hadoopConfiguration()));
         this.pieceBytes = pieceBytes;
-        this.mostExamples = mostExamples;
+        this.maxExamples = maxExamples;
     }
 
     /**
      * Checks one history.
      *
-     * @param shared a folder that driver and executors can write, with its scheme; nothing stays in it
+     * @param shared a fully qualified directory that the driver and executors can write; temporary files are removed
      * @throws HistoryException if the history is missing or malformed
      */
     Verdict check(Path history, Path shared) throws IOException {
-        Broadcast<SerializableConfiguration> hadoop = settings; // tasks can't take this object with them
-        int examples = mostExamples;
+        Broadcast<SerializableConfiguration> hadoop = settings; // local copies, because this object is not serializable
+        int examples = maxExamples;
         Path scratch = new Path(shared, "_packed-" + UUID.randomUUID());
         List<FilePiece> pieces = FilePiece.of(history, spark.hadoopConfiguration(), pieceBytes);
         try {
@@ -61,32 +65,33 @@ final class SparkCheck {
                     PackedPiece.class,
                     piece -> piece.pack(hadoop.value().value(), scratch));
             Broadcast<String> ordered = spark.broadcast(JSON.writeValueAsString(FilePiece.inOrder(pieces, packed)));
-            Turns turns = turns(ordered, hadoop, examples);
-            return turns.verdict(
+            MultiPassCheck passes = passes(ordered, hadoop, examples);
+            return passes.verdict(
                     history.getName(),
-                    turns.plan(turnBytes(), spark.defaultParallelism()),
+                    passes.plan(passBytes(), spark.defaultParallelism()),
                     round -> stage(
                             String.format(
                                     Locale.ROOT,
                                     "checking, at most about %,d MB of records in a task",
                                     round.get(0).bytes() / 1_000_000),
                             round.stream().map(JSON::writeValueAsString).toList(),
-                            TakenTurn.class,
-                            turn -> turns(ordered, hadoop, examples).take(JSON.readValue(turn, Turn.class))));
+                            PassResult.class,
+                            pass -> passes(ordered, hadoop, examples).take(JSON.readValue(pass, Pass.class))));
         } finally {
             scratch.getFileSystem(spark.hadoopConfiguration()).delete(scratch, true);
         }
     }
 
-    private static Turns turns(Broadcast<String> pieces, Broadcast<SerializableConfiguration> hadoop, int examples) {
-        return new Turns(
+    private static MultiPassCheck passes(
+            Broadcast<String> pieces, Broadcast<SerializableConfiguration> hadoop, int examples) {
+        return new MultiPassCheck(
                 List.of(JSON.readValue(pieces.value(), PackedPiece[].class)),
                 packed -> new Path(packed).getFileSystem(hadoop.value().value()).open(new Path(packed)),
                 examples);
     }
 
-    /** Half of a task's share of the heap. */
-    private long turnBytes() {
+    /** Returns the memory budget of a pass: half of a task's share of the heap. */
+    private long passBytes() {
         SparkConf conf = spark.getConf();
         long heap = spark.isLocal()
                 ? Runtime.getRuntime().maxMemory()
@@ -95,24 +100,24 @@ final class SparkCheck {
         return heap / cores / 2;
     }
 
-    /** One task for each input; the results come in the same order. */
-    private <I, R> List<R> stage(String what, List<I> inputs, Class<R> type, Function<I, R> task) {
-        spark.setJobDescription(what);
-        System.err.println("sunder: " + inputs.size() + " task(s): " + what);
-        List<TaskAnswer> answers = spark.parallelize(new ArrayList<>(inputs), inputs.size())
+    /** Runs one task per input, and returns the results in the same order. */
+    private <I, R> List<R> stage(String description, List<I> inputs, Class<R> type, Function<I, R> task) {
+        spark.setJobDescription(description);
+        System.err.println("sunder: " + inputs.size() + " task(s): " + description);
+        List<TaskResult> results = spark.parallelize(new ArrayList<>(inputs), inputs.size())
                 .map(input -> {
                     try {
-                        return new TaskAnswer(JSON.writeValueAsString(task.call(input)), new ArrayList<>());
+                        return new TaskResult(JSON.writeValueAsString(task.call(input)), new ArrayList<>());
                     } catch (HistoryException e) {
-                        return new TaskAnswer("", new ArrayList<>(List.of(e)));
+                        return new TaskResult("", new ArrayList<>(List.of(e)));
                     }
                 })
                 .collect();
-        for (TaskAnswer answer : answers) {
-            if (!answer.malformed.isEmpty()) {
-                throw answer.malformed.get(0);
+        for (TaskResult result : results) {
+            if (!result.malformed.isEmpty()) {
+                throw result.malformed.get(0);
             }
         }
-        return answers.stream().map(answer -> JSON.readValue(answer.json, type)).toList();
+        return results.stream().map(result -> JSON.readValue(result.json, type)).toList();
     }
 }

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Compression;
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.verdict.Verdict;
 import io.sunder.testkit.history.HistoryGenerator;
 import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
-import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,23 +22,25 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.spark.launcher.JavaModuleOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Submits the job's jar once, to a cluster of three executors that are processes of their own. {@code -Dsunder.spark.histories=DIR}
- * adds the histories in a folder.
+ * Submits the job's jar once, to a local cluster of three executor processes. {@code -Dsunder.spark.histories=DIR} adds
+ * the histories in a directory.
  */
+@Tag("spark")
 class CheckJobIT {
     private static final String QUICK_START = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
     @TempDir
     Path folder;
 
-    /** By argument of the job, the one file that has the same history. */
+    /** Maps each job argument to a single file with the same history. */
     private final Map<Path, Path> histories = new LinkedHashMap<>();
 
-    /** By argument, a part of the message. */
+    /** Maps each job argument to a part of the expected error message. */
     private final Map<Path, String> refused = new LinkedHashMap<>();
 
     @Test
@@ -75,28 +77,30 @@ class CheckJobIT {
         }
     }
 
-    /** Most examples have one key, and so one task. These have several, under drawn contracts, with and without transactions. */
+    /**
+     * Most examples have one partition and need one task. These have several, with random contracts and transactions.
+     */
     private void manyKeys() throws IOException {
         for (int seed = 0; seed < 8; seed++) {
-            HistoryShape drawn = HistoryShape.draw(seed, 150);
+            HistoryShape drawn = HistoryShape.generate(seed, 150);
             Path file = folder.resolve("keys-" + seed);
-            HistoryGenerator.draw(new HistoryShape(seed, drawn.contract(), 6, 150, drawn.transactions(), true))
+            HistoryGenerator.generate(new HistoryShape(seed, drawn.contract(), 6, 150, drawn.transactions(), true))
                     .write(file);
             histories.put(file, Files.write(file, misread(file)));
         }
     }
 
-    /** Its lines, with readers that meet phantoms and miss records. */
+    /** Returns the lines of a history with phantoms and missing records. */
     private static List<String> misread(Path history) throws IOException {
         return Files.readAllLines(history).stream()
                 .map(line -> line.contains("\"poll\"") ? line.replace("7]", "70]") : line)
                 .toList();
     }
 
-    /** One history, cut in several ways. */
+    /** Adds one history that is split into files in several ways. */
     private void manyFiles() throws IOException {
         Path whole = folder.resolve("drawn");
-        HistoryGenerator.draw(new HistoryShape(1, Contract.strictest(), 5, 400, false, true))
+        HistoryGenerator.generate(new HistoryShape(1, Contract.strictest(), 5, 400, false, true))
                 .write(whole);
         List<String> lines = misread(whole);
         Files.write(whole, lines);
@@ -129,10 +133,10 @@ class CheckJobIT {
         refused.put(files("twice", Map.of("a", begin, "b", begin)), "expected 99; the files overlap");
         refused.put(
                 files("headers", Map.of("a", begin, "b", List.of(lines.get(0).replace("generator", "other")))),
-                "has another header than");
+                "has a different header than");
         refused.put(
                 files("again", Map.of("a", List.of(lines.get(1), lines.get(1)))),
-                "again/a, line 2: index 0 does not rise");
+                "again/a, line 2: index 0 does not increase");
         refused.put(files("words", Map.of("a", List.of("{no JSON}"))), "words/a, line 1: is not valid JSON");
         refused.put(folder.resolve("nothing*"), "nothing*: there is no such file");
     }
@@ -150,7 +154,7 @@ class CheckJobIT {
         return parts;
     }
 
-    /** Does what the script spark-submit does; returns the output. */
+    /** Does the equivalent of the spark-submit script, and returns the output. */
     private String submit(List<Path> arguments) throws IOException, InterruptedException {
         Path home = Path.of("target/spark-home").toAbsolutePath();
         List<String> command =

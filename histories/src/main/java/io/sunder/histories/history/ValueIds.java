@@ -6,24 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives every value of a history a {@code long}: integers stand for themselves, so that the usual history needs no table;
- * strings, and integers too large or too close to {@link Long#MIN_VALUE}, get numbers from the bottom of the range.
- * Thread-safe.
+ * Assigns a {@code long} id to every value of a history. An integer is its own id, so a typical history needs no table.
+ * Strings, and integers that are too large or too close to {@link Long#MIN_VALUE}, get ids from the bottom of the
+ * range. Thread-safe.
  */
-public final class ValueNumbers {
+public final class ValueIds {
     private static final long FIRST_TEXT = Long.MIN_VALUE;
-    private static final long SMALLEST_PLAIN = Long.MIN_VALUE / 2;
+    private static final long MIN_PLAIN = Long.MIN_VALUE / 2;
     private static final long NONE = 0;
 
     private final Object2LongOpenHashMap<String> ids = new Object2LongOpenHashMap<>();
     private final List<String> texts = new ArrayList<>();
 
-    public ValueNumbers() {
+    public ValueIds() {
         ids.defaultReturnValue(NONE);
     }
 
     long ofInteger(long value) {
-        return value >= SMALLEST_PLAIN ? value : ofText('i' + Long.toString(value));
+        return value >= MIN_PLAIN ? value : ofText('i' + Long.toString(value));
     }
 
     long ofBigInteger(String digits) {
@@ -34,7 +34,7 @@ public final class ValueNumbers {
         return ofText('s' + value);
     }
 
-    /** The number of a value by its text; a new one if it has none. */
+    /** Returns the id of a value given as text, assigning a new id if necessary. */
     public long of(String text, boolean integer) {
         if (!integer) {
             return ofString(text);
@@ -53,19 +53,19 @@ public final class ValueNumbers {
         return id;
     }
 
-    /** Whether the number is the value itself, an integer. */
+    /** Returns whether an id is the integer value itself. */
     public static boolean isPlain(long id) {
-        return id >= SMALLEST_PLAIN;
+        return id >= MIN_PLAIN;
     }
 
-    /** Whether the value is an integer, else it is a string. */
+    /** Returns whether the value is an integer rather than a string. */
     public boolean isInteger(long id) {
-        return id >= SMALLEST_PLAIN || tagged(id).charAt(0) == 'i';
+        return id >= MIN_PLAIN || tagged(id).charAt(0) == 'i';
     }
 
-    /** The value's digits or characters. */
+    /** Returns the value as text. */
     public String text(long id) {
-        return id >= SMALLEST_PLAIN ? Long.toString(id) : tagged(id).substring(1);
+        return id >= MIN_PLAIN ? Long.toString(id) : tagged(id).substring(1);
     }
 
     private synchronized String tagged(long id) {

@@ -5,15 +5,18 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * What a fault excuses: only what it did to the leader or to the copies in question, at that time. Each excuse stands
- * beside one that only looks like it.
+ * A fault allows an anomaly only if it affected the relevant leader or replicas at the relevant time. Each allowed case
+ * is paired with a similar violation.
  */
-class ExcusesTest extends HistoryCases {
+class FaultAllowancesTest extends HistoryCases {
     private static final String STALE = "invalid stale-end-offset/violation*1";
     private static final String ALLOWED = "valid stale-end-offset/allowed*1";
     private static final String LOST = "invalid lost-write/violation*1";
 
-    /** Leader 2 is deposed at 12 s while a fault is on; at 14 s somebody gets an end offset below a record of the new leader. */
+    /**
+     * Leader 2 is deposed at 12 s during a fault. At 14 s, a client receives an end offset below a record of the new
+     * leader.
+     */
     private static final String DEPOSED = """
             observer: a 2 epoch=4 isr=2,3
             1: send a 10 @ 0
@@ -33,7 +36,7 @@ class ExcusesTest extends HistoryCases {
             """;
 
     private DynamicTest deposed(String claim, String kind, String target, String does, String expected) {
-        return drawn(claim, expected, DEPOSED.formatted(kind, target + does, target));
+        return historyCase(claim, expected, DEPOSED.formatted(kind, target + does, target));
     }
 
     @TestFactory
@@ -41,19 +44,27 @@ class ExcusesTest extends HistoryCases {
         return Stream.of(
                 deposed("it was cut off", "isolate", "101>2", "", ALLOWED),
                 deposed("another broker was", "isolate", "101>3", "", STALE),
-                deposed("it stood still", "pause", "2", "", ALLOWED),
+                deposed("it was paused", "pause", "2", "", ALLOWED),
                 deposed("another topic got a new setting", "config", "topic payments", "", STALE),
                 deposed("a client's link closed slowly", "slow-close", "client>2", "", STALE),
-                deposed("a fault that nobody knows", "solar-flare", "2", "", STALE),
-                deposed("the same, and the row says what it does", "solar-flare", "2", " does deafens=2", ALLOWED),
-                deposed("the row says that it does something else", "isolate", "101>2", " does parts=101>2", STALE),
+                deposed("an unknown fault kind", "solar-flare", "2", "", STALE),
+                deposed(
+                        "the same, and the event declares its effects",
+                        "solar-flare",
+                        "2",
+                        " effects controller-partition=2",
+                        ALLOWED),
+                deposed("the event declares a different effect", "isolate", "101>2", " effects partition=101>2", STALE),
                 deposed("it was shutting down a while ago", "stop", "2", "", ALLOWED),
                 deposed("it was dead", "kill", "2", "", STALE));
     }
 
-    /** Leader 2 is cut off when it is deposed at 12 s, until 20 s. A second fault lasts until 31 s, and then somebody asks. */
+    /**
+     * Leader 2 is isolated from its deposition at 12 s until 20 s. A second fault lasts until 31 s, and then a client
+     * sends a request.
+     */
     private DynamicTest twoFaults(String claim, String begin, String fault, String beforeQuestion, String expected) {
-        return drawn(claim, expected, """
+        return historyCase(claim, expected, """
                 observer: a 2 epoch=4 isr=2,3
                 1: send a 10 @ 0
                 @11s
@@ -85,7 +96,7 @@ class ExcusesTest extends HistoryCases {
         return Stream.of(
                 twoFaults("it is paused next", "", "pause 2", "", ALLOWED),
                 twoFaults("the controller is paused next", "", "pause controller-101", "", ALLOWED),
-                twoFaults("and has long gone on", "", "pause controller-101", "@40s", STALE),
+                twoFaults("and resumed long ago", "", "pause controller-101", "@40s", STALE),
                 twoFaults("the controller still starts", "", killed, "@40s", ALLOWED),
                 twoFaults("it has long started", "", killed, "@70s", STALE),
                 twoFaults(
@@ -94,9 +105,9 @@ class ExcusesTest extends HistoryCases {
                         killed,
                         "@35s\nobserver: a 3 epoch=5 isr=2,3\n@40s",
                         STALE),
-                twoFaults("it has told that it follows", "", killed, "observer: a 2 follower\n@40s", STALE),
+                twoFaults("it has reported that it is a follower", "", killed, "observer: a 2 follower\n@40s", STALE),
                 twoFaults("another has", "", killed, "observer: a 1 follower\n@40s", ALLOWED),
-                twoFaults("there was time for the news in between", "@30s", killed, "", STALE),
+                twoFaults("there was time for the metadata in between", "@30s", killed, "", STALE),
                 twoFaults("another broker is killed", "", "kill broker-1", "", STALE));
     }
 
@@ -115,11 +126,11 @@ class ExcusesTest extends HistoryCases {
                 4: read a 0=10 1=11
                 """;
         return Stream.of(
-                drawn("at once, so that it may have been held before", ALLOWED, seenAt.formatted("")),
-                drawn("seconds later", STALE, seenAt.formatted("@14s")));
+                historyCase("at once, so that it may have been held before", ALLOWED, seenAt.formatted("")),
+                historyCase("seconds later", STALE, seenAt.formatted("@14s")));
     }
 
-    /** Value 11 is acknowledged by acks=1 and lost; at 12 s the leader changes. */
+    /** Value 11 is acknowledged with acks=1 and then lost. The leader changes at 12 s. */
     private static final String BY_LEADER_ALONE = """
             header acks=1 idempotence=false
             observer: a 2 epoch=4 isr=2,3
@@ -139,27 +150,30 @@ class ExcusesTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> acknowledgedByTheLeaderAlone() {
         return Stream.of(
-                drawn(
+                historyCase(
                         "another leads that never had it",
                         "valid legal-loss/allowed*1",
                         BY_LEADER_ALONE.formatted("", 1, 2, "1=12")),
-                drawn(
-                        "somebody had read it, so the others had it",
+                historyCase(
+                        "a client had read it, so the others had it",
                         "invalid vanished-read/violation*1",
                         BY_LEADER_ALONE.formatted("6: read a 0=10 1=11", 1, 2, "1=12")),
-                drawn(
+                historyCase(
                         "an end offset had covered it, so the others had it",
                         LOST,
                         BY_LEADER_ALONE.formatted("6: end a=2", 1, 2, "1=12")),
-                drawn(
+                historyCase(
                         "a follower's high watermark had covered it, so the others had it",
                         LOST,
                         BY_LEADER_ALONE.formatted("5: replica 3 a start=0 hw=2 0=10 1=11", 1, 2, "1=12")),
-                drawn(
+                historyCase(
                         "a later record of the old leader is still there",
                         LOST,
                         BY_LEADER_ALONE.formatted("1: send a 13 @ 2", 3, 4, "2=13 3=12")),
-                drawn("the leader before it is elected again, with its longer log", "valid legal-loss/allowed*1", """
+                historyCase(
+                        "the leader before it is elected again, with its longer log",
+                        "valid legal-loss/allowed*1",
+                        """
                         header acks=1 idempotence=false
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -175,11 +189,11 @@ class ExcusesTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10 1=11 2=12
                         """),
-                drawn(
+                historyCase(
                         "the log ends before it, and its leader has lost its disk",
                         "valid legal-loss/allowed*1",
                         AT_THE_END.formatted("lose-unflushed", 2)),
-                drawn(
+                historyCase(
                         "the log ends before it, and its leader may still have it",
                         "unknown unseen/note*1",
                         AT_THE_END.formatted("lose-unflushed", 3)));
@@ -222,8 +236,8 @@ class ExcusesTest extends HistoryCases {
                 4: read a 0=10 1=12
                 """;
         return Stream.of(
-                drawn("the new leader had left before", "valid legal-loss/allowed*1", elected.formatted("1")),
-                drawn("the new leader was in sync, so it had the record", LOST, elected.formatted("1,2")));
+                historyCase("the new leader had left before", "valid legal-loss/allowed*1", elected.formatted("1")),
+                historyCase("the new leader was in sync, so it had the record", LOST, elected.formatted("1,2")));
     }
 
     @TestFactory
@@ -246,16 +260,19 @@ class ExcusesTest extends HistoryCases {
                 6: read a 2=12
                 """;
         return Stream.of(
-                drawn("it and what is older", "valid legal-loss/allowed*2", read + "4: read a 2=12"),
-                drawn("it, while something older stays", LOST, read + middle));
+                historyCase("it and what is older", "valid legal-loss/allowed*2", read + "4: read a 2=12"),
+                historyCase("it, while something older stays", LOST, read + middle));
     }
 
     @TestFactory
     Stream<DynamicTest> producersThatNeverSendAgain() {
         String twice = "header idempotence=false retries=%s\n1: send a 10 @ 0\n2: read a 0=10 1=10\n";
         return Stream.of(
-                drawn("a retry may write twice", "unknown duplicate/allowed*1", twice.formatted("true")),
-                drawn("without retries nobody does", "invalid duplicate/violation*1", twice.formatted("false")));
+                historyCase("a retry may write twice", "unknown duplicate/allowed*1", twice.formatted("true")),
+                historyCase(
+                        "without retries there is no duplicate",
+                        "invalid duplicate/violation*1",
+                        twice.formatted("false")));
     }
 
     @TestFactory
@@ -276,8 +293,8 @@ class ExcusesTest extends HistoryCases {
                 4: read a 0=10 1=11
                 """;
         return Stream.of(
-                drawn("it begins anew", "valid", moved.formatted("a")),
-                drawn(
+                historyCase("its log is recreated", "valid", moved.formatted("a")),
+                historyCase(
                         "another partition's was",
                         "invalid high-watermark-regression/violation*1",
                         moved.formatted("b")));
@@ -287,22 +304,23 @@ class ExcusesTest extends HistoryCases {
     Stream<DynamicTest> aTopicThatIsGone() {
         String gone = "1: send a 10 @ 0\n2: read a 0=10\n@9s\n%s@10s\n";
         return Stream.of(
-                drawn("after the heal nobody has it", LOST, gone.formatted("observer: a -1 exists=false\n")),
-                drawn("it is there", "valid", gone.formatted("observer: a 1 epoch=1 isr=1\n")));
+                historyCase(
+                        "it is still missing after the heal", LOST, gone.formatted("observer: a -1 exists=false\n")),
+                historyCase("it is there", "valid", gone.formatted("observer: a 1 epoch=1 isr=1\n")));
     }
 
     @TestFactory
     Stream<DynamicTest> aHistoryWithoutTheProducersSide() {
         String read = "header sends=false\n2: assign a\n2: read a 5=1 6=2 %s\n%s";
         return Stream.of(
-                drawn("nobody tells of the sends: no phantoms", "valid", read.formatted("7=3", "")),
-                drawn("a gap is noted", "valid int-poll-skip/note*1", read.formatted("9=3", "")),
-                drawn(
+                historyCase("the history has no sends: no phantoms", "valid", read.formatted("7=3", "")),
+                historyCase("a gap is noted", "valid int-poll-skip/note*1", read.formatted("9=3", "")),
+                historyCase(
                         "what another found in it is a skip",
                         "invalid int-poll-skip/violation*1",
                         read.formatted("8=3", "4: assign a\n4: read a 6=2 7=4 8=3\n")),
-                drawn(
-                        "steps back are told",
+                historyCase(
+                        "backward steps are reported",
                         "invalid nonmonotonic-poll/violation*1",
                         read.formatted("", "2: read a 5=1\n")));
     }
@@ -328,7 +346,7 @@ class ExcusesTest extends HistoryCases {
                 9: read a 0=10 1=11
                 """;
         return Stream.of(
-                drawn("it lost its end", "valid lost-commit/allowed*1", lost.formatted("__consumer_offsets-0")),
-                drawn("the records' own topic did", "invalid lost-commit/violation*1", lost.formatted("a")));
+                historyCase("it lost its end", "valid lost-commit/allowed*1", lost.formatted("__consumer_offsets-0")),
+                historyCase("the records' own topic did", "invalid lost-commit/violation*1", lost.formatted("a")));
     }
 }

@@ -13,82 +13,82 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
-/** What one checker found in one key: its findings, and the records that they explain. */
-final class KeyFindings {
-    private final KeyCheck key;
+/** The output of one checker for one partition: its findings, and the records that they cover. */
+final class PartitionFindings {
+    private final PartitionCheck partition;
     private final Report report;
-    private final Explained explained = new Explained();
+    private final ReportedRecords reportedRecords = new ReportedRecords();
     private final List<Missing> missing = new ArrayList<>(0);
 
-    /** Nothing found yet. */
-    KeyFindings(KeyCheck key) {
-        this(key, key.newReport());
+    /** Creates an empty result with its own report. */
+    PartitionFindings(PartitionCheck partition) {
+        this(partition, partition.newReport());
     }
 
-    /** Findings that go into a report next to those of other keys. */
-    KeyFindings(KeyCheck key, Report report) {
-        this.key = key;
+    /** Creates a result that adds its findings to a shared report. */
+    PartitionFindings(PartitionCheck partition, Report report) {
+        this.partition = partition;
         this.report = report;
     }
 
     /**
-     * What proves a finding.
+     * The evidence for a finding.
      *
-     * @param offset where, or {@link Event#UNKNOWN_OFFSET}
-     * @param value the number of its value among all values, if it is about one
-     * @param events indexes of the events that prove it, ascending
-     * @param aroundFrom with {@code aroundTo}: the events around which faults and elections are named
+     * @param offset the affected offset, or {@link Event#UNKNOWN_OFFSET}
+     * @param value the id of the affected value, if any
+     * @param events the indexes of the events that prove the finding, ascending
+     * @param contextFrom with {@code contextTo}, the range of events for which faults and elections are reported
      * @param explanation one sentence
-     * @param lastOffset where it ends, if it is about more than one offset; else {@code offset}
+     * @param lastOffset the last affected offset; equal to {@code offset} if there is only one
      */
     record AnomalyEvidence(
             long offset,
             OptionalLong value,
             List<Long> events,
-            long aroundFrom,
-            long aroundTo,
+            long contextFrom,
+            long contextTo,
             String explanation,
             long lastOffset) {
         AnomalyEvidence {
             events = List.copyOf(events);
         }
 
-        AnomalyEvidence around(long from, long to) {
+        AnomalyEvidence withContext(long from, long to) {
             return new AnomalyEvidence(offset, value, events, from, to, explanation, lastOffset);
         }
 
         AnomalyEvidence upTo(long last) {
-            return new AnomalyEvidence(offset, value, events, aroundFrom, aroundTo, explanation, last);
+            return new AnomalyEvidence(offset, value, events, contextFrom, contextTo, explanation, last);
         }
 
-        /** About a value that a replica showed, which need not be among the records. */
-        AnomalyEvidence ofValue(OptionalLong shown) {
-            return new AnomalyEvidence(offset, shown, events, aroundFrom, aroundTo, explanation, lastOffset);
+        /** Returns a copy for a value that was observed on a replica, and that may not be in {@link Records}. */
+        AnomalyEvidence ofValue(OptionalLong observedValue) {
+            return new AnomalyEvidence(offset, observedValue, events, contextFrom, contextTo, explanation, lastOffset);
         }
     }
 
-    KeyCheck key() {
-        return key;
+    PartitionCheck partition() {
+        return partition;
     }
 
     Report report() {
         return report;
     }
 
-    /** Which records need no other finding. */
-    Explained explained() {
-        return explained;
+    /** Returns the records that need no further finding. */
+    ReportedRecords reportedRecords() {
+        return reportedRecords;
     }
 
-    /** Records that are missing from transactions of which others were read. */
+    /** Returns the missing records of transactions that had other records read. */
     List<Missing> missing() {
         return missing;
     }
 
     /**
-     * Evidence from some events; absent ones ({@link Records#NONE}) and repetitions are dropped.
+     * Builds evidence from events, omitting duplicates and {@link Records#NONE}.
      *
-     * @param row which record, or {@link Records#NONE}
+     * @param row the affected record, or {@link Records#NONE}
      */
     AnomalyEvidence evidence(long offset, int row, String explanation, long... proof) {
         List<Long> events = LongStream.of(proof)
@@ -101,36 +101,36 @@ final class KeyFindings {
         long to = events.isEmpty() ? 0 : events.get(events.size() - 1);
         OptionalLong value = row == Records.NONE
                 ? OptionalLong.empty()
-                : OptionalLong.of(key.records().value(row));
+                : OptionalLong.of(partition.records().value(row));
         return new AnomalyEvidence(offset, value, events, from, to, explanation, offset);
     }
 
-    /** A violation, unless a clause allows it. */
-    void judged(AnomalyKind kind, Optional<String> clause, Supplier<AnomalyEvidence> evidence) {
+    /** Adds an anomaly: allowed if there is a clause, and otherwise a violation. */
+    void addAnomaly(AnomalyKind kind, Optional<String> clause, Supplier<AnomalyEvidence> evidence) {
         add(kind, clause.isPresent() ? AnomalyClass.ALLOWED : AnomalyClass.VIOLATION, clause, evidence);
     }
 
-    /** Worth knowing, never wrong. */
+    /** Adds an informational finding. */
     void note(AnomalyKind kind, Optional<String> reason, Supplier<AnomalyEvidence> evidence) {
         add(kind, AnomalyClass.NOTE, reason, evidence);
     }
 
     private void add(
             AnomalyKind kind, AnomalyClass anomalyClass, Optional<String> clause, Supplier<AnomalyEvidence> evidence) {
-        report.add(kind, anomalyClass, key.name(), () -> example(clause, evidence.get()));
-        report.place(kind, anomalyClass, key.name(), evidence);
+        report.add(kind, anomalyClass, partition.name(), () -> example(clause, evidence.get()));
+        report.addLocation(kind, anomalyClass, partition.name(), evidence);
     }
 
     private AnomalyExample example(Optional<String> clause, AnomalyEvidence evidence) {
         Optional<RecordValue> value =
-                evidence.value.isPresent() ? Optional.of(key.text(evidence.value.getAsLong())) : Optional.empty();
+                evidence.value.isPresent() ? Optional.of(partition.text(evidence.value.getAsLong())) : Optional.empty();
         return new AnomalyExample(
-                key.name(),
+                partition.name(),
                 evidence.offset == Event.UNKNOWN_OFFSET ? OptionalLong.empty() : OptionalLong.of(evidence.offset),
                 value,
                 evidence.events,
                 evidence.explanation,
                 clause,
-                key.cluster().around(key.name(), evidence.aroundFrom, evidence.aroundTo));
+                partition.cluster().context(partition.name(), evidence.contextFrom, evidence.contextTo));
     }
 }

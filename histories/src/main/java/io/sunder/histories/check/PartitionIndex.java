@@ -6,12 +6,12 @@ import io.sunder.histories.history.EventType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Everything that one pass over a history collects about one key. */
-public final class KeyIndex {
+/** The data that one pass over a history collects for one partition. */
+public final class PartitionIndex {
     private final String name;
     private final Records records = new Records();
     private final Gaps gaps = new Gaps();
-    private final List<StepBack> stepsBack = new ArrayList<>();
+    private final List<PollRegression> pollRegressions = new ArrayList<>();
     private final List<EndOffsetDrop> endOffsetDrops = new ArrayList<>();
     private final List<ShortEndOffset> shortEndOffsets = new ArrayList<>();
     private final ReplicaIndex replicas = new ReplicaIndex();
@@ -22,19 +22,19 @@ public final class KeyIndex {
     private int latestSentRead = Records.NONE;
     private long latestSentReadEvent = Records.NONE;
     private final List<GroupProgress> groups = new ArrayList<>(0);
-    private final SendNotes notes = new SendNotes();
+    private final SendAttributes sendAttributes = new SendAttributes();
     private long highestAcked = -1;
     private boolean sendsOutOfOrder;
     private boolean sendsSeveralAtOnce;
-    private long farthestUnplaced = -1;
-    private long farthestUnplacedEvent = Records.NONE;
+    private long highestUnassignedRead = -1;
+    private long highestUnassignedReadEvent = Records.NONE;
 
     /**
-     * A reader went back.
+     * A reader's position moved backwards.
      *
-     * @param row the record that it read at {@code offset}
+     * @param row the record read at {@code offset}
      */
-    public record StepBack(
+    public record PollRegression(
             long process,
             long previousOffset,
             long previousEvent,
@@ -44,19 +44,19 @@ public final class KeyIndex {
             boolean withinPoll,
             boolean ofGroup) {}
 
-    /** A reader got a record twice since its assignment; without offsets that is all that can be said. */
+    /** A reader received a record twice within one assignment, in a history without offsets. */
     public record ReadTwice(long process, int row, long event, boolean ofGroup) {}
 
-    /** Where the log began for a reader that had been assigned to its beginning. */
+    /** The first offset that a reader received after a seek to the beginning. */
     private record Beginning(long assignedAt, long firstOffset) {}
 
-    /** A process got a smaller end offset than before. */
+    /** A process received a smaller end offset than before. */
     public record EndOffsetDrop(long process, long previous, long previousEvent, long endOffset, long event) {}
 
-    /** An end offset at or below an offset that was acknowledged before the question was asked. */
-    public record ShortEndOffset(long process, long asked, long event, long endOffset) {}
+    /** An end offset at or below an offset that was acknowledged before the request. */
+    public record ShortEndOffset(long process, long requestEvent, long event, long endOffset) {}
 
-    KeyIndex(String name) {
+    PartitionIndex(String name) {
         this.name = name;
     }
 
@@ -72,8 +72,8 @@ public final class KeyIndex {
         return gaps;
     }
 
-    public List<StepBack> stepsBack() {
-        return stepsBack;
+    public List<PollRegression> pollRegressions() {
+        return pollRegressions;
     }
 
     public List<EndOffsetDrop> endOffsetDrops() {
@@ -84,7 +84,7 @@ public final class KeyIndex {
         return shortEndOffsets;
     }
 
-    /** What its replicas showed. */
+    /** Returns the data from direct reads of the replicas. */
     public ReplicaIndex replicas() {
         return replicas;
     }
@@ -93,48 +93,49 @@ public final class KeyIndex {
         return windows;
     }
 
-    /** An end offset was answered. */
+    /** Records an end offset response. */
     void endOffset(long endOffset, long event) {
         endOffsets.add(endOffset, event);
     }
 
-    /** Index of the first event that told an end offset beyond an offset; {@link Long#MAX_VALUE} if none did. */
+    /** Returns the index of the first event with an end offset above the offset, or {@link Long#MAX_VALUE}. */
     public long endOffsetBeyond(long offset) {
         return endOffsets.firstBeyond(offset);
     }
 
-    /** A reader that had gone to the beginning got its first record. */
-    void began(long assignedAt, long firstOffset) {
+    /** Records the first offset that a reader received after a seek to the beginning. */
+    void logStartObserved(long assignedAt, long firstOffset) {
         beginnings.add(new Beginning(assignedAt, firstOffset));
     }
 
-    /** Whether somebody who went to the beginning after an event found a record below an offset there. */
-    public boolean beganBelow(long offset, long after) {
+    /** Returns whether a reader that moved to the beginning after an event found a record below the offset. */
+    public boolean logStartedBelow(long offset, long after) {
         return beginnings.stream().anyMatch(found -> found.assignedAt > after && found.firstOffset < offset);
     }
 
-    /** What each group did with it. */
+    /** Returns the progress of each group in this partition. */
     public List<GroupProgress> groups() {
         return groups;
     }
 
-    /** Whose producers sent its records, and with which keys. */
-    public SendNotes notes() {
-        return notes;
+    /** Returns the producers and record keys of the sends. */
+    public SendAttributes sendAttributes() {
+        return sendAttributes;
     }
 
-    /** The highest offset acknowledged so far, -1 if none. */
+    /** Returns the highest offset acknowledged so far, or -1. */
     long highestAcked() {
         return highestAcked;
     }
 
     /**
-     * One of an event's sends was invoked; returns its row, {@link Records#NONE} if its value was sent before.
+     * Records the invocation of the event's i-th send. Returns its row, or {@link Records#NONE} if the value was sent
+     * before.
      *
-     * @param transaction its number in {@link Transactions}, {@link Records#NONE} if it is none
-     * @param stated whether what the row says of acks counts
+     * @param transaction the transaction's id in {@link Transactions}, or {@link Records#NONE}
+     * @param useEventAcks whether to use the acks setting in the event
      */
-    int invoked(Event event, int i, int transaction, boolean stated) {
+    int invoked(Event event, int i, int transaction, boolean useEventAcks) {
         boolean txn = transaction != Records.NONE;
         int row = records.invoked(event.sendValue(i), event.process(), event.index(), txn);
         if (row == Records.NONE) {
@@ -143,11 +144,11 @@ public final class KeyIndex {
         if (txn) {
             records.setOperation(row, transaction);
         }
-        if (event.tellsMoreOfSends()) {
-            notes.sent(row, event, i);
+        if (event.hasSendDetails()) {
+            sendAttributes.sent(row, event, i);
         }
-        if (stated) {
-            event.acks().ifPresent(acks -> records.stateAcks(row, acks));
+        if (useEventAcks) {
+            event.acks().ifPresent(acks -> records.setAcks(row, acks));
         }
         sendsSeveralAtOnce |= row > 0 && records.invoked(row - 1) == event.index();
         windows.attempt(event.time());
@@ -155,10 +156,10 @@ public final class KeyIndex {
     }
 
     /**
-     * A send was acknowledged.
+     * Records the acknowledgement of a send.
      *
-     * @param offset or {@link Event#UNKNOWN_OFFSET}; readers may tell it
-     * @param highestBefore the highest offset that was acknowledged when it was invoked
+     * @param offset the offset, or {@link Event#UNKNOWN_OFFSET}, in which case a read may supply it
+     * @param highestBefore the highest acknowledged offset when the send was invoked
      */
     void acknowledged(int row, long offset, long highestBefore, Event event) {
         records.completed(row, EventType.OK, offset, event.index());
@@ -167,18 +168,18 @@ public final class KeyIndex {
         sendsOutOfOrder |= offset == Event.UNKNOWN_OFFSET || offset < highestBefore;
     }
 
-    /** A send failed, or nobody knows. */
+    /** Records a send that failed or has an unknown outcome. */
     void notAcknowledged(int row, Event event) {
         records.completed(row, event.type(), Event.UNKNOWN_OFFSET, event.index());
         windows.failed(event.time());
     }
 
-    /** Whether any send got, or may have got, a smaller offset than one acknowledged before it was invoked. */
+    /** Returns whether any send may have received a smaller offset than one acknowledged before its invocation. */
     public boolean sendsOutOfOrder() {
         return sendsOutOfOrder;
     }
 
-    /** Whether any operation sent several records to this key. */
+    /** Returns whether any operation sent several records to this partition. */
     public boolean sendsSeveralAtOnce() {
         return sendsSeveralAtOnce;
     }
@@ -187,7 +188,7 @@ public final class KeyIndex {
         return readTwice;
     }
 
-    /** Somebody who had begun at the beginning read a record without being told its offset. */
+    /** Records a read without an offset, by a reader that started at the beginning. */
     void readWithoutOffset(int row, long event) {
         if (latestSentRead == Records.NONE || records.invoked(row) > records.invoked(latestSentRead)) {
             latestSentRead = row;
@@ -196,46 +197,46 @@ public final class KeyIndex {
     }
 
     /**
-     * Of the records that were read without offsets the one that was sent last, {@link Records#NONE} if there are none.
-     * Whoever read it went past all that had been acknowledged before it was sent.
+     * Returns the most recently sent record among those read without offsets, or {@link Records#NONE}. Its reader has
+     * passed all records that were acknowledged before it was sent.
      */
     public int latestSentRead() {
         return latestSentRead;
     }
 
-    /** The event that read it. */
+    /** Returns the index of the event that read {@link #latestSentRead}. */
     public long latestSentReadEvent() {
         return latestSentReadEvent;
     }
 
-    /** A record was read by a reader of which no assignment is recorded. */
-    void readUnplaced(long offset, long event) {
-        if (offset > farthestUnplaced) {
-            farthestUnplaced = offset;
-            farthestUnplacedEvent = event;
+    /** Records a read by a reader that has no recorded assignment. */
+    void readUnassigned(long offset, long event) {
+        if (offset > highestUnassignedRead) {
+            highestUnassignedRead = offset;
+            highestUnassignedReadEvent = event;
         }
     }
 
     /**
-     * The highest offset read by readers whose history records no assignment at all, -1 if none. Such a history says
-     * nothing of where they began; under the strictest contract they began at the beginning.
+     * Returns the highest offset read by readers without a recorded assignment, or -1. The history does not show where
+     * they started; the strictest contract assumes the beginning.
      */
-    public long farthestUnplaced() {
-        return farthestUnplaced;
+    public long highestUnassignedRead() {
+        return highestUnassignedRead;
     }
 
-    /** The event that read {@link #farthestUnplaced}. */
-    public long farthestUnplacedEvent() {
-        return farthestUnplacedEvent;
+    /** Returns the index of the event that read {@link #highestUnassignedRead}. */
+    public long highestUnassignedReadEvent() {
+        return highestUnassignedReadEvent;
     }
 
-    /** What invocations tell of single records beyond their value: whose producer sent them, and the records' own keys. */
-    public static final class SendNotes {
-        private final Notes producers = new Notes();
-        private final Notes recordKeys = new Notes();
+    /** Optional attributes of each send: its producer and its record key. */
+    public static final class SendAttributes {
+        private final SparseColumn producers = new SparseColumn();
+        private final SparseColumn recordKeys = new SparseColumn();
 
-        /** A column that is empty as long as no row has anything to say. */
-        private static final class Notes {
+        /** A column that stays empty until a value is set. */
+        private static final class SparseColumn {
             private LongColumn column = new LongColumn();
             private int size;
 
@@ -252,7 +253,7 @@ public final class KeyIndex {
             }
         }
 
-        /** A record was sent; it is the event's i-th. */
+        /** Stores the attributes of the event's i-th send. */
         void sent(int row, Event event, int i) {
             if (event.producer() != Event.UNKNOWN_PRODUCER) {
                 producers.set(row, event.producer());
@@ -262,22 +263,22 @@ public final class KeyIndex {
             }
         }
 
-        /** Whether any record has a producer. */
+        /** Returns whether any record has a producer id. */
         public boolean hasProducers() {
             return producers.size > 0;
         }
 
-        /** Whether any record has a key of its own. */
+        /** Returns whether any record has a record key. */
         public boolean hasRecordKeys() {
             return recordKeys.size > 0;
         }
 
-        /** Whose producer sent a record, {@link Event#UNKNOWN_PRODUCER} if nobody says. */
+        /** Returns the producer of a record, or {@link Event#UNKNOWN_PRODUCER}. */
         public long producer(int row) {
             return producers.get(row, Event.UNKNOWN_PRODUCER);
         }
 
-        /** The number of a record's key among the values, {@link Event#NO_RECORD_KEY} if it has none. */
+        /** Returns the value id of a record's key, or {@link Event#NO_RECORD_KEY}. */
         public long recordKey(int row) {
             return recordKeys.get(row, Event.NO_RECORD_KEY);
         }

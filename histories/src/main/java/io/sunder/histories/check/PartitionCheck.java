@@ -1,6 +1,6 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
@@ -15,14 +15,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key as its checkers read it: what was collected about it, the contract and the cluster around it, and which records have
- * their finding already. Checkers change nothing of it. What is costly to look up is prepared when it is first asked for.
+ * The checkers' read-only view of one partition: its index, the contract, the cluster context, and the records that
+ * already have a finding. Expensive lookup structures are built lazily.
  */
-final class KeyCheck {
+final class PartitionCheck {
     private final Scope scope;
     private final int number;
-    private final Explained explained;
-    private final Optional<KeyFinalRead> finalRead;
+    private final ReportedRecords reportedRecords;
+    private final Optional<PartitionFinalRead> finalRead;
     private final CommittedLog log;
     private final Allowances allowances;
     private @Nullable Compaction compaction;
@@ -31,23 +31,23 @@ final class KeyCheck {
     private int[] firstAckedFrom = {};
 
     /**
-     * What the checks of all keys of a history have in common.
+     * The state shared by the checks of all partitions of a history.
      *
-     * @param torn which transactions were seen by a reader
-     * @param reports makes empty reports
+     * @param torn tracks the transactions that had a record read
+     * @param reports creates empty reports
      */
     record Scope(HistoryIndex history, ClusterContext cluster, TornTransactions torn, Supplier<Report> reports) {}
 
     /**
-     * Looks at one key.
+     * Creates the view of one partition.
      *
-     * @param number which key
-     * @param explained what the checkers before found
+     * @param number the partition's id
+     * @param reportedRecords the records that earlier checkers reported
      */
-    KeyCheck(Scope scope, int number, Explained explained) {
+    PartitionCheck(Scope scope, int number, ReportedRecords reportedRecords) {
         this.scope = scope;
         this.number = number;
-        this.explained = explained;
+        this.reportedRecords = reportedRecords;
         this.finalRead = scope.history.finalRead(number);
         this.log = new CommittedLog(index(), finalRead);
         this.allowances = new Allowances(this);
@@ -73,8 +73,8 @@ final class KeyCheck {
         return number;
     }
 
-    KeyIndex index() {
-        return scope.history.key(number);
+    PartitionIndex index() {
+        return scope.history.partition(number);
     }
 
     String name() {
@@ -89,27 +89,24 @@ final class KeyCheck {
         return scope.history.transactions();
     }
 
-    /** The contract by which the history is judged. */
+    /** Returns the contract against which the history is checked. */
     Contract contract() {
         return scope.history.contract();
     }
 
-    /** What that contract allows here. */
     Allowances allowances() {
         return allowances;
     }
 
-    /** What the history is to show. */
+    /** Returns the expectations from the history's header. */
     Expectations expected() {
         return scope.history.header().map(HistoryHeader::expectations).orElseGet(Expectations::none);
     }
 
-    /** Its final read, if there was one. */
-    Optional<KeyFinalRead> finalRead() {
+    Optional<PartitionFinalRead> finalRead() {
         return finalRead;
     }
 
-    /** How far the key's log was committed when. */
     CommittedLog log() {
         return log;
     }
@@ -121,49 +118,49 @@ final class KeyCheck {
         return compaction;
     }
 
-    Explained explained() {
-        return explained;
+    ReportedRecords reportedRecords() {
+        return reportedRecords;
     }
 
-    /** A value with two offsets, an offset with two values, or a value from nowhere has its own finding. */
-    boolean odd(int row) {
-        boolean fromNowhere = expected().sends() && !records().sent(row);
-        return records().duplicated(row) || records().conflicting(row) || fromNowhere;
+    /** Returns whether the record is duplicated, conflicting or never sent. Such a record has its own finding. */
+    boolean hasOwnAnomaly(int row) {
+        boolean neverSent = expected().sends() && !records().sent(row);
+        return records().duplicated(row) || records().conflicting(row) || neverSent;
     }
 
-    /** Whether readers saw a record as they should, and it has no finding of its own. */
-    boolean sound(int row) {
-        return records().wasRead(row) && !records().failed(row) && !explained.gone(row) && !odd(row);
+    /** Returns whether the record was read and has no finding of its own. */
+    boolean isConsistent(int row) {
+        return records().wasRead(row) && !records().failed(row) && !reportedRecords.gone(row) && !hasOwnAnomaly(row);
     }
 
-    /** What the producer of a record waited for. Transactions need idempotence, which needs acks=all. */
+    /** Returns the acks setting of a record's send. Transactions require idempotence, and therefore acks=all. */
     Acks acks(int row) {
         return records().inTransaction(row)
                 ? Acks.ALL
                 : records().acks(row, contract().acks());
     }
 
-    /** Calls for the row at each known offset that a reader passed over in a gap. */
-    void forEachPassed(int gap, IntConsumer row) {
+    /** Calls the consumer with the row at each known offset inside a gap. */
+    void forEachSkipped(int gap, IntConsumer row) {
         Gaps gaps = index().gaps();
-        firstBetween(gaps.from(gap) + 1, gaps.to(gap), there -> {
-            row.accept(there);
+        firstBetween(gaps.from(gap) + 1, gaps.to(gap), skippedRow -> {
+            row.accept(skippedRow);
             return false;
         });
     }
 
     /**
-     * The first wanted row from one offset up to another, which is not among them, of those where something was acknowledged or
-     * read; {@link Records#NONE} if there is none.
+     * Returns the first matching row that was acknowledged or read at an offset from {@code from} (inclusive) to
+     * {@code to} (exclusive), or {@link Records#NONE}.
      */
-    int firstBetween(long from, long to, IntPredicate wanted) {
+    int firstBetween(long from, long to, IntPredicate filter) {
         if (offsets == null) {
             offsets = records().sortedOffsets();
         }
         int at = Arrays.binarySearch(offsets, from);
         for (int i = at < 0 ? -at - 1 : at; i < offsets.length && offsets[i] < to; i++) {
             int row = records().at(offsets[i]);
-            if (wanted.test(row)) {
+            if (filter.test(row)) {
                 return row;
             }
         }
@@ -171,8 +168,9 @@ final class KeyCheck {
     }
 
     /**
-     * Whether a record's offset says something of order: it was acknowledged, its offset is known, be it from a reader, and no
-     * finding explains why it may be odd. With acks=0 the success comes before the write and says nothing.
+     * Returns whether a record can be used to check order: it was acknowledged, its offset is known (possibly from a
+     * read), and it has no other finding. With acks=0 a send succeeds before the write, so it proves nothing about
+     * order.
      */
     boolean ordered(int row) {
         Records records = records();
@@ -180,14 +178,14 @@ final class KeyCheck {
                 && records.offset(row) != Event.UNKNOWN_OFFSET
                 && (records.ackedWithOffset(row) || acks(row) != Acks.NONE)
                 && !records.readTooEarly(row)
-                && !explained.gone(row)
+                && !reportedRecords.gone(row)
                 && !records.conflicting(row)
                 && !records.duplicated(row);
     }
 
     /**
-     * The row acknowledged first among those at an offset or beyond, {@link Records#NONE} if there are none. Not to be asked for
-     * before all losses were found.
+     * Returns the earliest acknowledged row at or beyond an offset, or {@link Records#NONE}. Call this only after all
+     * losses have been detected.
      */
     int firstAckedAtOrBeyond(long offset) {
         if (inOrder == null) {
@@ -211,30 +209,30 @@ final class KeyCheck {
         return text(records().value(row));
     }
 
-    /** A value by its number among all values. */
+    /** Returns the value with the given id. */
     RecordValue text(long id) {
         return new RecordValue(
                 scope.history.values().text(id), scope.history.values().isInteger(id));
     }
 
-    /** {@code event 40 at 3.204 s}. */
+    /** Describes an event, for example {@code event 40 at 3.204 s}. */
     String at(long event) {
-        return "event " + event + " at " + scope.cluster.when(event);
+        return "event " + event + " at " + scope.cluster.formatTime(event);
     }
 
-    /** How a reader went past the offsets of a gap, in words. */
-    String howPassed(int gap) {
+    /** Describes how a reader skipped the offsets of a gap. */
+    String describeGap(int gap) {
         Gaps gaps = index().gaps();
         String reader = "process " + gaps.process(gap);
         return switch (gaps.kind(gap)) {
             case WITHIN_POLL ->
-                reader + " read offset " + gaps.from(gap) + " and next " + gaps.to(gap) + " within one poll ("
+                reader + " read offset " + gaps.from(gap) + " and then " + gaps.to(gap) + " within one poll ("
                         + at(gaps.completed(gap)) + ")";
             case BETWEEN_POLLS, BETWEEN_POLLS_OF_GROUP ->
-                reader + " read offset " + gaps.from(gap) + " (event " + gaps.before(gap) + ") and next " + gaps.to(gap)
+                reader + " read offset " + gaps.from(gap) + " (event " + gaps.before(gap) + ") and then " + gaps.to(gap)
                         + " (" + at(gaps.completed(gap)) + ")";
             case FROM_BEGINNING ->
-                reader + " read from the beginning, and the first offset it got was " + gaps.to(gap) + " ("
+                reader + " read from the beginning, and the first offset it received was " + gaps.to(gap) + " ("
                         + at(gaps.completed(gap)) + ")";
         };
     }

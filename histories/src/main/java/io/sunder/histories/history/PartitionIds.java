@@ -1,37 +1,36 @@
 package io.sunder.histories.history;
 
-import io.sunder.histories.history.HistoryException.MalformedEventException;
 import it.unimi.dsi.fastutil.objects.Object2IntOpenHashMap;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers the keys (topic-partitions) of a history 0, 1, 2... in the order in which they appear. One thread adds keys;
- * others may ask for the names of those that they were told of.
+ * Assigns the ids 0, 1, 2... to the partitions of a history, in order of first appearance. Only one thread may add
+ * partitions; other threads may look up the names of ids that they have received.
  */
-public final class Keys {
+public final class PartitionIds {
     private static final int NONE = -1;
-    private static final int LATELY = 256;
-    /** More partitions than a cluster can have; each costs more memory than its name is long. */
-    private static final int MOST_KEYS = 200_000;
+    private static final int CACHE_SIZE = 256;
+    /** More than a cluster can have. The limit is needed because each partition costs more memory than its name. */
+    private static final int MAX_PARTITIONS = 200_000;
 
     private final Object2IntOpenHashMap<String> ids = new Object2IntOpenHashMap<>();
     private volatile String[] names = new String[16];
     private volatile int count;
-    private final @Nullable String[] lateNames = new @Nullable String[LATELY];
-    private final int[] lateIds = new int[LATELY];
+    private final @Nullable String[] cachedNames = new @Nullable String[CACHE_SIZE];
+    private final int[] cachedIds = new int[CACHE_SIZE];
     private String lastName = "";
     private int lastId = NONE;
 
-    public Keys() {
+    public PartitionIds() {
         ids.defaultReturnValue(NONE);
     }
 
     /**
-     * The number of a key, a new one if it was not seen before.
+     * Returns the id of a partition, assigning a new id if necessary.
      *
-     * @throws MalformedEventException if there are too many keys
+     * @throws MalformedEventException if there are too many partitions
      */
     public int id(String name) {
         if (lastId != NONE && lastName.equals(name)) {
@@ -48,50 +47,50 @@ public final class Keys {
 
     private int add(String name) {
         int id = count;
-        if (id == MOST_KEYS) {
-            throw new MalformedEventException("there are more than " + MOST_KEYS + " keys");
+        if (id == MAX_PARTITIONS) {
+            throw new MalformedEventException("there are more than " + MAX_PARTITIONS + " partitions");
         }
-        String[] room = id == names.length ? Arrays.copyOf(names, 2 * id) : names;
-        room[id] = name;
-        names = room; // makes the name visible to other threads
+        String[] grown = id == names.length ? Arrays.copyOf(names, 2 * id) : names;
+        grown[id] = name;
+        names = grown; // the volatile write publishes the name to other threads
         ids.put(name, id);
         count = id + 1;
         return id;
     }
 
-    /** The same for characters of a buffer, without making a string of a key that came up lately. */
+    /** Returns the id of a name in a character buffer. Allocates no string if the name is cached. */
     int id(char[] buffer, int start, int length) {
         int hash = 0;
         for (int i = start; i < start + length; i++) {
             hash = 31 * hash + buffer[i];
         }
         int slot = slot(hash);
-        String name = lateNames[slot];
-        if (name == null || !same(name, buffer, start, length)) {
+        String name = cachedNames[slot];
+        if (name == null || !matches(name, buffer, start, length)) {
             name = new String(buffer, start, length);
-            lateNames[slot] = name;
-            lateIds[slot] = id(name);
+            cachedNames[slot] = name;
+            cachedIds[slot] = id(name);
         }
-        return lateIds[slot];
+        return cachedIds[slot];
     }
 
-    /** The same for ASCII bytes, whose {@link String#hashCode()} the caller has found on the way. */
+    /** Returns the id of a name in ASCII bytes, given its precomputed {@link String#hashCode()}. */
     int id(byte[] buffer, int start, int length, int hash) {
         int slot = slot(hash);
-        String name = lateNames[slot];
-        if (name == null || !same(name, buffer, start, length)) {
+        String name = cachedNames[slot];
+        if (name == null || !matches(name, buffer, start, length)) {
             name = new String(buffer, start, length, StandardCharsets.US_ASCII);
-            lateNames[slot] = name;
-            lateIds[slot] = id(name);
+            cachedNames[slot] = name;
+            cachedIds[slot] = id(name);
         }
-        return lateIds[slot];
+        return cachedIds[slot];
     }
 
     private static int slot(int hash) {
-        return (hash ^ (hash >>> 7)) & (LATELY - 1);
+        return (hash ^ (hash >>> 7)) & (CACHE_SIZE - 1);
     }
 
-    private static boolean same(String name, byte[] buffer, int start, int length) {
+    private static boolean matches(String name, byte[] buffer, int start, int length) {
         if (name.length() != length) {
             return false;
         }
@@ -103,7 +102,7 @@ public final class Keys {
         return true;
     }
 
-    private static boolean same(String name, char[] buffer, int start, int length) {
+    private static boolean matches(String name, char[] buffer, int start, int length) {
         if (name.length() != length) {
             return false;
         }

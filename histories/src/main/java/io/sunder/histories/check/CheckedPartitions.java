@@ -1,0 +1,116 @@
+package io.sunder.histories.check;
+
+import io.sunder.histories.check.UnknownReasons.StalledGroup;
+import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Verdict.Availability;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The results of checking some partitions, as plain data. A verdict can be built from them without the records.
+ *
+ * @param crashes one message for each checker that threw an exception
+ * @param partitions the partitions, by ascending id
+ */
+public record CheckedPartitions(List<Findings> findings, List<String> crashes, List<PartitionSummary> partitions) {
+    /**
+     * The results for one partition other than its findings.
+     *
+     * @param incompleteRead the message if the final read was incomplete
+     * @param shortReread the message if a client reread the partition and stopped too early
+     * @param backlog the number of unconsumed records, by stalled group
+     * @param availability present if sends were attempted
+     */
+    public record PartitionSummary(
+            int number,
+            String name,
+            Optional<String> incompleteRead,
+            Optional<String> shortReread,
+            Map<String, Long> backlog,
+            Optional<Availability> availability) {}
+
+    static CheckedPartitions of(HistoryIndex history, Checkers.Result checked, IntPredicate partitions) {
+        List<StalledGroup> stalled = StalledGroup.of(history);
+        List<PartitionSummary> summaries = IntStream.range(0, history.partitionCount())
+                .filter(partitions)
+                .mapToObj(partition ->
+                        summary(history, partition, checked.reportedRecords().get(partition), stalled))
+                .toList();
+        return new CheckedPartitions(checked.report().findings(history), checked.crashes(), summaries);
+    }
+
+    private static PartitionSummary summary(
+            HistoryIndex history, int partition, ReportedRecords reportedRecords, List<StalledGroup> stalled) {
+        return new PartitionSummary(
+                partition,
+                history.partition(partition).name(),
+                UnknownReasons.incompleteRead(history, partition),
+                UnknownReasons.shortReread(history, partition),
+                stalled.stream()
+                        .collect(Collectors.toMap(
+                                StalledGroup::name, group -> group.backlog(history, partition, reportedRecords))),
+                Optional.of(history.partition(partition).windows())
+                        .filter(SendWindows::attempted)
+                        .map(windows -> windows.availability(
+                                HistoryCheck.unavailableLimitMs(history),
+                                history.faults().harnessPauses())));
+    }
+
+    /** Returns the number of records that were available to a group and not consumed. */
+    long backlogOf(StalledGroup group) {
+        return partitions.stream()
+                .mapToLong(partition -> partition.backlog.getOrDefault(group.name(), 0L))
+                .sum();
+    }
+
+    /** Merges the results for disjoint sets of partitions, in the order that a single {@link Report} would have. */
+    static CheckedPartitions join(List<CheckedPartitions> parts, int maxExamples) {
+        List<PartitionSummary> partitions = parts.stream()
+                .flatMap(part -> part.partitions.stream())
+                .sorted(Comparator.comparingInt(PartitionSummary::number))
+                .toList();
+        Map<String, Integer> numbers =
+                partitions.stream().collect(Collectors.toMap(PartitionSummary::name, PartitionSummary::number));
+        Map<Findings, Findings> joined = new TreeMap<>(
+                Comparator.comparing(Findings::kind).thenComparing(Findings::anomalyClass, Comparator.reverseOrder()));
+        parts.stream()
+                .flatMap(part -> part.findings.stream())
+                .forEach(found -> joined.merge(found, found, (one, other) -> join(one, other, numbers, maxExamples)));
+        return new CheckedPartitions(
+                List.copyOf(joined.values()),
+                parts.stream().flatMap(part -> part.crashes.stream()).toList(),
+                partitions);
+    }
+
+    private static Findings join(Findings one, Findings other, Map<String, Integer> numbers, int maxExamples) {
+        return new Findings(
+                one.kind(),
+                one.anomalyClass(),
+                one.count() + other.count(),
+                sum(one.byPartition(), other.byPartition()),
+                sum(one.context(), other.context()),
+                one.contextSampleSize() + other.contextSampleSize(),
+                Stream.concat(one.examples().stream(), other.examples().stream())
+                        .sorted(Comparator.comparing(example -> numbers.get(example.partition())))
+                        .limit(maxExamples)
+                        .toList(),
+                Stream.concat(one.extents().stream(), other.extents().stream())
+                        .sorted(Comparator.comparing(Extent::partition))
+                        .toList());
+    }
+
+    private static Map<String, Long> sum(Map<String, Long> one, Map<String, Long> other) {
+        Map<String, Long> sum = new HashMap<>(one);
+        other.forEach((name, count) -> sum.merge(name, count, Long::sum));
+        return sum;
+    }
+}

@@ -1,0 +1,221 @@
+package io.sunder.histories.check;
+
+import io.sunder.histories.history.HistoryPacker;
+import io.sunder.histories.history.HistoryPacker.PackedPiece;
+import io.sunder.histories.history.HistoryPacker.PartitionLoad;
+import io.sunder.histories.history.HistorySource;
+import io.sunder.histories.history.PackedHistory;
+import io.sunder.histories.history.PackedHistory.PackedBytes;
+import io.sunder.histories.verdict.Verdict;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Checks a history that is too large for one heap, with the same verdict as {@link HistoryCheck}. The history is parsed
+ * and packed once. Each pass replays it with the records of a subset of the partitions, and runs the checkers on them.
+ * Passes are independent, so they can run sequentially or on many machines.
+ *
+ * <p>Checkers need other partitions in two cases. All partitions that transactions access share the first pass, because
+ * a cycle may involve any of them. And if a value is read from a partition to which it was not sent, all passes run
+ * again with that value's records included in every partition, to find its origin.
+ */
+public final class MultiPassCheck {
+    /** Heap bytes per record in {@link Records}, including headroom for the checkers. */
+    private static final long RECORD_BYTES = 56;
+
+    /** Heap bytes that {@link ValueNumbers} needs for a string value, in addition to its characters. */
+    private static final long TEXT_BYTES = 90;
+
+    /** Maximum expected reads per sent record. More reads suggest records whose sends are not in the history. */
+    private static final long MAX_READS_PER_RECORD = 8;
+
+    /**
+     * One pass.
+     *
+     * @param first whether the pass includes the transactions, and the partitions that only observer events mention
+     * @param bytes the approximate heap size of its records
+     * @param unsentValues the text of the values to load in all partitions
+     */
+    public record Pass(boolean first, Set<String> partitions, long bytes, Set<String> unsentValues) {}
+
+    /** The result of a pass, and the values that were read from its partitions without being sent to them. */
+    public record PassResult(CheckedPartitions checked, Set<String> unsentValues) {}
+
+    private final List<PackedPiece> pieces;
+    private final PackedBytes bytes;
+    private final int maxExamples;
+    private final Map<String, PartitionLoad> loads = new LinkedHashMap<>();
+
+    /**
+     * Creates a check of a packed history.
+     *
+     * @param pieces the pieces of the history, in order
+     * @param maxExamples the maximum number of examples of each kind and class
+     */
+    public MultiPassCheck(List<PackedPiece> pieces, PackedBytes bytes, int maxExamples) {
+        this.pieces = List.copyOf(pieces);
+        this.bytes = bytes;
+        this.maxExamples = maxExamples;
+        pieces.forEach(
+                piece -> piece.partitions().forEach(load -> loads.merge(load.partition(), load, PartitionLoad::and)));
+    }
+
+    /**
+     * Runs all passes sequentially in this JVM.
+     *
+     * @param scratch a directory for the packed history
+     * @param passBytes see {@link #plan}
+     * @param progress receives a message before each pass
+     * @throws io.sunder.histories.history.HistoryException if the history is missing, unreadable or malformed
+     * @throws IOException if the directory is not writable
+     */
+    public static Verdict check(
+            HistorySource source, int maxExamples, Path scratch, long passBytes, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        // On Unix the file is unlinked immediately, so it is removed even if the process is killed.
+        try (FileChannel file = FileChannel.open(
+                Files.createTempFile(scratch, "sunder-", ".packed"),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE)) {
+            PackedPiece piece = HistoryPacker.pack(source, "", Channels.newOutputStream(file));
+            MultiPassCheck passes = new MultiPassCheck(List.of(piece), packed -> fromStart(file), maxExamples);
+            return passes.verdict(source.name(), passes.plan(passBytes, 1), round -> {
+                List<PassResult> results = new ArrayList<>();
+                for (Pass pass : round) {
+                    progress.accept(String.format(
+                            Locale.ROOT,
+                            "pass %d of %d%s: %,d partition(s), about %,d MB of records",
+                            results.size() + 1,
+                            round.size(),
+                            pass.unsentValues.isEmpty() ? "" : " again, to trace phantoms",
+                            pass.partitions.size(),
+                            pass.bytes / 1_000_000));
+                    results.add(passes.run(pass));
+                }
+                return results;
+            });
+        }
+    }
+
+    private static InputStream fromStart(FileChannel file) throws IOException {
+        return new FilterInputStream(Channels.newInputStream(file.position(0))) {
+            @Override
+            public void close() {} // the next pass needs the file
+        };
+    }
+
+    /**
+     * Assigns the partitions to passes, largest first, each to the pass with the smallest load.
+     *
+     * @param passBytes the heap budget for the records of a pass; one partition, and the set of transactional
+     *     partitions, are never split
+     * @param parallelism the number of passes that can run in parallel
+     */
+    public List<Pass> plan(long passBytes, int parallelism) {
+        List<PartitionLoad> transactional =
+                loads.values().stream().filter(PartitionLoad::inTransactions).toList();
+        PriorityQueue<Pass> passes = new PriorityQueue<>(Comparator.comparingLong(Pass::bytes));
+        passes.add(new Pass(
+                true,
+                transactional.stream().map(PartitionLoad::partition).collect(Collectors.toCollection(HashSet::new)),
+                transactional.stream().mapToLong(MultiPassCheck::heapBytes).sum(),
+                Set.of()));
+        List<PartitionLoad> independent = loads.values().stream()
+                .filter(load -> !load.inTransactions())
+                .sorted(Comparator.comparingLong(MultiPassCheck::heapBytes).reversed())
+                .toList();
+        for (PartitionLoad load : independent) {
+            long lowest = passes.element().bytes;
+            long more = heapBytes(load);
+            boolean fits = lowest == 0 || more == 0 || (passes.size() >= parallelism && lowest + more <= passBytes);
+            Pass pass = fits ? passes.remove() : new Pass(false, new HashSet<>(), 0, Set.of());
+            pass.partitions.add(load.partition());
+            passes.add(new Pass(pass.first, pass.partitions, pass.bytes + more, Set.of()));
+        }
+        // Run the largest pass first, so that a pass that does not fit in memory fails early.
+        return passes.stream()
+                .sorted(Comparator.comparingLong(Pass::bytes).reversed())
+                .toList();
+    }
+
+    private static long heapBytes(PartitionLoad load) {
+        long records = load.sent() == 0 ? load.read() : Math.max(load.sent(), load.read() / MAX_READS_PER_RECORD);
+        return records * (RECORD_BYTES + (load.maxTextLength() == 0 ? 0 : TEXT_BYTES + load.maxTextLength()));
+    }
+
+    /**
+     * Runs the passes of a plan and merges their results.
+     *
+     * @param name the name of the history
+     * @param engine calls {@link #run} for each pass, locally or remotely
+     */
+    public Verdict verdict(String name, List<Pass> plan, Function<List<Pass>, List<PassResult>> engine) {
+        List<PassResult> results = engine.apply(plan);
+        Set<String> unsentValues =
+                results.stream().flatMap(pass -> pass.unsentValues.stream()).collect(Collectors.toSet());
+        if (!unsentValues.isEmpty() && plan.size() > 1) {
+            results = engine.apply(plan.stream()
+                    .map(pass -> new Pass(pass.first, pass.partitions, pass.bytes, unsentValues))
+                    .toList());
+        }
+        CheckedPartitions all =
+                CheckedPartitions.join(results.stream().map(PassResult::checked).toList(), maxExamples);
+        return HistoryCheck.verdict(name, index(partition -> false, Set.of()), all);
+    }
+
+    /**
+     * Runs one pass.
+     *
+     * @throws io.sunder.histories.history.HistoryException if an event is inconsistent with the preceding events
+     */
+    public PassResult run(Pass pass) {
+        Predicate<String> chosen =
+                partition -> loads.containsKey(partition) ? pass.partitions.contains(partition) : pass.first;
+        HistoryIndex history = index(chosen, pass.unsentValues);
+        IntPredicate own = partition -> chosen.test(history.partition(partition).name());
+        Checkers.Result checked = Checkers.run(history, () -> new Report(maxExamples), own, pass.first);
+        boolean anySent = loads.values().stream().anyMatch(load -> load.sent() > 0);
+        return new PassResult(
+                CheckedPartitions.of(history, checked, own),
+                anySent && pass.unsentValues.isEmpty() ? unsentValues(history) : Set.of());
+    }
+
+    private HistoryIndex index(Predicate<String> chosen, Set<String> unsentValues) {
+        return HistoryIndex.of(index -> new PackedHistory(index.partitionIds(), index.values(), chosen, unsentValues)
+                .replay(pieces, bytes, index));
+    }
+
+    private static Set<String> unsentValues(HistoryIndex history) {
+        Set<String> unsentValues = new HashSet<>();
+        for (int partition = 0; partition < history.partitionCount(); partition++) {
+            Records records = history.partition(partition).records();
+            for (int row = 0; records.unsentValues() > 0 && row < records.size(); row++) {
+                if (!records.sent(row)) {
+                    unsentValues.add(history.values().text(records.value(row)));
+                }
+            }
+        }
+        return unsentValues;
+    }
+}

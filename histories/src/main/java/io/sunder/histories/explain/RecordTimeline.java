@@ -1,0 +1,168 @@
+package io.sunder.histories.explain;
+
+import io.sunder.histories.check.Faults.RecordedFault;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.HistoryIndex;
+import io.sunder.histories.check.ObservedLeaders.LeaderChange;
+import io.sunder.histories.check.ReplicaTimeline;
+import io.sunder.histories.check.ReplicaTimeline.LogTruncation;
+import io.sunder.histories.check.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.explain.Explanation.TimelineEntry;
+import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
+import io.sunder.histories.explain.RecordFinder.Subject;
+import io.sunder.histories.history.Event;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Merges faults, elections and the final read into a record's timeline. */
+final class RecordTimeline {
+    private static final long CONTEXT_MARGIN_NANOS = 1_000_000_000L;
+    private static final int FIRST = 12;
+    private static final int LAST = 4;
+
+    private final HistoryIndex historyIndex;
+    private final Subject subject;
+    private final List<TimelineEntry> all;
+    private final long from;
+    private final long to;
+
+    private RecordTimeline(Trace trace, HistoryIndex historyIndex, Subject subject) {
+        this.historyIndex = historyIndex;
+        this.subject = subject;
+        this.all = new ArrayList<>(trace.timelineEntries());
+        finalRead(trace);
+        this.from = all.stream()
+                        .filter(own -> own.kind() != Kind.END_OFFSET)
+                        .mapToLong(TimelineEntry::time)
+                        .min()
+                        .orElse(0)
+                - CONTEXT_MARGIN_NANOS;
+        this.to = all.stream().mapToLong(TimelineEntry::time).max().orElse(0) + CONTEXT_MARGIN_NANOS;
+    }
+
+    /**
+     * Returns the sorted timeline, including the context from one second before to one second after the record's own
+     * entries.
+     */
+    static List<TimelineEntry> merged(Trace trace, HistoryIndex historyIndex, Subject subject) {
+        RecordTimeline timeline = new RecordTimeline(trace, historyIndex, subject);
+        timeline.faults();
+        timeline.cluster(trace.cluster());
+        timeline.replicas();
+        timeline.all.removeIf(
+                timelineEntry -> timelineEntry.time() < timeline.from && timelineEntry.kind() == Kind.END_OFFSET);
+        timeline.all.sort(Comparator.comparingLong(TimelineEntry::time)
+                .thenComparingLong(TimelineEntry::event)
+                .thenComparing(TimelineEntry::kind));
+        return timeline.all;
+    }
+
+    private void finalRead(Trace trace) {
+        historyIndex.finalRead(subject.partition()).ifPresent(read -> finalRead(trace, read));
+    }
+
+    private void finalRead(Trace trace, PartitionFinalRead read) {
+        String reach = "it reaches " + read.reached()
+                + (read.complete() ? ", so it is complete, and returns " : " only, so it is incomplete, and returns ");
+        all.add(new TimelineEntry(
+                read.responseEvent(),
+                trace.finalReadTime(),
+                Kind.FINAL_READ,
+                "the final read, by process " + read.process() + ", starts, and the log end offset is "
+                        + read.targetOffset() + "; " + reach + trace.finalReadValues()));
+    }
+
+    private void faults() {
+        Sample sample = new Sample(FIRST, LAST, "fault injections and heals");
+        for (RecordedFault fault : historyIndex.faults().all()) {
+            if (fault.activeBetween(from, to)) {
+                String name = "fault " + fault.describe();
+                String witness = fault.witness()
+                        .map(evidence -> "; witness: " + evidence)
+                        .orElse("; no witness");
+                String unhealed = fault.endTime().isPresent() ? "" : "; it is never healed";
+                sample.add(
+                        new TimelineEntry(
+                                fault.beginIndex(),
+                                fault.beginTime(),
+                                Kind.FAULT,
+                                name + " is injected" + witness + unhealed),
+                        Event.NEMESIS);
+                if (fault.endIndex().isPresent()) {
+                    sample.add(
+                            new TimelineEntry(
+                                    fault.endIndex().getAsLong(),
+                                    fault.endTime().getAsLong(),
+                                    Kind.FAULT,
+                                    name + " is healed"),
+                            Event.NEMESIS);
+                }
+            }
+        }
+        all.addAll(sample.timelineEntries());
+    }
+
+    /** Adds the partition's state at the time of the send, and each later change. */
+    private void cluster(List<TimelineEntry> changes) {
+        Sample sample = new Sample(FIRST, LAST, "changes of the partition's leader or ISR");
+        Optional<TimelineEntry> before = Optional.empty();
+        for (TimelineEntry change : changes) {
+            if (change.time() < from) {
+                before = Optional.of(change);
+            } else if (change.time() <= to) {
+                sample.add(
+                        new TimelineEntry(
+                                change.event(),
+                                change.time(),
+                                change.kind(),
+                                change.text() + uncleanSuffix(change.event())),
+                        Event.OBSERVER);
+            }
+        }
+        before.ifPresent(all::add);
+        all.addAll(sample.timelineEntries());
+    }
+
+    /** Adds each truncation that removed one of the record's offsets, and each new leader whose log lacked one. */
+    private void replicas() {
+        String partition = subject.partitionName();
+        Sample sample = new Sample(FIRST, LAST, "truncations and elections");
+        for (LogTruncation cut : historyIndex.replicas().truncations(partition)) {
+            if (cut.cause().timeNanos() >= from
+                    && subject.offsets().longStream().anyMatch(offset -> cut.removes(offset, offset))) {
+                sample.add(
+                        new TimelineEntry(
+                                cut.event(),
+                                cut.cause().timeNanos(),
+                                Kind.REPLICA,
+                                cut.cause().text()),
+                        Event.OBSERVER);
+            }
+        }
+        for (ReplicaReport role : historyIndex.replicas().elections(partition)) {
+            if (role.time() >= from
+                    && role.time() <= to
+                    && subject.offsets().longStream().anyMatch(offset -> role.logEnd() <= offset)) {
+                sample.add(
+                        new TimelineEntry(
+                                role.event(),
+                                role.time(),
+                                Kind.REPLICA,
+                                ReplicaTimeline.election(partition, role).text()),
+                        Event.OBSERVER);
+            }
+        }
+        all.addAll(sample.timelineEntries());
+    }
+
+    private String uncleanSuffix(long event) {
+        for (LeaderChange change : historyIndex.leaders().of(subject.partitionName())) {
+            if (change.index() == event && change.unclean()) {
+                return ", elected from outside the ISR";
+            }
+        }
+        return "";
+    }
+}

@@ -1,0 +1,92 @@
+package io.sunder.histories.verdict;
+
+import java.util.Locale;
+
+/**
+ * One reason why a history cannot be reported as valid even if it contains no violation.
+ *
+ * <p>Base decisions on {@link #kind()} or {@link #category()}. The message is for people, and its wording may change.
+ *
+ * @param kind the type of the reason
+ * @param message a one-line description, for example {@code final read incomplete: orders-0 reached 40 of 64}
+ */
+public record UnknownReason(Kind kind, String message) {
+    /** A group of kinds that call for the same response. */
+    public enum Category {
+        /** The run tested too little. This does not indicate a problem in the cluster or in Sunder. */
+        VACUOUS,
+        /** The cluster did not start, did not recover, or could not be written to or read. It may have a bug. */
+        CLUSTER,
+        /** The history lacks evidence that a verdict requires, and does not show why. */
+        MISSING_EVIDENCE,
+        /** Sunder, or a program that it ran, failed. This says nothing about the cluster. */
+        HARNESS
+    }
+
+    /** The type of a reason. Each kind belongs to one {@link Category}. */
+    public enum Kind {
+        /** A required fault has no witness, that is, no evidence that it took effect. */
+        FAULT_WITHOUT_EFFECT(Category.VACUOUS),
+        /** Fewer than half of the optional faults have a witness. */
+        TOO_FEW_EFFECTIVE_FAULTS(Category.VACUOUS),
+        /** The run was stopped before the end of its schedule. */
+        STOPPED_EARLY(Category.VACUOUS),
+        /** The cluster did not become ready, so no workload ran. */
+        CLUSTER_NOT_READY(Category.CLUSTER),
+        /** The cluster had not recovered when the final read started. */
+        NOT_RECOVERED(Category.CLUSTER),
+        /** Fewer sends were acknowledged than the history's header requires (by default, one). */
+        TOO_FEW_ACKNOWLEDGED(Category.CLUSTER),
+        /** No poll succeeded. */
+        NO_SUCCESSFUL_POLL(Category.CLUSTER),
+        /** No client fetched the end offsets after the last heal and then read from the beginning. */
+        NO_FINAL_READ(Category.CLUSTER),
+        /** The final read omitted a partition, or did not reach its end offset. */
+        INCOMPLETE_FINAL_READ(Category.CLUSTER),
+        /** A client read a partition again from the beginning, and did not reach records that were read earlier. */
+        INCOMPLETE_REREAD(Category.CLUSTER),
+        /** A consumer group kept polling after the last heal, but did not receive the available records. */
+        GROUP_STALLED(Category.CLUSTER),
+        /** The history file is truncated. */
+        HISTORY_TRUNCATED(Category.MISSING_EVIDENCE),
+        /** The history has too few sends or polls, and contains operations that the checkers do not support. */
+        UNSUPPORTED_OPERATIONS(Category.MISSING_EVIDENCE),
+        /** Acknowledged records were never consumed, and no consumer read past them. */
+        UNREAD_RECORDS(Category.MISSING_EVIDENCE),
+        /** The history does not record the heal of a fault. */
+        FAULT_NOT_HEALED(Category.HARNESS),
+        /** Injecting or healing a fault failed. */
+        FAULT_FAILED(Category.HARNESS),
+        /** An external client program failed, or its output was invalid. */
+        CLIENT_FAILED(Category.HARNESS),
+        /** A checker threw an exception. This is a bug in Sunder. */
+        CHECKER_CRASHED(Category.HARNESS);
+
+        private final Category category;
+
+        Kind(Category category) {
+            this.category = category;
+        }
+
+        /** Returns the category of this kind. */
+        public Category category() {
+            return category;
+        }
+
+        /** Returns the name used in {@code verdict.json}, for example {@code checker-crashed}. */
+        public String json() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Returns the category of this reason's kind. */
+    public Category category() {
+        return kind.category();
+    }
+
+    /** Returns the message. */
+    @Override
+    public String toString() {
+        return message;
+    }
+}
