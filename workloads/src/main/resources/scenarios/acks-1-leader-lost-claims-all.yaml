@@ -7,7 +7,7 @@ topics:
     partitions: 1
     replication-factor: 3
     config: {min.insync.replicas: 1}
-# The followers have to be in the ISR still when the leader dies.
+# The followers must still be in the ISR when the leader is killed.
 properties: {replica.lag.time.max.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400, producer: {acks: 1, enable.idempotence: false}}
 time-limit: 20s

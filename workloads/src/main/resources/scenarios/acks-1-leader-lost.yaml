@@ -1,14 +1,14 @@
 name: acks-1-leader-lost
 about: >
-  Control: records are lost with acks=1, which is allowed. The leader acknowledges while its followers can't fetch. Then
-  it is killed, and a follower from the ISR is elected.
+  Control: records are lost with acks=1, which is allowed. The leader acknowledges while its followers cannot fetch.
+  Then it is killed, and a follower from the ISR is elected.
 target: kafka:4.4.0
 topics:
   - name: orders
     partitions: 1
     replication-factor: 3
     config: {min.insync.replicas: 1}
-# The followers have to be in the ISR still when the leader dies.
+# The followers must still be in the ISR when the leader is killed.
 properties: {replica.lag.time.max.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400, producer: {acks: 1, enable.idempotence: false}}
 time-limit: 20s

@@ -2,7 +2,7 @@ name: admin-faults
 about: >
   Control: admin operations on a cluster under load. A partition moves and moves back, its preferred replica is elected,
   settings change, and replication is throttled. After the last in-sync replica is killed, an unclean election is
-  ordered. The loss is found, and allowed.
+  triggered. The loss is found, and allowed.
 target: kafka:4.4.0
 properties: {replica.fetch.max.bytes: 65536}
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]

@@ -9,7 +9,7 @@ topics:
     partitions: 1
     replication-factor: 3
     config: {min.insync.replicas: 2}
-# With the harness's own 1 s the leader would give up on the held request and send another one.
+# With the harness's default of 1 s, the leader would time out the held request and retry.
 properties: {controller.socket.timeout.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400}
 time-limit: 20s

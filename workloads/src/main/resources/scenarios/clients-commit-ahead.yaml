@@ -7,5 +7,5 @@ topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insyn
 workload: {name: group, producers: 2, consumers: 3, stay: 3s, rate: 200, misbehave: commit-ahead}
 time-limit: 20s
 faults:
-  - {id: follower-stands-still, at: 5s, pause: follower(orders-0), for: 2s}
+  - {id: follower-paused, at: 5s, pause: follower(orders-0), for: 2s}
 expect: valid

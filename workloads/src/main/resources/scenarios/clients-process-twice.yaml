@@ -9,5 +9,5 @@ topics: [
 workload: {name: txn, producers: 2, consumers: 1, transactors: 2, rate: 200, misbehave: process-twice}
 time-limit: 30s
 faults:
-  - {id: follower-stands-still, at: 5s, pause: follower(orders-0), for: 2s}
+  - {id: follower-paused, at: 5s, pause: follower(orders-0), for: 2s}
 expect: invalid

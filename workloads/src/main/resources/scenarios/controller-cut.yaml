@@ -1,7 +1,7 @@
 name: controller-cut
 about: >
   The active controller, and then a partition leader, are cut off from the quorum of three. First another controller
-  takes over. Then the leader can't shrink its ISR or learn of its successor, while followers and clients still reach
+  takes over. Then the leader cannot shrink its ISR or learn of its successor, while followers and clients still reach
   it. It must not acknowledge records that its successor lacks, and the old controller must not elect leaders.
 target: kafka:4.4.0
 controllers: 3

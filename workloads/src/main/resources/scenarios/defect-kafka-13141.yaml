@@ -1,16 +1,15 @@
 name: defect-kafka-13141
 about: >
-  A diverging fetch must not count as a follower's progress. A leader takes writes that its follower does not get, loses
-  its session, and fetches from its successor; it never learns that its log differs there. If the successor takes its
-  fetch for one of a follower that has everything (KAFKA-13141), it takes it into the ISR and acknowledges writes that
-  only it has itself, and that are gone when it dies. Producers give up soon, or they would write the same records to
-  both.
+  A diverging fetch must not count as a follower's progress. A leader accepts writes that its follower does not receive,
+  loses its session, and fetches from its successor without learning that their logs diverge. If the successor treats
+  that fetch as caught up (KAFKA-13141), it adds the old leader to the ISR and acknowledges unreplicated writes, which
+  are lost when it is killed. Producer timeouts are short, so that the same records are not retried.
 target: target-broker
 brokers: 2
 topics: [{name: orders, partitions: 1, replication-factor: 2, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 20000}
-# Small batches: one that ends behind what the follower is thought to have is not acknowledged at all.
-# Nobody reads meanwhile: what was acknowledged and read before it is lost is called vanished-read.
+# Small batches: a batch that ends beyond the follower's assumed position is not acknowledged at all.
+# No consumers: a lost record that had been read would be reported as vanished-read instead.
 workload: {name: log, producers: 4, in-flight: 8, consumers: 0, rate: 400,
            producer: {batch.size: 200, request.timeout.ms: 1000, delivery.timeout.ms: 1500}}
 time-limit: 16s

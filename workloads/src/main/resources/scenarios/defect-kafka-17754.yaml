@@ -1,8 +1,8 @@
 name: defect-kafka-17754
 about: >
-  EndTxn requests are held on their way to the coordinator. Their producers give up waiting, ask again, and go on with other
-  transactions; then the old requests arrive. If a producer's epoch is still the same (KAFKA-17754), they end whatever is open:
-  records of an aborted transaction are committed, or those of a committed one are gone.
+  EndTxn requests are held on their way to the coordinator. The producers time out, retry and start new transactions;
+  then the old requests arrive. If a producer's epoch is unchanged (KAFKA-17754), an old request ends the current
+  transaction: aborted records are committed, or committed records are lost.
 target: target-broker
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}
@@ -11,7 +11,7 @@ workload: {name: txn, producers: 1, in-flight: 2, consumers: 2, transactors: 6, 
            producer: {request.timeout.ms: 700, linger.ms: 0}}
 time-limit: 22s
 faults:
-  # So that most of the time a transaction is open and has records.
+  # Keeps a transaction with records open most of the time.
   - {id: slow-writes, at: 2s, delay: {links: client, api: Produce, message: response, count: all, latency: 100ms}}
   - {id: late-1, at: 4s, hold: {from: client, to: txn-coordinator(sunder-transactor-1), api: EndTxn, message: request, count: 5}, for: 1500ms, optional: true}
   - {id: late-2, at: 6s, hold: {from: client, to: txn-coordinator(sunder-transactor-1), api: EndTxn, message: request, count: 5}, for: 1500ms, optional: true}

@@ -1,13 +1,13 @@
 name: defect-kafka-7128
 about: >
   A follower must reach the start of the leader's epoch before it joins the ISR. One follower stops fetching and leaves
-  the ISR, which commits what waited for it; the other follower has those records but never learns that they are
-  committed. It leads when the leader dies. If it takes the silent one, which does not have them, into the ISR because
-  that one reached the old high watermark (KAFKA-7128), and dies as well, acknowledged records are gone.
+  the ISR, which commits the pending records. The other follower has those records but never learns that they are
+  committed, and is elected when the leader is killed. If it adds the lagging follower to the ISR for having reached the
+  old high watermark (KAFKA-7128), and is then killed too, acknowledged records are lost.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 4000, replica.socket.timeout.ms: 30000}
-# Nobody reads meanwhile: what was acknowledged and read before it is lost is called vanished-read.
+# No consumers: a lost record that had been read would be reported as vanished-read instead.
 workload: {name: log, producers: 2, in-flight: 32, consumers: 0, rate: 400}
 time-limit: 20s
 faults:

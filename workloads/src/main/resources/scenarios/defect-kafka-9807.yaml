@@ -1,7 +1,7 @@
 name: defect-kafka-9807
 about: >
-  Half of all transactions are aborted, and their ends come late. A broker that lets read_committed consumers read beyond the last
-  stable offset (KAFKA-9807) hands them records of which nobody knows yet that they will be aborted.
+  Half of all transactions are aborted, and their EndTxn requests are delayed. A broker that lets read_committed
+  consumers read beyond the last stable offset (KAFKA-9807) exposes records of open transactions that are later aborted.
 target: target-broker
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}

@@ -1,12 +1,12 @@
 name: defect-kafka-9835
 about: >
-  Consumers must not read records that are not replicated. The followers' fetches stop, so the leader's newest records
-  are nowhere else; then it dies, and a follower leads without them. A broker that lets consumers read up to its log's
-  end (KAFKA-9835) showed records that are gone then: others take their offsets. Producers give up soon, or they would
-  write the same ones again.
+  Consumers must not read records that are not replicated. The followers' fetches stall, so only the leader has the
+  newest records. Then it is killed, and a follower is elected without them. A broker that lets consumers read up to its
+  log end (KAFKA-9835) has exposed records whose offsets are then reused. Producer timeouts are short, so that the same
+  records are not retried.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
-# The leader keeps its followers in the ISR, so it goes on taking writes that wait.
+# The followers stay in the ISR, so the leader keeps accepting writes that wait for replication.
 properties: {replica.lag.time.max.ms: 20000, replica.socket.timeout.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 8, consumers: 2, rate: 400,
            producer: {request.timeout.ms: 1000, delivery.timeout.ms: 1500}}

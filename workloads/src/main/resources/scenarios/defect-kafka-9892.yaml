@@ -1,11 +1,11 @@
 name: defect-kafka-9892
 about: >
-  Produce responses are lost, and the producers wait for them. Meanwhile a follower dies, starts again, and is elected:
-  to it the producers send again what their first leader has written. A broker that does not know the producers of its
-  logs after a start (KAFKA-9892) treats it as new, and stores it twice. Needs the embedded link engine.
+  Producer state must survive a broker restart. Produce responses are dropped while a follower is killed, restarts and
+  is elected. The producers then retry batches that the first leader had appended. A broker that does not rebuild its
+  producer state on startup (KAFKA-9892) appends them a second time. Needs the embedded link engine.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
-# Longer than the follower is away: nobody may retry before it leads.
+# The request timeout outlasts the follower's restart, so that no producer retries before it is elected.
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400, producer: {request.timeout.ms: 30000, delivery.timeout.ms: 60000}}
 time-limit: 18s
 min-acknowledged: 50

@@ -1,13 +1,13 @@
 name: defect-kip-101
 about: >
-  A new follower must not truncate to its high watermark, which lags. Followers' fetch requests come 2 s late, so that
-  one round carries many records; the responses to the round that commits them are lost. The leader dies; of the two
-  others one leads, and the other can't fetch from it. If that one truncated to its high watermark (KIP-101) and then has to lead, since
-  the second leader dies as well, acknowledged records are gone.
+  A follower must not truncate to its high watermark, which lags. Followers' fetch requests are delayed by 2 s, so each
+  round carries many records, and the responses that would report them as committed are dropped. The leader is killed;
+  one follower is elected, and the other cannot fetch from it. If that follower truncates to its high watermark (the
+  behaviour before KIP-101) and is elected when the second leader is killed too, acknowledged records are lost.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 30000, replica.socket.timeout.ms: 30000}
-# Nobody reads meanwhile: what was acknowledged and read before it is lost is called vanished-read.
+# No consumers: a lost record that had been read would be reported as vanished-read instead.
 workload: {name: log, producers: 2, in-flight: 32, consumers: 0, rate: 400, producer: {request.timeout.ms: 10000}}
 time-limit: 20s
 faults:

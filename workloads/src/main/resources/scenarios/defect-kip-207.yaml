@@ -1,9 +1,10 @@
 name: defect-kip-207
 about: >
-  End offsets must not go back after an election. Followers' fetch requests come 2 s late, so that one round carries
-  many records; the responses to the round that commits them are lost, so only the leader knows that they are committed.
-  It dies, and the new leader, whose follower can't reach it, still has the older high watermark. A broker that tells it
-  as the end (KIP-207) goes back behind what its predecessor told; a correct one says that it does not know yet.
+  End offsets must not go backwards after an election. Followers' fetch requests are delayed by 2 s, so each round
+  carries many records, and the responses that would report them as committed are dropped. The leader is killed. Its
+  successor, which its follower cannot reach, still has the older high watermark. A broker that returns it as the end
+  offset (the behaviour before KIP-207) reports less than its predecessor did. A correct broker responds that the offset
+  is not available yet.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 30000, replica.socket.timeout.ms: 30000}

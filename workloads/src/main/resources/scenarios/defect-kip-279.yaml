@@ -1,16 +1,16 @@
 name: defect-kip-279
 about: >
-  Two elections happen in a row, and each leader has a tail that nobody else has. Broker 1 leads and appends while no
-  follower reaches it; broker 2 is elected, appends at the same offsets, and is not reached either; broker 1 is elected
-  again before it truncated. Broker 2 asks where the epoch ended that it led, of which broker 1 knows nothing: told the
-  start of the next larger epoch (KIP-101, until KIP-279 fixed it, KAFKA-6361) it keeps its own tail. Finally broker 2
-  is elected.
+  Two elections happen in a row, and each leader has unreplicated records. Broker 1 leads and appends while no follower
+  can reach it. Broker 2 is elected and appends at the same offsets, also unreachable. Broker 1 is elected again before
+  it has truncated. Broker 2 requests the end offset of its own epoch, which broker 1 never saw. If the response is the
+  start of the next larger epoch (KAFKA-6361: KIP-101 until KIP-279 fixed it), broker 2 keeps its divergent records.
+  Finally broker 2 is elected.
 target: target-broker
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}
-# All stay in the ISR, so that each of them may be elected.
+# All replicas stay in the ISR, so that any can be elected.
 properties: {replica.lag.time.max.ms: 30000}
-# Single-record batches: the tails have boundaries at the same offsets. Many producers: what each sends again comes in another order.
+# Single-record batches align the divergent logs' batch boundaries. With many producers, retries arrive in another order.
 workload: {name: log, producers: 16, in-flight: 5, consumers: 3, rate: 400, producer: {batch.size: 1}}
 time-limit: 17s
 min-acknowledged: 50

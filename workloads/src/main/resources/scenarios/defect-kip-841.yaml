@@ -1,8 +1,9 @@
 name: defect-kip-841
 about: >
-  A fenced broker must not join the ISR. The follower's heartbeats are held until it is fenced, while its fetches go on;
-  later these stop as well. A broker that takes a fenced follower into the ISR again (KIP-841) lets all writes wait for
-  it until it lags for too long. That breaks no promise about records: the verdict lists it under availability.
+  A fenced broker must not join the ISR. The follower's heartbeats are held until it is fenced, while its fetches
+  continue; later these stall too. If the fenced follower is added to the ISR again (the behaviour before KIP-841), all
+  writes wait until it exceeds the lag limit. No safety guarantee is violated; the verdict reports it under
+  availability.
 target: target-broker
 brokers: 2
 topics: [{name: orders, partitions: 1, replication-factor: 2, config: {min.insync.replicas: 1}}]

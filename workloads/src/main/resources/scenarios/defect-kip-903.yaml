@@ -1,9 +1,9 @@
 name: defect-kip-903
 about: >
-  A late request must not add a broker with an empty disk to the ISR. Broker 3 rejoins after a restart, and the leader's
-  request to take it into the ISR is held. Meanwhile broker 3 loses its disk and starts again, cut off from the others;
-  then the request arrives. A controller that takes it for the broker that it was (KIP-903) puts an empty replica into
-  the ISR, and when the two others die it leads. Broker 1 leads first: a new cluster places its first partition so.
+  A late request must not add a broker with an empty disk to the ISR. Broker 3 catches up after a restart, and the
+  leader's AlterPartition request is held. Meanwhile broker 3 loses its disk and restarts, unable to fetch; then the
+  request arrives. A controller that ignores the broker epoch (the behaviour before KIP-903) adds an empty replica to
+  the ISR, and elects it when the other two are killed. Broker 1 is the initial leader, as in any new cluster.
 target: target-broker
 brokers: 3
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]

@@ -1,9 +1,9 @@
 name: defect-kip-966
 about: >
   The last member of the ISR loses power and its unflushed data. The other replicas still have every acknowledged
-  record. They are cut off from the leader until they are out; then the leader dies, its disk is cut back, and it starts
-  again. A cluster that keeps the last replica in the ISR and lets it lead again (KIP-966) makes the others truncate
-  what they had.
+  record. They are cut off from the leader until they leave the ISR; then the leader is killed, loses its unflushed data
+  and restarts. A cluster that keeps the last replica in the ISR and elects it again (the behaviour before KIP-966)
+  makes the others truncate their logs.
 target: target-broker
 brokers: 3
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]

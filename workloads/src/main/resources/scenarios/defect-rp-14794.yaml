@@ -1,8 +1,8 @@
 name: defect-rp-14794
 about: >
-  With acks=1 a write may be lost, but not after somebody read it. The followers' fetches stop, producers are
-  acknowledged by the leader alone, then it dies, and a follower leads without those records. A broker that shows consumers a
-  record as soon as it acknowledged it (Redpanda 14794) showed records that are gone then.
+  With acks=1 a write may be lost, but not after a consumer has read it. The followers' fetches stall, and the leader
+  alone acknowledges writes. Then it is killed, and a follower is elected without those records. A broker that exposes a
+  record as soon as it is acknowledged (Redpanda 14794) has exposed records that are then lost.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 20000, replica.socket.timeout.ms: 30000}

@@ -1,10 +1,10 @@
 name: defect-rp-16146
 about: >
-  A consumer that is ahead of a new leader's high watermark is not out of range. Followers' fetch requests come 2 s
-  late, so that one round carries many records; the responses to the round that commits them are lost, so only the
-  leader knows that they are committed, and its consumers read them. It dies, and the new leader, whose follower can't
-  reach it, still has the older high watermark. A broker that calls a read beyond it out of range (Redpanda 16146) makes
-  consumers begin again; a correct one lets them wait.
+  A consumer that is ahead of a new leader's high watermark is not out of range. Followers' fetch requests are delayed
+  by 2 s, so each round carries many records, and the responses that would report them as committed are dropped.
+  Consumers read these records, and the leader is killed. Its successor, which its follower cannot reach, still has the
+  older high watermark. A broker that returns OFFSET_OUT_OF_RANGE for a fetch beyond it (Redpanda 16146) makes consumers
+  reset. A correct broker lets them wait.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 30000, replica.socket.timeout.ms: 30000}

@@ -1,13 +1,13 @@
 name: defect-rp-3003
 about: >
-  A replaced leader must not acknowledge writes that still wait for replication. Its followers' fetches stop, and its
-  heartbeats are held until another one leads, of which it learns at once. If it then answers the waiting writes as if
-  they were committed (Redpanda 3003), acknowledged records are gone.
+  A deposed leader must not acknowledge writes that still wait for replication. Its followers' fetches stall, and its
+  heartbeats are held until another broker is elected, which it learns immediately. If it then acknowledges the pending
+  writes (Redpanda 3003), acknowledged records are lost.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 20000, replica.socket.timeout.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 16, consumers: 2, rate: 400,
-           # Longer than a session: the writes have to wait until the leader is deposed.
+           # Longer than the broker session timeout: the writes must wait until the leader is deposed.
            producer: {request.timeout.ms: 10000, delivery.timeout.ms: 15000}}
 time-limit: 18s
 faults:

@@ -1,7 +1,8 @@
 name: defect-rp-6018
 about: >
-  The followers of the transactions' output stop fetching, and then its leader dies; the coordinators are elsewhere, and go on. If
-  that leader has acknowledged writes that only it had (Redpanda 6018), their transactions commit without them.
+  The followers of the transactions' output partition stop fetching, and then its leader is killed. The coordinators are
+  on other brokers and continue. If that leader acknowledged unreplicated writes (Redpanda 6018), their transactions
+  commit without them.
 target: target-broker
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}

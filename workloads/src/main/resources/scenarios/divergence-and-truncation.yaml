@@ -1,6 +1,6 @@
 name: divergence-and-truncation
 about: >
-  An isolated leader takes writes that it must truncate later. A follower is elected and writes other records at the
+  An isolated leader accepts writes that it must truncate later. A follower is elected and writes other records at the
   same offsets. The old leader must find by leader epoch where the logs diverge, truncate, and copy. Then the same
   happens to its successor, which is also killed. Each replica's log is read, to find a divergence or a truncation below
   the high watermark. None of the truncated records was acknowledged.

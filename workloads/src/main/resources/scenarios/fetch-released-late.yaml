@@ -17,9 +17,9 @@ properties:
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400}
 time-limit: 18s
 faults:
-  - {id: leader-stands-still, at: 1s, pause: leader(orders-0), for: 4s}
-  # At 4 s the other one leads. It may not yet tell the controller that the follower is back.
-  # The controller is named by id: the question for its role may go to the paused broker, and be answered too late.
+  - {id: leader-paused, at: 1s, pause: leader(orders-0), for: 4s}
+  # At 4 s the other broker is leader. Its request to add the follower to the ISR is held.
+  # The controller is selected by id: a lookup of its role could go to the paused broker and time out.
   - {id: return-held, at: 4s, hold: {from: leader(orders-0), to: 101, api: AlterPartition, message: request, count: all}, for: 5s}
   - {id: fetch-held, at: 8500ms, hold: {from: followers(orders-0), to: leader(orders-0), api: Fetch, message: response, partition: orders-0}, for: 5s}
 expect: valid

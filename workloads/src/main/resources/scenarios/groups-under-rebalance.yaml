@@ -9,5 +9,5 @@ workload: {name: group, producers: 3, in-flight: 4, consumers: 4, stay: 5s, rate
 time-limit: 34s
 faults:
   - {id: coordinator-killed, when: {acked: 800}, kill: coordinator(sunder), restart-after: 5s}
-  - {id: leader-stands-still, after: {fault: coordinator-killed, delay: 3s}, pause: leader(orders-0), for: 4s}
+  - {id: leader-paused, after: {fault: coordinator-killed, delay: 3s}, pause: leader(orders-0), for: 4s}
 expect: valid

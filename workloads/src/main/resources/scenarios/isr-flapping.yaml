@@ -11,5 +11,5 @@ time-limit: 36s
 faults:
   - {id: slow-links, when: {acked: 600}, delay: {from: followers(orders-0), to: leader(orders-0), latency: 350ms, jitter: 300ms}, for: 14s}
   - {id: slower-links, when: {acked: 600}, delay: {from: followers(orders-1), to: leader(orders-1), direction: response, latency: 600ms, jitter: 500ms}, for: 14s}
-  - {id: leader-stands-still, when: {isr-shrunk: orders-0}, pause: leader(orders-0), for: 4s}
+  - {id: leader-paused, when: {isr-shrunk: orders-0}, pause: leader(orders-0), for: 4s}
 expect: valid

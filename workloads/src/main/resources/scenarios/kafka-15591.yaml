@@ -1,8 +1,8 @@
 name: kafka-15591
 about: >
-  A broker takes any sequence number from a producer that it doesn't know yet. The first batch gets a retriable error, the
-  second is appended, and its response is lost. The retry of the first is out of order now, so the producer bumps its epoch
-  and sends both again: the second is written twice, in spite of idempotence.
+  A broker accepts any sequence number from an unknown producer. The first batch gets a retriable error; the second is
+  appended, and its response is lost. The retry of the first is now out of order, so the producer bumps its epoch and
+  sends both again. The second is written twice despite idempotence.
 target: kafka:4.4.0
 brokers: 1
 topics: [{name: orders, partitions: 1, replication-factor: 1}]
@@ -12,5 +12,5 @@ min-acknowledged: 20
 faults:
   - {id: slow, at: 0s, delay: {from: client, to: 1, direction: response, latency: 300ms}, for: 9s}
   - {id: first-refused, at: 0s, error: {from: client, to: 1, api: Produce, code: NOT_ENOUGH_REPLICAS}, for: 9s}
-  - {id: second-unanswered, at: 0s, close: {from: client, to: 1, api: Produce, message: response, nth: 2}, for: 9s}
+  - {id: second-response-lost, at: 0s, close: {from: client, to: 1, api: Produce, message: response, nth: 2}, for: 9s}
 expect: valid

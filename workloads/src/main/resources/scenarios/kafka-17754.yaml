@@ -1,8 +1,8 @@
 name: kafka-17754
 about: >
-  KAFKA-17754: an EndTxn that comes late ends the next transaction of the same producer (transaction version 1). EndTxn requests are held on their way to the
-  coordinator for up to 2.5 s; the producer gives up after 1 s, asks again, goes on with its next transaction, and then the late one arrives.
-  All of 3.9, and 4.x while transaction.version is 1; not where it is 2.
+  KAFKA-17754: a delayed EndTxn ends the same producer's next transaction (transaction version 1). EndTxn requests are
+  held on their way to the coordinator for up to 2.5 s. The producer times out after 1 s, retries and starts its next
+  transaction; then the delayed request arrives. Affects all of 3.9, and 4.x with transaction.version 1, but not 2.
 target: kafka:3.9.1
 topics:
   - {name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}
@@ -11,7 +11,7 @@ workload: {name: txn, producers: 1, in-flight: 2, consumers: 2, transactors: 8, 
            producer: {request.timeout.ms: 1000, delivery.timeout.ms: 20000}}
 time-limit: 22s
 faults:
-  # So that most of the time a transaction is open and has records.
+  # Keeps a transaction with records open most of the time.
   - {id: slow-writes, at: 2s, delay: {links: client, api: Produce, message: response, count: all, latency: 150ms}}
   - {id: late-1, at: 6s, hold: {links: client, api: EndTxn, message: request, count: 5}, for: 2500ms, optional: true}
   - {id: late-2, at: 9s, hold: {links: client, api: EndTxn, message: request, count: 5}, for: 2500ms, optional: true}

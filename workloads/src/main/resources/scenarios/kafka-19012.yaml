@@ -1,8 +1,9 @@
 name: kafka-19012
 about: >
-  KAFKA-19012: the Java producer writes records to the wrong topic. A batch that expires while its request waits for the socket gives its buffer back,
-  the buffer is used for another partition's batch, and these bytes are sent in the old request. The link to broker 1 is so slow that a request takes
-  seconds, and its batches are about to expire; broker 2 keeps the buffers in use. In kafka-clients 2.8 to 4.1.1; the brokers are not at fault.
+  KAFKA-19012: the Java producer writes records to the wrong topic. A batch that expires while its request waits for the
+  socket releases its buffer. The buffer is reused for another partition's batch, whose bytes are then sent in the old
+  request. The link to broker 1 is throttled so that a request takes seconds and its batches nearly expire; traffic to
+  broker 2 keeps reusing the buffers. Affects kafka-clients 2.8 to 4.1.1; the brokers are not at fault.
 target: kafka:4.4.0
 topics:
   - {name: orders, partitions: 16, replication-factor: 1, replicas: [[1], [1], [1], [1], [1], [1], [1], [1], [1], [1], [1], [1], [1], [1], [1], [1]]}

@@ -1,11 +1,12 @@
 name: kafka-missed-epoch
 about: >
-  A leader that misses another's term acknowledges records that a member of its ISR does not have. Broker 2 copies the last records of
-  broker 1, and truncates them when 3 is elected. Broker 1 hears of that only together with its own re-election, and keeps what it knew
-  of broker 2. So it commits the records as soon as 3 has them. Then 2 is elected, and they are lost. No node crashes.
+  A leader that misses a leader epoch acknowledges records that a member of its ISR does not have. Broker 2 replicates
+  the last records of broker 1, and truncates them when 3 is elected. Broker 1 learns of that election only together
+  with its own re-election, and keeps its stale follower state for broker 2. It therefore commits the records as soon as
+  3 has them. Then 2 is elected, and they are lost. No node crashes.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}]
-# All three stay in the ISR, and the producers keep waiting for broker 1, on a slow machine too.
+# All three replicas stay in the ISR, and the producers keep waiting for broker 1, even on a slow machine.
 properties: {replica.lag.time.max.ms: 60000}
 workload:
   name: log
@@ -17,7 +18,7 @@ time-limit: 32s
 min-acknowledged: 20
 faults:
   - {id: third-lags, when: {acked: 20}, cut: {from: 3, to: 1}, for: 12s}
-  - {id: first-hears-nothing, when: {acked: 20}, drop: {from: 1, to: controller, api: Fetch, message: request, count: all}, for: 12s}
+  - {id: first-misses-metadata, when: {acked: 20}, drop: {from: 1, to: controller, api: Fetch, message: request, count: all}, for: 12s}
   - {id: second-cannot-fetch, when: {acked: 20, delay: 2s}, cut: {from: 2, to: 1}, for: 20s}
   - {id: third-leads, when: {acked: 20, delay: 2500ms}, elect: {partition: orders-0, leader: 3}}
   - {id: first-leads-again, when: {acked: 20, delay: 8s}, elect: {partition: orders-0, leader: 1}}

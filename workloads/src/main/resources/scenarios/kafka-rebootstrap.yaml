@@ -1,16 +1,17 @@
 name: kafka-rebootstrap
 about: >
-  A Java client that rebootstraps believes a deposed leader. Broker 1 is isolated, and the producer moves on to the new leader.
-  That one's last responses are lost, and then no broker that the producer knows can be reached: it starts again from its
-  bootstrap servers, and takes broker 1's old leader epoch. Broker 1 refuses the retry as out of order, so the producer bumps its
-  epoch, and the records are written twice, in spite of idempotence. Clients rebootstrap by default since 4.0.
+  A Java client that rebootstraps accepts a deposed leader. Broker 1 is isolated, and the producer moves to the new
+  leader. That leader's last responses are lost, and then all brokers known to the producer become unreachable. It
+  returns to its bootstrap servers and accepts broker 1's old leader epoch. Broker 1 rejects the retry as out of order,
+  so the producer bumps its epoch, and the records are written twice despite idempotence. Clients rebootstrap by default
+  since 4.0.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}]
 workload: {name: log, client: "java:4.4.0", producers: 1, in-flight: 4, consumers: 0, rate: 100}
 time-limit: 24s
 faults:
   - {id: first-deposed, when: {acked: 50}, isolate: {node: 1, effect: stall}}
-  # Only the new leader can acknowledge so many.
+  # Only the new leader can acknowledge this many records.
   - {id: responses-lost, when: {acked: 200}, drop: {from: client, to: [2, 3], api: Produce, message: response, count: all}, for: 2s}
   - {id: others-unreachable, when: {witnessed: responses-lost, delay: 500ms}, cut: {from: client, to: [2, 3]}, for: 5s}
   # The producer may still know broker 1, from its own old metadata.

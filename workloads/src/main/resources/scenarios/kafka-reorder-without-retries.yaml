@@ -1,7 +1,8 @@
 name: kafka-reorder-without-retries
 about: >
-  A producer without retries has its records written out of order, though Kafka's documentation says that it can't. Its requests to
-  broker 1 are held. Broker 2 is elected and takes later records; then broker 1 is elected again, and the old requests arrive.
+  A producer without retries has its records reordered, although Kafka's documentation rules that out. Its requests to
+  broker 1 are held. Broker 2 is elected and appends later records. Then broker 1 is elected again, and the old requests
+  arrive.
 target: kafka:4.4.0
 brokers: 2
 topics: [{name: orders, partitions: 1, replication-factor: 2, replicas: [[1, 2]]}]
@@ -11,7 +12,7 @@ workload:
   in-flight: 200
   consumers: 1
   rate: 20
-  # It must not give up on the held requests.
+  # The held requests must not time out.
   producer: {enable.idempotence: false, retries: 0, request.timeout.ms: 20000, delivery.timeout.ms: 30000}
 time-limit: 16s
 min-acknowledged: 20

@@ -12,5 +12,5 @@ workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400}
 time-limit: 20s
 faults:
   - {id: metadata-withheld, at: 2s, hold: {from: follower(orders-0), to: controller, api: Fetch, message: response, count: all}, for: 10s}
-  - {id: leader-stands-still, at: 4s, pause: leader(orders-0), for: 4s}
+  - {id: leader-paused, at: 4s, pause: leader(orders-0), for: 4s}
 expect: valid

@@ -3,7 +3,7 @@ about: >
   Control: like mixed-acks, but checked as if all producers had acks=all. The lost records are then a lost-write.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
-# The followers have to be in the ISR still when the leader dies.
+# The followers must still be in the ISR when the leader is killed.
 properties: {replica.lag.time.max.ms: 30000}
 workload: {name: log, producers: 4, in-flight: 4, consumers: 2, rate: 400, producer-acks: [all, 1]}
 time-limit: 20s

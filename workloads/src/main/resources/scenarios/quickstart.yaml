@@ -26,12 +26,12 @@ faults:
     at: 18s
     isolate: leader(orders-0)
     for: 7s
-  # Half a second later it still leads: nobody has noticed yet.
+  # Half a second later it is still the leader, because the controller has not fenced it yet.
   - id: then-killed
     when: {witnessed: leader-cut-off, delay: 500ms}
     kill: leader(orders-0)
     restart-after: 7s
-  - id: leader-stands-still
+  - id: leader-paused
     at: 31s
     pause: leader(orders-1)
     for: 6s

@@ -10,5 +10,5 @@ workload: {name: share, producers: 3, in-flight: 4, consumers: 4, stay: 8s, rate
 time-limit: 30s
 faults:
   - {id: leader-killed, at: 10s, kill: leader(orders-0), restart-after: 4s}
-  - {id: leader-stands-still, after: {fault: leader-killed, delay: 2s}, pause: leader(orders-1), for: 3s}
+  - {id: leader-paused, after: {fault: leader-killed, delay: 2s}, pause: leader(orders-1), for: 3s}
 expect: valid

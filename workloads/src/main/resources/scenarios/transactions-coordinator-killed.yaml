@@ -12,5 +12,5 @@ workload: {name: txn, producers: 2, in-flight: 2, consumers: 2, transactors: 3, 
 time-limit: 36s
 faults:
   - {id: coordinator-killed, when: {acked: 600}, kill: txn-coordinator(sunder-transactor-1), restart-after: 5s}
-  - {id: group-coordinator-stands-still, after: {fault: coordinator-killed, delay: 3s}, pause: coordinator(sunder), for: 5s}
+  - {id: group-coordinator-paused, after: {fault: coordinator-killed, delay: 3s}, pause: coordinator(sunder), for: 5s}
 expect: valid

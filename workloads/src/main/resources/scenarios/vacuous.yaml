@@ -1,7 +1,7 @@
 name: vacuous
 about: >
-  Control: the fault hits a link without traffic. A topic with one replica has no followers. A run whose faults had no
-  effect proves nothing, so the verdict is unknown.
+  Control: the fault is injected on a link without traffic. A topic with one replica has no followers. A run whose
+  faults had no effect proves nothing, so the verdict is unknown.
 target: kafka:4.4.0
 topics:
   - {name: orders, partitions: 1, replication-factor: 1}

@@ -57,7 +57,7 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** So that another client than Kafka's own can take its place. */
+    /** This allows other client libraries to replace Kafka's. */
     @Test
     void workloadsUseKafkasClientsOnlyThroughThePackageClient() {
         noClasses()
@@ -69,7 +69,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyAskingOneBrokerSpeaksTheProtocolItself() {
+    void onlyDirectBrokerConnectionsUseTheWireProtocol() {
         noClasses()
                 .that()
                 .haveNameNotMatching(".*(Replica|Broker)Connection")
@@ -88,7 +88,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheClockTouchesTimeSleepAndChance() {
+    void onlyTheClockUsesTimeSleepAndRandomness() {
         noClasses()
                 .that()
                 .doNotBelongToAnyOf(Clock.class)
@@ -98,7 +98,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theRuleAboutTimeSleepAndChanceBites() {
+    void theClockRuleDetectsSuchCalls() {
         long touching = CLASSES.stream()
                 .filter(c -> c.getFullName().startsWith(Clock.class.getName()))
                 .flatMap(c -> c.getCodeUnitCallsFromSelf().stream())
@@ -117,7 +117,7 @@ class ArchitectureTest {
                 "java.util.concurrent.TimeUnit.sleep");
         Set<String> chance =
                 Set.of(Random.class.getName(), SplittableRandom.class.getName(), ThreadLocalRandom.class.getName());
-        return DescribedPredicate.describe("touches time, sleep or chance", call -> {
+        return DescribedPredicate.describe("uses time, sleep or randomness", call -> {
             JavaClass owner = call.getTargetOwner();
             return calls.contains(owner.getName() + "." + call.getName()) || chance.contains(owner.getName());
         });

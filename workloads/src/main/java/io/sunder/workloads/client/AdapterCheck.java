@@ -36,27 +36,27 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries a client program step by step on a healthy cluster, so that a mistake of an adapter is not taken for a bug of its library.
- * What the program says is compared with what Kafka's own client sees.
+ * Tests a client program step by step against a healthy cluster, so that an adapter's mistake is not reported as a bug
+ * in its library. The program's responses are compared with what Kafka's Java client sees.
  */
 public final class AdapterCheck implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
     private static final int RECORDS = 6;
-    private static final int MOST_BYTES = 2000;
+    private static final int MAX_MESSAGE_BYTES = 2000;
 
-    /** A workload sends again after a short wait; here a program that starts slowly on a busy machine would be blamed. */
+    /** Longer than in a workload, which retries sends. Here a slow start on a busy machine would fail the check. */
     private static final String BLOCK_MS = "15000";
 
-    /** What a step does; it throws what is wrong. */
+    /** The body of a step. It throws if the program misbehaves. */
     public interface Action {
         void run() throws IOException, InterruptedException, ExecutionException;
     }
 
     /**
-     * One thing that an adapter has to do. It builds on the steps before it.
+     * One requirement on an adapter. Each step depends on the previous ones.
      *
-     * @param workload the first workload that needs it
+     * @param workload the first workload that needs this step
      */
     public record CheckStep(String workload, String claim, Action action) {}
 
@@ -71,8 +71,8 @@ public final class AdapterCheck implements AutoCloseable {
 
     private Optional<Admin> admin = Optional.empty();
 
-    /** The partitions that a member says it has. */
-    private static final class Holdings implements ConsumerRebalanceListener {
+    /** Tracks the partitions that a group member reports as assigned. */
+    private static final class AssignmentTracker implements ConsumerRebalanceListener {
         private final Set<TopicPartition> owned = new HashSet<>();
 
         @Override
@@ -87,10 +87,10 @@ public final class AdapterCheck implements AutoCloseable {
     }
 
     /**
-     * Starts nothing yet.
+     * Creates the check without starting anything.
      *
-     * @param cluster tells the bootstrap address; not asked before a step needs it
-     * @param name a fresh one, for the topics and the group
+     * @param cluster supplies the bootstrap address; not called until a step needs the cluster
+     * @param name an unused name for the topics and the group
      */
     public AdapterCheck(List<String> command, Path logs, Supplier<String> cluster, String name, Clock clock) {
         this.cluster = cluster;
@@ -100,24 +100,27 @@ public final class AdapterCheck implements AutoCloseable {
         this.output = new TopicPartition(name + "-out", 0);
         this.records = new WorkloadRecords(List.of(new TopicPartition(name, 0), input, output), RECORDS, Long.BYTES);
         this.programs =
-                new ProgramClients(command, logs, records.names(), ProgramClients.PATIENCE, problems::add, clock);
+                new ProgramClients(command, logs, records.names(), ProgramClients.GRACE_PERIOD, problems::add, clock);
     }
 
-    /** In the order in which they have to be tried. */
+    /** Returns the steps in the order in which they must run. */
     public List<CheckStep> steps() {
         return List.of(
-                new CheckStep("log", "starts, and answers 'hello'", programs::greet),
-                new CheckStep("log", "refuses an unknown request, and ends when its input ends", this::manners),
-                new CheckStep("log", "sends records, and tells their offsets and errors", this::sends),
-                new CheckStep("log", "reads from the beginning, and tells end offsets", this::reads),
-                new CheckStep("group", "joins a group, commits, and tells of rebalances", this::joins),
+                new CheckStep("log", "starts, and responds to 'hello'", programs::handshake),
+                new CheckStep(
+                        "log",
+                        "rejects an unknown request, and exits at the end of its input",
+                        this::checkUnknownRequestAndExit),
+                new CheckStep("log", "sends records, and reports their offsets and errors", this::sends),
+                new CheckStep("log", "reads from the beginning, and reports end offsets", this::reads),
+                new CheckStep("group", "joins a group, commits, and reports rebalances", this::joins),
                 new CheckStep("txn", "aborts and commits transactions with their offsets", this::transacts));
     }
 
     /**
-     * Tries a step; what the program did wrong, if anything.
+     * Runs a step, and returns the program's error, if any.
      *
-     * @throws IllegalArgumentException if the cluster does not serve
+     * @throws IllegalArgumentException if the cluster is unavailable
      */
     public Optional<String> attempt(CheckStep step) throws InterruptedException {
         try {
@@ -130,97 +133,97 @@ public final class AdapterCheck implements AutoCloseable {
         }
     }
 
-    private void manners() throws IOException {
+    private void checkUnknownRequestAndExit() throws IOException {
         ClientProgram program = programs.start("unknown-request");
         expect(
-                fails(program.ask("dance", Map.of(), Duration.ZERO, answer -> answer)),
-                "'dance' succeeded; answer with an error where you do nothing");
-        expect(program.endsWithItsInput(), "it still runs after its standard input was closed");
+                fails(program.send("dance", Map.of(), Duration.ZERO, response -> response)),
+                "'dance' succeeded; respond to unknown requests with an error");
+        expect(program.exitsAtEndOfInput(), "the program is still running after its standard input was closed");
     }
 
-    private void makeTopics() throws InterruptedException {
+    private void createTopics() throws InterruptedException {
         String bootstrap = cluster.get();
         try {
             admin = Optional.of(Admin.create(
-                    Map.of("bootstrap.servers", bootstrap, "default.api.timeout.ms", (int) LIMIT.toMillis())));
+                    Map.of("bootstrap.servers", bootstrap, "default.api.timeout.ms", (int) TIMEOUT.toMillis())));
             admin.get()
                     .createTopics(records.topics().stream()
                             .map(name -> new NewTopic(name, Optional.of(2), Optional.empty())
-                                    .configs(Map.of("max.message.bytes", String.valueOf(MOST_BYTES))))
+                                    .configs(Map.of("max.message.bytes", String.valueOf(MAX_MESSAGE_BYTES))))
                             .toList())
                     .all()
                     .get();
             stored(input); // waits for the leader
         } catch (ExecutionException | KafkaException e) {
             throw new IllegalArgumentException(
-                    "no topic can be made at " + bootstrap + " ("
+                    "cannot create a topic at " + bootstrap + " ("
                             + ClientErrors.text(Objects.requireNonNullElse(e.getCause(), e)) + "); check the address",
                     e);
         }
     }
 
     private void sends() throws InterruptedException, ExecutionException {
-        makeTopics();
+        createTopics();
         ProducerClient producer = programs.producer(
                 ClientDefaults.producer(cluster.get(), "producer", Map.of("max.block.ms", BLOCK_MS), Optional.empty()));
-        List<Future<RecordMetadata>> answers = IntStream.range(0, RECORDS)
-                .mapToObj(n -> producer.send(message(input, n), (answer, error) -> {}))
+        List<Future<RecordMetadata>> responses = IntStream.range(0, RECORDS)
+                .mapToObj(n -> producer.send(message(input, n), (response, error) -> {}))
                 .toList();
         for (int n = 0; n < RECORDS; n++) {
-            same(
+            expectEqual(
                     "the offset of send " + (n + 1) + " to the empty " + input,
                     (long) n,
-                    answers.get(n).get().offset());
+                    responses.get(n).get().offset());
         }
         List<ConsumerRecord<byte[], byte[]>> stored = stored(input);
-        same(
-                "the values that the broker has in " + input,
+        expectEqual(
+                "the values stored in " + input,
                 IntStream.range(0, RECORDS)
                         .mapToObj(n -> n + ":" + hex(message(input, n).value()))
                         .toList(),
-                shown(stored));
-        same(
-                "the record-key that the broker has",
+                format(stored));
+        expectEqual(
+                "the stored record-key",
                 hex(message(input, 0).key()),
                 hex(stored.get(0).key()));
-        byte[] large = new byte[2 * MOST_BYTES];
-        clock.chance(0, 0).nextBytes(large);
+        byte[] large = new byte[2 * MAX_MESSAGE_BYTES];
+        clock.random(0, 0).nextBytes(large);
         expect(
-                fails(producer.send(new ProducerRecord<>(topic, 0, null, large), (answer, error) -> {})),
-                "a record that is too large for the topic was acknowledged; answer only when the broker has");
-        producer.close(LIMIT);
+                fails(producer.send(new ProducerRecord<>(topic, 0, null, large), (response, error) -> {})),
+                "a record that is too large for the topic was acknowledged; respond only after the broker has");
+        producer.close(TIMEOUT);
     }
 
     private void reads() {
         ConsumerClient consumer = programs.consumer(reader());
         consumer.assignFromBeginning(records.ofFirstTopic().partitions());
-        same("the records of 'poll'", shown(stored(input)), shown(take(consumer, RECORDS)));
-        same(
-                "the number of records of a 'poll' at the end",
+        expectEqual("the records of 'poll'", format(stored(input)), format(take(consumer, RECORDS)));
+        expectEqual(
+                "the number of records from a 'poll' at the end of the log",
                 0,
-                consumer.poll(POLL).count());
-        same("'end-offsets'", Map.of(input, (long) RECORDS), consumer.endOffsets(List.of(input), LIMIT));
-        consumer.close(LIMIT);
+                consumer.poll(POLL_TIMEOUT).count());
+        expectEqual("'end-offsets'", Map.of(input, (long) RECORDS), consumer.endOffsets(List.of(input), TIMEOUT));
+        consumer.close(TIMEOUT);
     }
 
     private void joins() {
         ConsumerClient first = programs.consumer(member("member-1", topic));
-        Holdings told = new Holdings();
-        first.subscribe(List.of(topic), told);
+        AssignmentTracker tracker = new AssignmentTracker();
+        first.subscribe(List.of(topic), tracker);
         take(first, RECORDS);
-        expect(told.owned.contains(input), "records came without a line {\"assigned\":[...]} before them");
-        first.commitSync(Map.of(input, new OffsetAndMetadata(2)), LIMIT);
-        same("the group's offset after 'commit'", "2", committed(topic));
+        expect(tracker.owned.contains(input), "records arrived without a preceding line {\"assigned\":[...]}");
+        first.commitSync(Map.of(input, new OffsetAndMetadata(2)), TIMEOUT);
+        expectEqual("the group's offset after 'commit'", "2", committed(topic));
         ConsumerClient second = programs.consumer(member("member-2", topic));
-        second.subscribe(List.of(topic), new Holdings());
-        until("a second member joined, but no line {\"revoked\":[...]} came", () -> {
-            first.poll(POLL);
-            second.poll(POLL);
-            return told.owned.size() < 2;
+        second.subscribe(List.of(topic), new AssignmentTracker());
+        until("a second member joined, but no line {\"revoked\":[...]} arrived", () -> {
+            first.poll(POLL_TIMEOUT);
+            second.poll(POLL_TIMEOUT);
+            return tracker.owned.size() < 2;
         });
-        first.close(POLL);
-        second.close(POLL);
-        same("the group's offset after 'close', which must not commit", "2", committed(topic));
+        first.close(POLL_TIMEOUT);
+        second.close(POLL_TIMEOUT);
+        expectEqual("the group's offset after 'close', which must not commit", "2", committed(topic));
     }
 
     private void transacts() throws InterruptedException, ExecutionException {
@@ -233,34 +236,34 @@ public final class AdapterCheck implements AutoCloseable {
                         Map.of("max.block.ms", BLOCK_MS, "transaction.timeout.ms", "60000")),
                 member("transactor", group));
         pair.producer().initTransactions();
-        pair.consumer().subscribe(List.of(topic), new Holdings());
+        pair.consumer().subscribe(List.of(topic), new AssignmentTracker());
         process(pair, 0);
         pair.producer().abortTransaction();
-        same("the group's offset after 'abort-transaction'", "none", committed(group));
+        expectEqual("the group's offset after 'abort-transaction'", "none", committed(group));
         pair.consumer().seek(input, 0);
         long offset = process(pair, 1);
         pair.producer().commitTransaction();
-        same("the group's offset after 'commit-transaction'", String.valueOf(RECORDS), committed(group));
-        pair.producer().close(LIMIT);
+        expectEqual("the group's offset after 'commit-transaction'", String.valueOf(RECORDS), committed(group));
+        pair.producer().close(TIMEOUT);
         ConsumerClient consumer = programs.consumer(reader());
         consumer.assignFromBeginning(List.of(output));
-        same(
-                "what 'poll' shows of an aborted and a committed record (isolation.level)",
+        expectEqual(
+                "the records of 'poll' after an aborted and a committed transaction (isolation.level)",
                 List.of(offset + ":" + hex(message(output, 1).value())),
-                shown(take(consumer, 1)));
-        consumer.close(LIMIT);
+                format(take(consumer, 1)));
+        consumer.close(TIMEOUT);
     }
 
-    /** A transaction up to its end; returns the offset of its record. */
+    /** Runs a transaction up to its commit or abort, and returns the offset of its record. */
     private long process(ClientPair pair, int n) throws InterruptedException, ExecutionException {
         pair.producer().beginTransaction();
         take(pair.consumer(), RECORDS);
-        Future<RecordMetadata> sent = pair.producer().send(message(output, n), (answer, error) -> {});
+        Future<RecordMetadata> sent = pair.producer().send(message(output, n), (response, error) -> {});
         pair.producer().sendOffsetsToTransaction(Map.of(input, new OffsetAndMetadata(RECORDS)), pair.consumer());
         return sent.get().offset();
     }
 
-    /** Its bytes are no text, so that an adapter that takes them for text is found out. */
+    /** Returns a record whose value is not valid text, to expose adapters that decode values as strings. */
     private ProducerRecord<byte[], byte[]> message(TopicPartition to, int n) {
         return records.message(records.partitions().indexOf(to), 0xFFFEFB00L + n);
     }
@@ -277,40 +280,40 @@ public final class AdapterCheck implements AutoCloseable {
         ConsumerClient kafka = KafkaClients.network().consumer(reader());
         try {
             kafka.assignFromBeginning(List.of(partition));
-            return take(kafka, kafka.endOffsets(List.of(partition), LIMIT).get(partition));
+            return take(kafka, kafka.endOffsets(List.of(partition), TIMEOUT).get(partition));
         } finally {
-            kafka.close(POLL);
+            kafka.close(POLL_TIMEOUT);
         }
     }
 
-    /** A consumer waits for the markers of a transaction before it tells. */
+    /** Returns the group's committed offset. The consumer waits for pending transaction markers first. */
     private String committed(String group) {
         try (Consumer<byte[], byte[]> kafka = new KafkaConsumer<>(
                 member("reference", group), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            OffsetAndMetadata next = kafka.committed(Set.of(input), LIMIT).get(input);
+            OffsetAndMetadata next = kafka.committed(Set.of(input), TIMEOUT).get(input);
             return next == null ? "none" : String.valueOf(next.offset());
         }
     }
 
     private List<ConsumerRecord<byte[], byte[]>> take(ConsumerClient consumer, long count) {
         List<ConsumerRecord<byte[], byte[]>> taken = new ArrayList<>();
-        until("'poll' did not bring the " + count + " record(s) from offset 0 on", () -> {
-            consumer.poll(POLL).forEach(taken::add);
+        until("'poll' did not return the " + count + " record(s) starting at offset 0", () -> {
+            consumer.poll(POLL_TIMEOUT).forEach(taken::add);
             return taken.size() >= count;
         });
         return taken;
     }
 
     private void until(String problem, BooleanSupplier done) {
-        long begun = clock.nanoTime();
+        long start = clock.nanoTime();
         while (!done.getAsBoolean()) {
-            expect(clock.nanoTime() - begun < LIMIT.toNanos(), problem + " within " + LIMIT.toSeconds() + " s");
+            expect(clock.nanoTime() - start < TIMEOUT.toNanos(), problem + " within " + TIMEOUT.toSeconds() + " s");
         }
     }
 
-    private static boolean fails(Future<?> answer) {
+    private static boolean fails(Future<?> response) {
         try {
-            answer.get();
+            response.get();
             return false;
         } catch (ExecutionException e) {
             return true;
@@ -319,7 +322,7 @@ public final class AdapterCheck implements AutoCloseable {
         }
     }
 
-    private static List<String> shown(List<ConsumerRecord<byte[], byte[]>> all) {
+    private static List<String> format(List<ConsumerRecord<byte[], byte[]>> all) {
         return all.stream().map(one -> one.offset() + ":" + hex(one.value())).toList();
     }
 
@@ -327,8 +330,8 @@ public final class AdapterCheck implements AutoCloseable {
         return bytes == null ? "none" : HexFormat.of().formatHex(bytes);
     }
 
-    private static <T> void same(String what, T expected, T seen) {
-        expect(expected.equals(seen), what + ": expected " + expected + ", got " + seen);
+    private static <T> void expectEqual(String what, T expected, T actual) {
+        expect(expected.equals(actual), what + ": expected " + expected + ", got " + actual);
     }
 
     private static void expect(boolean holds, String problem) {
@@ -337,7 +340,7 @@ public final class AdapterCheck implements AutoCloseable {
         }
     }
 
-    /** Ends the programs, and deletes its topics. */
+    /** Kills the programs and deletes the topics. */
     @Override
     public void close() {
         programs.close();

@@ -45,80 +45,82 @@ import org.apache.kafka.common.utils.internals.LogContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one broker and nobody else: Kafka's own clients go on to whichever broker they like, and here it matters who said it.
- * It connects when needed, logs in as a client would, and speaks the newest version of a request that both sides know. One
- * thread asks; any may close. After an {@link IOException} the next question connects anew.
+ * A connection to one specific broker, for requests where the responding broker matters. Kafka's clients choose brokers
+ * themselves. It connects lazily, authenticates like a client, and uses the highest request version that both sides
+ * support. After an {@link IOException}, the next request reconnects. One thread sends requests; any thread may close
+ * it.
  */
 public final class BrokerConnection implements Closeable {
-    private static final int MAX_ANSWER_BYTES = 64 * 1024 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
 
-    /** A login costs a broker far more than an answer. */
-    private static final Duration LOGIN_PATIENCE = Duration.ofSeconds(5);
+    /** Authentication takes a broker much longer than an ordinary request. */
+    private static final Duration AUTHENTICATION_TIMEOUT = Duration.ofSeconds(5);
 
     private final BrokerEndpoint broker;
     private final String clientId;
-    private final Duration patience;
-    private final Queue<AutoCloseable> held = new ConcurrentLinkedQueue<>();
+    private final Duration timeout;
+    private final Queue<AutoCloseable> resources = new ConcurrentLinkedQueue<>();
     private @Nullable KafkaChannel channel;
     private NodeApiVersions versions = NodeApiVersions.create();
     private int correlation;
 
     /**
-     * How a broker is reached.
+     * The address and security settings of a broker.
      *
-     * @param security client properties for TLS and SASL, by Kafka's names
+     * @param security Kafka client properties for TLS and SASL
      */
     public record BrokerEndpoint(InetSocketAddress address, Map<String, String> security) {
         public static BrokerEndpoint plain(InetSocketAddress address) {
             return new BrokerEndpoint(address, Map.of());
         }
 
-        /** {@code host:port}, and never a secret. */
+        /** Returns {@code host:port}, without the security properties. */
         @Override
         public String toString() {
             return Utils.formatAddress(address.getHostString(), address.getPort());
         }
     }
 
-    /** @param patience how long the broker may be silent */
-    public BrokerConnection(BrokerEndpoint broker, String clientId, Duration patience) {
+    /** Creates a connection. {@code timeout} is the maximum wait for the connection and for each read or write. */
+    public BrokerConnection(BrokerEndpoint broker, String clientId, Duration timeout) {
         this.broker = broker;
         this.clientId = clientId;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /**
-     * The requests that the broker says it takes.
+     * Returns the APIs that the broker advertises.
      *
-     * @throws IOException as {@link #ask}
+     * @throws IOException as {@link #send}
      */
     public Set<ApiKeys> apis() throws IOException {
         return connected(open -> versions.allSupportedApiVersions().keySet());
     }
 
     /**
-     * The broker's answer.
+     * Sends a request and returns the response.
      *
-     * @throws IOException if there is none in time or none that can be understood, or the broker lacks the request; after a refused
-     *     login its cause is an {@link AuthenticationException}
+     * @throws IOException if the request times out or is unsupported, or the response is malformed; if authentication
+     *     failed, the cause is an {@link AuthenticationException}
      */
-    public <T extends AbstractResponse> T ask(AbstractRequest.Builder<?> request, Class<T> answer) throws IOException {
-        return connected(open -> answer.cast(exchange(
+    public <T extends AbstractResponse> T send(AbstractRequest.Builder<?> request, Class<T> responseType)
+            throws IOException {
+        return connected(open -> responseType.cast(exchange(
                 open,
                 request.build(versions.latestUsableVersion(
                         request.apiKey(), request.oldestAllowedVersion(), request.latestAllowedVersion())))));
     }
 
-    /** Whether it hangs up on the first request of this kafka-clients, although it answers an older one. */
-    public boolean hangsUpOnNewClients() {
-        // As on a client's second connection, when it knows whom it expects.
-        var greeting = new ApiVersionsRequest.Builder();
-        greeting.setClusterId("any-cluster");
-        greeting.setNodeId(1);
+    /** Returns whether the broker accepts an old ApiVersions request but disconnects on the current version. */
+    public boolean disconnectsOnLatestApiVersions() {
+        // Set the fields that a client sends on reconnecting, when it knows which broker to expect.
+        var request = new ApiVersionsRequest.Builder();
+        request.setClusterId("any-cluster");
+        request.setNodeId(1);
         try {
             return connected(open -> {
                 try {
-                    exchange(open, greeting.build());
+                    exchange(open, request.build());
                     return false;
                 } catch (EOFException | SocketException e) {
                     return true;
@@ -131,17 +133,20 @@ public final class BrokerConnection implements Closeable {
         }
     }
 
-    private interface Talk<T> {
+    private interface ChannelAction<T> {
         T on(KafkaChannel open) throws IOException;
     }
 
-    /** Whatever a broker under test answers is no failure of ours. A late answer would be taken for the next question's. */
-    private <T> T connected(Talk<T> talk) throws IOException {
+    /**
+     * Runs an exchange, and reports any failure as an IOException, since the broker under test may send anything.
+     * Closes the connection on failure, because a late response would be mistaken for the next one.
+     */
+    private <T> T connected(ChannelAction<T> action) throws IOException {
         try {
             if (channel == null || !channel.selectionKey().isValid()) {
                 channel = connect();
             }
-            return talk.on(channel);
+            return action.on(channel);
         } catch (IOException | RuntimeException e) {
             close();
             throw new IOException(reason(e), e);
@@ -150,53 +155,53 @@ public final class BrokerConnection implements Closeable {
 
     private static String reason(Throwable failure) {
         if (failure instanceof EOFException) {
-            return "it closed the connection";
+            return "the broker closed the connection";
         }
         if (failure instanceof InvalidReceiveException) {
-            return "what it answers is not Kafka's protocol";
+            return "the response is not in Kafka's protocol";
         }
         return Objects.requireNonNullElse(failure.getMessage(), failure.toString())
                 + (failure.getCause() == null ? "" : ": " + reason(failure.getCause()));
     }
 
     private KafkaChannel connect() throws IOException {
-        // Looked up anew: a pod comes back under its name, at another address.
+        // Resolve the name again: a restarted pod keeps its name but changes its address.
         InetSocketAddress address = new InetSocketAddress(
                 InetAddress.getByName(broker.address().getHostString()),
                 broker.address().getPort());
         SocketChannel socket = hold(SocketChannel.open());
         socket.socket().setTcpNoDelay(true);
-        socket.socket().connect(address, Math.toIntExact(patience.toMillis()));
+        socket.socket().connect(address, Math.toIntExact(timeout.toMillis()));
         SelectionKey key = socket.configureBlocking(false).register(hold(Selector.open()), SelectionKey.OP_READ);
         Map<String, Object> settings = new HashMap<>(broker.security());
         settings.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, broker.toString());
         AdminClientConfig config = new AdminClientConfig(settings);
-        requireReadableLogin(config);
+        requireValidJaasConfig(config);
         KafkaChannel fresh = hold(ClientUtils.createChannelBuilder(config, Time.SYSTEM, new LogContext()))
-                .buildChannel(clientId, key, MAX_ANSWER_BYTES, MemoryPool.NONE, new NothingRegistered());
+                .buildChannel(clientId, key, MAX_RESPONSE_BYTES, MemoryPool.NONE, new NoOpMetadataRegistry());
         fresh.finishConnect();
         for (fresh.prepare(); !fresh.ready(); fresh.prepare()) {
-            await(fresh, LOGIN_PATIENCE);
+            await(fresh, AUTHENTICATION_TIMEOUT);
         }
-        var told = (ApiVersionsResponse) exchange(fresh, new ApiVersionsRequest.Builder((short) 0).build());
-        versions = new NodeApiVersions(told.data().apiKeys(), List.of());
+        var apiVersions = (ApiVersionsResponse) exchange(fresh, new ApiVersionsRequest.Builder((short) 0).build());
+        versions = new NodeApiVersions(apiVersions.data().apiKeys(), List.of());
         return fresh;
     }
 
-    /** Kafka's own message would quote a word of it, which may be the password. */
-    private static void requireReadableLogin(AdminClientConfig config) {
+    /** Validates the JAAS configuration. Kafka's own error message would quote a token, which may be the password. */
+    private static void requireValidJaasConfig(AdminClientConfig config) {
         try {
             if (config.getPassword(SaslConfigs.SASL_JAAS_CONFIG) != null) {
                 JaasContext.loadClientContext(config.values());
             }
         } catch (IllegalArgumentException | KafkaException e) {
             throw new AuthenticationException(
-                    "sasl.jaas.config can't be used; one allowed module was expected, as in: MODULE required username=\"...\" password=\"...\";");
+                    "sasl.jaas.config is invalid; expected one allowed module, as in: MODULE required username=\"...\" password=\"...\";");
         }
     }
 
     private <T extends AutoCloseable> T hold(T resource) {
-        held.add(resource);
+        resources.add(resource);
         return resource;
     }
 
@@ -204,34 +209,34 @@ public final class BrokerConnection implements Closeable {
         RequestHeader header = new RequestHeader(request.apiKey(), request.version(), clientId, ++correlation);
         open.setSend(new NetworkSend(clientId, request.toSend(header)));
         for (open.write(); open.maybeCompleteSend() == null; open.write()) {
-            await(open, patience);
+            await(open, timeout);
         }
-        NetworkReceive answer = null;
-        while (answer == null) {
-            await(open, patience);
+        NetworkReceive response = null;
+        while (response == null) {
+            await(open, timeout);
             open.read();
-            answer = open.maybeCompleteReceive();
+            response = open.maybeCompleteReceive();
         }
-        return AbstractResponse.parseResponse(answer.payload(), header);
+        return AbstractResponse.parseResponse(response.payload(), header);
     }
 
     private static void await(KafkaChannel open, Duration limit) throws IOException {
         Selector selector = open.selectionKey().selector();
         selector.selectedKeys().clear();
         if (!open.hasBytesBuffered() && selector.select(limit.toMillis()) == 0) {
-            throw new SocketTimeoutException("no answer within " + limit.toMillis() + " ms");
+            throw new SocketTimeoutException("no response within " + limit.toMillis() + " ms");
         }
     }
 
     @Override
     public void close() {
-        for (AutoCloseable each = held.poll(); each != null; each = held.poll()) {
+        for (AutoCloseable each = resources.poll(); each != null; each = resources.poll()) {
             Utils.closeQuietly(each, "connection to " + broker);
         }
     }
 
-    /** Kafka keeps these for its metrics. */
-    private static final class NothingRegistered implements ChannelMetadataRegistry {
+    /** Discards the channel metadata that Kafka collects for metrics. */
+    private static final class NoOpMetadataRegistry implements ChannelMetadataRegistry {
         @Override
         public void registerCipherInformation(CipherInformation cipher) {}
 

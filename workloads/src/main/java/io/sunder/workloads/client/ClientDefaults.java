@@ -11,45 +11,45 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 /**
- * Client properties for runs with faults: Kafka's defaults, except where these would hide a fault for half a minute. Any
- * of them can be overridden.
+ * Default client properties for runs with faults. They are Kafka's defaults, except where those would hide a fault for
+ * half a minute. All can be overridden. Kafka's default is given in parentheses.
  *
- * <p>Both kinds of client:
+ * <p>All clients:
  *
  * <ul>
- *   <li>{@code request.timeout.ms=2000} (Kafka: 30000): a paused broker or a blackholed link is noticed, and the request
- *       sent again, while the fault still lasts. Longer than a small ISR timeout, so that an acks=all request outlives
- *       the shrinking of the ISR.
- *   <li>{@code metadata.max.age.ms=1000} (5 min): a client with nothing to send or a leader that never answers learns of
- *       the new leader.
- *   <li>{@code reconnect.backoff} 50..500 ms and {@code retry.backoff} 50..500 ms (50..1000, 100..1000): back at work
- *       soon after healing, without spinning on a refused port.
- *   <li>{@code socket.connection.setup.timeout} 1..2 s (10..30 s): a connection opened into a blackhole is given up.
- *   <li>{@code enable.metrics.push=false}: telemetry requests are no part of the workload.
+ * <li>{@code request.timeout.ms=2000} (30000): a request to a paused or blackholed broker is retried while the fault is
+ *     still active. It is longer than a short ISR timeout, so an acks=all request survives an ISR shrink.
+ * <li>{@code metadata.max.age.ms=1000} (5 min): an idle client, or one with an unresponsive leader, finds the new
+ *     leader.
+ * <li>{@code reconnect.backoff} and {@code retry.backoff} 50..500 ms (50..1000, 100..1000): clients resume soon after a
+ *     heal, without spinning on a refused port.
+ * <li>{@code socket.connection.setup.timeout} 1..2 s (10..30 s): a blackholed connection attempt is abandoned.
+ * <li>{@code enable.metrics.push=false}: telemetry requests are not part of the workload.
  * </ul>
  *
- * <p>Producers: {@code delivery.timeout.ms=20000} (120000) is longer than a usual fault with its failover, so that most
- * sends end acknowledged rather than indefinite, and short enough for a run to end; {@code max.block.ms=3000} (60000)
- * bounds {@code send()} without metadata; {@code linger.ms=5} makes batches while pipelining. {@code acks} and {@code
- * enable.idempotence} are left to Kafka's defaults (all, true): set explicitly, idempotence would turn an overridden
- * {@code acks=1} into a configuration error, while unset it follows silently, as users meet it.
+ * <p>Producers: {@code delivery.timeout.ms=20000} (120000) outlasts a typical fault and failover, so most sends have a
+ * definite outcome, yet lets a run finish. {@code max.block.ms=3000} (60000) bounds {@code send()} without metadata.
+ * {@code linger.ms=5} forms batches while pipelining. {@code acks} and {@code enable.idempotence} are not set (all,
+ * true): with explicit idempotence, an override of {@code acks=1} would be a configuration error instead of silently
+ * disabling it, as it does for users.
  *
- * <p>Consumers: {@code isolation.level=read_committed}; no group and no auto-commit, since consumers assign their
- * partitions; {@code auto.offset.reset=none}, so that no position ever moves unseen: an offset out of range or a detected
- * truncation is an error of the poll, and the consumer starts again as a new process from the beginning. With {@code
- * earliest} it would look like a consumer whose offsets go back; with {@code latest}, like one that skips. {@code
- * default.api.timeout.ms=4000} bounds end-offset questions, {@code fetch.max.wait.ms=250} is below the request timeout.
+ * <p>Consumers: {@code isolation.level=read_committed}, and no group or auto-commit, since they assign their
+ * partitions. With {@code auto.offset.reset=none}, an out-of-range offset or a detected truncation fails the poll, and
+ * the consumer restarts from the beginning as a new process. A silent reset would look like offsets that go backwards
+ * ({@code earliest}) or skip ({@code latest}). {@code default.api.timeout.ms=4000} bounds end-offset requests, and
+ * {@code fetch.max.wait.ms=250} is below the request timeout.
  *
- * <p>Members of a group: {@code auto.offset.reset=earliest}, since a new group has no position and a member may lose one,
- * which the contract of a group allows; {@code session.timeout.ms=6000} (45000), the least that brokers accept, with {@code
- * heartbeat.interval.ms=1000}, so that the others take over soon from a member that could not say goodbye; {@code
- * max.poll.records=50}, so that commits are frequent. Transactional producers: {@code transaction.timeout.ms=10000}
- * (60000) bounds how long an open transaction holds readers back, {@code delivery.timeout.ms=8000} is shorter, so that a send
- * fails, and its transaction aborts, before the coordinator ends it.
+ * <p>Group members: {@code auto.offset.reset=earliest}, since a new group has no position and a member may legally lose
+ * one. {@code session.timeout.ms=6000} (45000) is the minimum that brokers accept; with
+ * {@code heartbeat.interval.ms=1000}, a failed member is replaced quickly. {@code max.poll.records=50} makes commits
+ * frequent.
+ *
+ * <p>Transactional producers: {@code transaction.timeout.ms=10000} (60000) bounds how long an open transaction blocks
+ * readers. {@code delivery.timeout.ms=8000} is shorter, so that the client aborts before the coordinator does.
  */
 public final class ClientDefaults {
 
-    private static final Map<String, Object> BOTH = Map.of(
+    private static final Map<String, Object> COMMON = Map.of(
             CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, 2000,
             CommonClientConfigs.METADATA_MAX_AGE_CONFIG, 1000,
             CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG, 50,
@@ -79,7 +79,7 @@ public final class ClientDefaults {
             ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
             250);
 
-    /** Of members of the classic protocol; the newer one leaves these times to the broker. */
+    /** For the classic group protocol only. In the newer protocol, the broker controls these timeouts. */
     private static final Map<String, String> CLASSIC_MEMBER = Map.of(
             ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, "6000",
             ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG, "1000");
@@ -94,8 +94,8 @@ public final class ClientDefaults {
     private static final Map<String, String> TRANSACTIONAL = Map.of(
             ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, "10000", ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, "8000");
 
-    /** What the broker or the group decides for members of a share group; their clients refuse to be told. */
-    private static final Set<String> NOT_OF_SHARING = Set.of(
+    /** Properties that a share consumer rejects, because the broker or the group controls them. */
+    private static final Set<String> UNSUPPORTED_BY_SHARE_CONSUMERS = Set.of(
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
             ConsumerConfig.GROUP_INSTANCE_ID_CONFIG,
@@ -109,25 +109,26 @@ public final class ClientDefaults {
 
     private ClientDefaults() {}
 
-    /** The group that members join, whose properties are overridden so. */
+    /** Returns the id of the group that members with these overrides join. */
     public static String group(Map<String, String> overrides) {
         return overrides.getOrDefault(ConsumerConfig.GROUP_ID_CONFIG, GROUP);
     }
 
     /**
-     * Properties of a member of the share group {@code sunder}, which acknowledges each record: the defaults above, then
-     * {@code overrides}, which win, all without what such a member can't have.
+     * Returns the properties of a share consumer with explicit acknowledgement, by default in the group {@code sunder}.
+     * Overrides take precedence, and properties that share consumers reject are removed.
      */
-    public static Map<String, Object> sharing(String bootstrapServers, String clientId, Map<String, String> overrides) {
+    public static Map<String, Object> shareConsumer(
+            String bootstrapServers, String clientId, Map<String, String> overrides) {
         Map<String, String> properties = new HashMap<>(MEMBER);
         properties.put(ConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE_CONFIG, "explicit");
         properties.putAll(overrides);
         Map<String, Object> all = new HashMap<>(consumer(bootstrapServers, clientId, properties, Optional.empty()));
-        all.keySet().removeAll(NOT_OF_SHARING);
+        all.keySet().removeAll(UNSUPPORTED_BY_SHARE_CONSUMERS);
         return Collections.unmodifiableMap(all);
     }
 
-    /** Properties of a member of the group {@code sunder}: the defaults above, then {@code overrides}, which win. */
+    /** Returns the properties of a group member, by default in the group {@code sunder}. Overrides take precedence. */
     public static Map<String, Object> member(String bootstrapServers, String clientId, Map<String, String> overrides) {
         Map<String, String> properties = new HashMap<>(MEMBER);
         String protocol = overrides.getOrDefault(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
@@ -139,8 +140,8 @@ public final class ClientDefaults {
     }
 
     /**
-     * Properties of a transactional producer: the defaults above, then {@code overrides}, which win, except for {@code acks}
-     * and {@code enable.idempotence}, which transactions leave no choice about.
+     * Returns the properties of a transactional producer. Overrides take precedence, except for {@code acks} and
+     * {@code enable.idempotence}, which transactions require.
      */
     public static Map<String, Object> transactional(
             String bootstrapServers, String clientId, String transactionalId, Map<String, String> overrides) {
@@ -152,33 +153,33 @@ public final class ClientDefaults {
     }
 
     /**
-     * Properties of a producer: the defaults above, then {@code overrides}, which win.
+     * Returns the properties of a producer. Overrides take precedence over the defaults.
      *
-     * @param acks what this producer waits for, whatever the overrides say; empty: what they say
+     * @param acks if present, takes precedence over the overrides
      */
     public static Map<String, Object> producer(
             String bootstrapServers, String clientId, Map<String, String> overrides, Optional<Acks> acks) {
         Map<String, Object> merged = merged(bootstrapServers, clientId, PRODUCER);
         merged.putAll(overrides);
-        acks.ifPresent(own -> merged.put(ProducerConfig.ACKS_CONFIG, own.json()));
+        acks.ifPresent(value -> merged.put(ProducerConfig.ACKS_CONFIG, value.json()));
         return Collections.unmodifiableMap(merged);
     }
 
     /**
-     * Properties of a consumer: the defaults above, then {@code overrides}, which win.
+     * Returns the properties of a consumer. Overrides take precedence over the defaults.
      *
-     * @param rack where the consumer stands, unless the overrides say so; empty: nowhere
+     * @param rack the consumer's {@code client.rack}, unless it is overridden
      */
     public static Map<String, Object> consumer(
             String bootstrapServers, String clientId, Map<String, String> overrides, Optional<String> rack) {
         Map<String, Object> merged = merged(bootstrapServers, clientId, CONSUMER);
-        rack.ifPresent(own -> merged.put(ConsumerConfig.CLIENT_RACK_CONFIG, own));
+        rack.ifPresent(value -> merged.put(ConsumerConfig.CLIENT_RACK_CONFIG, value));
         merged.putAll(overrides);
         return Collections.unmodifiableMap(merged);
     }
 
     private static Map<String, Object> merged(String bootstrapServers, String clientId, Map<String, Object> defaults) {
-        Map<String, Object> merged = new HashMap<>(BOTH);
+        Map<String, Object> merged = new HashMap<>(COMMON);
         merged.putAll(defaults);
         merged.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
         merged.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId);

@@ -25,23 +25,23 @@ import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * What the errors of Kafka's clients tell: whether the operation that met one certainly had no effect, and whether its client
- * must be replaced. The class of an error decides, never its message.
+ * Classifies the exceptions of Kafka's clients: whether the failed operation definitely had no effect, and whether the
+ * client must be replaced. Only the exception's class is used, never its message.
  */
 public final class ClientErrors {
     /**
-     * How often the producer may have put a record on the wire before it reported the error. It matters because the
-     * producer reports only the error of its last attempt: an earlier one may have been appended while its answer was lost.
+     * How many times the producer may have transmitted a record before it reported the error. The producer reports only
+     * the error of its last attempt; an earlier attempt may have been appended and its response lost.
      */
     public enum Attempts {
         /**
-         * None: {@code send()} itself reported the error, on the calling thread and before it returned, so the record never
-         * entered the accumulator. (Metadata, buffer memory, serialisation and the size limit are all checked before it.)
+         * {@code send()} itself reported the error on the calling thread, so the record never entered the accumulator.
+         * Metadata, buffer memory, serialization and the size limit are all checked before that point.
          */
         NONE,
-        /** At most one: the record was queued by a producer with {@code retries=0}. */
+        /** At most once: the record was queued by a producer with {@code retries=0}. */
         ONE,
-        /** One or more: the record was queued by a producer that retries by itself. */
+        /** Any number of times: the record was queued by a producer with retries enabled. */
         SEVERAL
     }
 
@@ -72,40 +72,37 @@ public final class ClientErrors {
             UnsupportedVersionException.class,
             AuthorizationException.class);
 
-    private static final int LONGEST_TEXT = 300;
+    private static final int MAX_TEXT_CHARS = 300;
 
     private ClientErrors() {}
 
     /**
-     * How a {@code send} that met an error ended: {@code FAIL} if it certainly had no effect and never will have, else
+     * Returns the outcome of a failed send: {@code FAIL} if it definitely had and will have no effect, otherwise
      * {@code INFO}.
      *
-     * <p>Three sets of classes, by how often the record may have been on the wire:
+     * <p>Whether an error is definite depends on the number of attempts:
      *
      * <ul>
-     *   <li><b>always definite</b>: the broker (or the client) refuses the record before appending it, for a reason that
-     *       does not change while one record is being delivered: authorization, topic name, record and batch size, acks,
-     *       timestamp, compression, message format. A scenario that changes access rights or size limits under way breaks
-     *       this assumption and should run with {@code retries=0}.
-     *   <li><b>definite for a single attempt</b>: refused before the append, but for a passing reason, so that an earlier
-     *       attempt may have succeeded. The case that forced it: attempt 1 is appended and its answer lost, the leader
-     *       restarts and does not know the partition yet, attempt 2 gets {@code UnknownTopicOrPartition}, the delivery
-     *       timeout ends the retries and the producer reports that last error; the record is in the log all the same.
-     *       {@code NotEnoughReplicas} alike.
-     *   <li><b>definite before queueing</b>: {@code TimeoutException} (its subclass {@code BufferExhaustedException} as
-     *       well) from {@code send()} itself means no metadata or no buffer memory within {@code max.block.ms}; the same
-     *       class from a callback means an unanswered request and says nothing.
+     * <li><b>Always definite</b>: the broker or client rejects the record before the append, for a reason that does not
+     *     change between attempts: authorization, topic name, record or batch size, acks, timestamp, compression or
+     *     message format. A scenario that changes ACLs or size limits during the run should use {@code retries=0}.
+     * <li><b>Definite for a single attempt</b>: rejected before the append, but for a transient reason, so an earlier
+     *     attempt may have succeeded. For example, attempt 1 is appended and its response lost. The leader restarts,
+     *     attempt 2 gets {@code UnknownTopicOrPartition}, and the delivery timeout expires. The producer reports that
+     *     error although the record is in the log. The same applies to {@code NotEnoughReplicas}.
+     * <li><b>Definite before queueing</b>: a {@code TimeoutException} (including {@code BufferExhaustedException}) from
+     *     {@code send()} itself means no metadata or buffer memory within {@code max.block.ms}. In a callback it means
+     *     a request without a response, which is indefinite.
      * </ul>
      *
-     * <p>Everything else is indefinite, in particular {@code NotLeaderOrFollower} (also reported for a record that was
-     * appended and whose leader then stepped down), {@code NotEnoughReplicasAfterAppend}, {@code UnknownServer}, network
-     * errors, fencing and sequence errors, interruption, and every class not known here. A wrapping exception is not
-     * unwrapped: {@code KafkaException} around an authorization error is what a producer in its fatal state throws, even
-     * after it had queued the record.
+     * <p>Everything else is indefinite, including {@code NotLeaderOrFollower} (also returned when the leader steps down
+     * after the append), {@code NotEnoughReplicasAfterAppend}, {@code UnknownServer}, network, fencing and sequence
+     * errors, and interruption. Causes are not unwrapped: a producer in its fatal state throws a {@code KafkaException}
+     * that wraps an authorization error, even after it has queued the record.
      *
-     * @param error what {@code send()} threw or its callback was given
+     * @param error the exception that {@code send()} threw or passed to the callback
      */
-    public static EventType endOfSend(Throwable error, Attempts attempts) {
+    public static EventType sendOutcome(Throwable error, Attempts attempts) {
         boolean definite = switch (attempts) {
             case NONE -> isAny(ALWAYS, error) || isAny(SINGLE_ATTEMPT, error) || isAny(BEFORE_QUEUEING, error);
             case ONE -> isAny(ALWAYS, error) || isAny(SINGLE_ATTEMPT, error);
@@ -115,30 +112,29 @@ public final class ClientErrors {
     }
 
     /**
-     * Whether a producer must not be used after a callback was given {@code error}: it is fenced, its rights to its
-     * producer id are gone, or (out-of-order sequence, unknown producer id) kafka-clients would go on but no longer
-     * vouches for the order of what is pending.
+     * Returns whether a producer must be replaced after a callback received {@code error}: it is fenced, it has lost
+     * its producer id, or (after a sequence error) kafka-clients no longer guarantees the order of pending records.
      */
-    public static boolean endsProducer(Throwable error) {
+    public static boolean isFatalForProducer(Throwable error) {
         return !(error instanceof TopicAuthorizationException) && isAny(FATAL_FOR_PRODUCERS, error);
     }
 
     /**
-     * Whether a consumer must not be used after a read threw {@code error}. Retriable errors leave it usable. An
-     * {@code InvalidOffsetException} (out of range, log truncation) does not: its position is meaningless, and choosing another
-     * silently would look like a consumer that jumps. Whatever else is thrown leaves an unknown state.
+     * Returns whether a consumer must be replaced after a read threw {@code error}. Only retriable errors leave it
+     * usable. After an {@code InvalidOffsetException} (out of range, log truncation) its position is invalid, and a
+     * silent reset would look like a consumer that jumps. Any other error leaves it in an unknown state.
      */
-    public static boolean endsConsumer(Throwable error) {
+    public static boolean isFatalForConsumer(Throwable error) {
         return !(error instanceof RetriableException);
     }
 
-    /** The words for an error in a history. They are for people: nothing decides by them. */
+    /** Returns the error message for a history. It is informational; no checker interprets it. */
     public static String text(Throwable error) {
         String message = error.getMessage();
         String text = error instanceof ProgramException
                 ? String.valueOf(message)
                 : error.getClass().getSimpleName() + (message == null ? "" : ": " + message);
-        return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT) + "...";
+        return text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS) + "...";
     }
 
     private static boolean isAny(List<Class<? extends Throwable>> classes, Throwable error) {

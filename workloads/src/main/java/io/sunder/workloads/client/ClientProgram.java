@@ -1,5 +1,6 @@
 package io.sunder.workloads.client;
 
+import io.sunder.histories.history.LegacyNames;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,113 +29,115 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One running client program, spoken to in JSON lines ({@code docs/reference/client-protocol.md}). If it dies, hangs or talks nonsense,
- * it is killed and told of, and all that it has not answered ends with {@link ProgramException.Fatal}. Thread-safe.
+ * A running client program that communicates in JSON lines ({@code docs/reference/client-protocol.md}). If it exits,
+ * hangs or violates the protocol, it is killed and reported, and all pending requests fail with
+ * {@link ProgramException.Fatal}. Thread-safe.
  */
 final class ClientProgram {
     private static final JsonMapper JSON = new JsonMapper();
-    private static final int LONGEST_LINE = 128 << 20;
-    private static final int SHOWN = 160;
+    private static final int MAX_LINE_BYTES = 128 << 20;
+    private static final int MAX_QUOTED_CHARS = 160;
     private static final int LOG_TAIL_BYTES = 2000;
     private static final int LOG_TAIL_LINES = 3;
-    private static final Duration EXIT = Duration.ofMillis(500);
+    private static final Duration EXIT_TIMEOUT = Duration.ofMillis(500);
 
-    /** Hears how a program does. */
-    interface Conduct {
-        /** A request was answered, with an {@code error} or without. */
-        void answered(String verb, JsonNode answer);
+    /** Receives the responses and failures of a program. */
+    interface Listener {
+        /** Called for each response, including error responses. */
+        void responded(String verb, JsonNode response);
 
-        /** The program was given up. */
-        void broke(Path log, String problem);
+        /** Called when the program has failed and was killed. */
+        void failed(Path log, String problem);
     }
 
-    /** A group gave keys to the program's consumer or took them; {@code kind} is assigned, revoked or lost. */
+    /** A change of the consumer's assignment; {@code kind} is assigned, revoked or lost. */
     record Rebalance(String kind, List<TopicPartition> partitions) {}
 
-    private record Asked<T>(String verb, long at, Function<JsonNode, T> reading, CompletableFuture<T> result) {
-        /** Throws at nonsense, before anybody has been given a result. */
-        Runnable completion(JsonNode answer) {
-            if (answer.hasNonNull("error")) {
-                ProgramException error = error(answer);
+    private record PendingRequest<T>(String verb, long at, Function<JsonNode, T> parser, CompletableFuture<T> result) {
+        /** Parses a response and returns the action that completes the request. Throws if the response is malformed. */
+        Runnable completion(JsonNode response) {
+            if (response.hasNonNull("error")) {
+                ProgramException error = error(response);
                 return () -> result.completeExceptionally(error);
             }
-            T read = reading.apply(answer);
+            T read = parser.apply(response);
             return () -> result.complete(read);
         }
     }
 
     private final Process process;
 
-    private final Duration patience;
-    private final Conduct conduct;
+    private final Duration gracePeriod;
+    private final Listener listener;
     private final Clock clock;
     private final AtomicLong nextId = new AtomicLong(1);
-    private final Map<Long, Asked<?>> open = new ConcurrentSkipListMap<>();
+    private final Map<Long, PendingRequest<?>> open = new ConcurrentSkipListMap<>();
     private final List<Rebalance> rebalances = new ArrayList<>();
-    private final CompletableFuture<String> ended = new CompletableFuture<>();
+    private final CompletableFuture<String> terminated = new CompletableFuture<>();
     private volatile boolean closing;
     private volatile Path log;
 
     /**
-     * Starts it.
+     * Starts the program.
      *
-     * @param log takes its standard error
-     * @param patience how much later than a request allows its answer may come
+     * @param log receives the program's standard error
+     * @param gracePeriod the grace period for a response after the request's own timeout
      */
-    ClientProgram(List<String> command, Path log, Duration patience, Conduct conduct, Clock clock) {
+    ClientProgram(List<String> command, Path log, Duration gracePeriod, Listener listener, Clock clock) {
         this.log = log;
-        this.patience = patience;
-        this.conduct = conduct;
+        this.gracePeriod = gracePeriod;
+        this.listener = listener;
         this.clock = clock;
         try {
             Files.createDirectories(log.toAbsolutePath().getParent());
             this.process =
                     new ProcessBuilder(command).redirectError(log.toFile()).start();
         } catch (IOException e) {
-            throw new ProgramException.Fatal("the program can't be started: " + e.getMessage());
+            throw new ProgramException.Fatal("the program cannot be started: " + e.getMessage());
         }
-        Thread reader = new Thread(this::listen, "client-program-" + process.pid());
+        Thread reader = new Thread(this::readOutput, "client-program-" + process.pid());
         reader.setDaemon(true);
         reader.start();
     }
 
     /**
-     * Writes a request.
+     * Sends a request.
      *
-     * @param reading takes a successful answer apart, before the next line is read; throws {@link IllegalArgumentException} at nonsense
+     * @param parser parses a successful response before the next line is read; throws {@link IllegalArgumentException}
+     *     if it is malformed
      */
-    <T> CompletableFuture<T> ask(String verb, Map<String, ?> fields, Duration limit, Function<JsonNode, T> reading) {
+    <T> CompletableFuture<T> send(String verb, Map<String, ?> fields, Duration timeout, Function<JsonNode, T> parser) {
         long id = nextId.getAndIncrement();
-        Asked<T> asked = new Asked<>(verb, clock.nanoTime(), reading, new CompletableFuture<>());
-        open.put(id, asked);
-        if (isOver()) {
+        PendingRequest<T> pending = new PendingRequest<>(verb, clock.nanoTime(), parser, new CompletableFuture<>());
+        open.put(id, pending);
+        if (isTerminated()) {
             failOpen();
-            return asked.result();
+            return pending.result();
         }
-        // Set before writing: a program that reads nothing blocks the write until it is killed.
-        var unused = asked.result()
+        // Start the timer first: if the program does not read its input, the write blocks until the program is killed.
+        var unused = pending.result()
                 .copy()
-                .orTimeout(limit.plus(patience).toMillis(), TimeUnit.MILLISECONDS)
-                .whenComplete((answer, error) -> {
+                .orTimeout(timeout.plus(gracePeriod).toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete((response, error) -> {
                     if (error instanceof TimeoutException) {
-                        giveUp(unanswered(asked));
+                        fail(timeoutMessage(pending));
                     }
                 });
         ObjectNode request =
-                JSON.createObjectNode().put("id", id).put("do", verb).put("ms", limit.toMillis());
+                JSON.createObjectNode().put("id", id).put("do", verb).put("ms", timeout.toMillis());
         fields.forEach(request::putPOJO);
         try {
             process.getOutputStream().write((JSON.writeValueAsString(request) + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
         } catch (IOException e) {
-            gone("input");
+            streamClosed("input");
         }
-        return asked.result();
+        return pending.result();
     }
 
-    /** Asks, and waits for the answer. */
-    JsonNode call(String verb, Map<String, ?> fields, Duration limit) {
-        return await(ask(verb, fields, limit, answer -> answer));
+    /** Sends a request and waits for the response. */
+    JsonNode call(String verb, Map<String, ?> fields, Duration timeout) {
+        return await(send(verb, fields, timeout, response -> response));
     }
 
     static <T> T await(CompletableFuture<T> result) {
@@ -147,93 +150,97 @@ final class ClientProgram {
         }
     }
 
-    /** Those told since the last call. Only for the reading of an answer, which thus gets exactly those before it. */
+    /**
+     * Returns and clears the reported rebalances. Call it only while parsing a response, to get those that preceded it.
+     */
     List<Rebalance> takeRebalances() {
-        List<Rebalance> told = List.copyOf(rebalances);
+        List<Rebalance> reported = List.copyOf(rebalances);
         rebalances.clear();
-        return told;
+        return reported;
     }
 
-    private void listen() {
+    private void readOutput() {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         byte[] chunk = new byte[1 << 16];
         try (InputStream in = process.getInputStream()) {
-            for (int count = in.read(chunk); count >= 0 && !isOver(); count = in.read(chunk)) {
+            for (int count = in.read(chunk); count >= 0 && !isTerminated(); count = in.read(chunk)) {
                 int from = 0;
                 for (int i = 0; i < count; i++) {
                     if (chunk[i] == '\n') {
                         line.write(chunk, from, i - from);
-                        hear(line.toString(StandardCharsets.UTF_8));
+                        handleLine(line.toString(StandardCharsets.UTF_8));
                         line.reset();
                         from = i + 1;
                     }
                 }
                 line.write(chunk, from, count - from);
-                if (line.size() > LONGEST_LINE) {
-                    giveUp("wrote a line of more than " + (LONGEST_LINE >> 20) + " MB");
+                if (line.size() > MAX_LINE_BYTES) {
+                    fail("wrote a line of more than " + (MAX_LINE_BYTES >> 20) + " MB");
                 }
             }
-            gone("output");
+            streamClosed("output");
         } catch (IOException e) {
-            gone("output");
+            streamClosed("output");
         }
     }
 
-    private void hear(String line) {
-        if (line.isBlank() || isOver()) {
+    private void handleLine(String line) {
+        if (line.isBlank() || isTerminated()) {
             return;
         }
         try {
-            JsonNode said = JSON.readTree(line);
-            if (said.has("id")) {
-                answer(said);
+            JsonNode message = JSON.readTree(line);
+            if (message.has("id")) {
+                handleResponse(message);
             } else {
-                rebalances.add(rebalance(said));
+                rebalances.add(rebalance(message));
             }
         } catch (JacksonException e) {
-            giveUp("wrote '" + shortened(line)
-                    + "': one JSON object a line was expected; logs belong on standard error");
+            fail("wrote '" + shortened(line) + "': expected one JSON object per line; write logs to standard error");
         } catch (IllegalArgumentException e) {
-            giveUp("wrote '" + shortened(line) + "': " + e.getMessage());
+            fail("wrote '" + shortened(line) + "': " + e.getMessage());
         }
     }
 
-    private void answer(JsonNode said) {
-        long id = number(said.path("id"), "id");
-        Asked<?> asked = open.get(id);
-        if (asked == null) {
-            throw new IllegalArgumentException("no request with this id is open; each is answered once");
+    private void handleResponse(JsonNode message) {
+        long id = number(message.path("id"), "id");
+        PendingRequest<?> pending = open.get(id);
+        if (pending == null) {
+            throw new IllegalArgumentException(
+                    "no request with this id is pending; send exactly one response per request");
         }
-        Runnable completion = asked.completion(said);
-        conduct.answered(asked.verb(), said);
+        Runnable completion = pending.completion(message);
+        listener.responded(pending.verb(), message);
         completion.run();
         open.remove(id);
     }
 
-    private static ProgramException error(JsonNode said) {
-        require(said.path("error").isString(), "a text as error");
-        String text = said.path("error").asString();
-        if (said.path("fatal").booleanValue(false)) {
+    private static ProgramException error(JsonNode message) {
+        require(message.path("error").isString(), "a string as error");
+        String text = message.path("error").asString();
+        if (message.path("fatal").booleanValue(false)) {
             return new ProgramException.Fatal(text);
         }
-        return said.path("sure").booleanValue(false) ? new ProgramException.Refused(text) : new ProgramException(text);
+        return LegacyNames.CLIENT_PROTOCOL.field(message, "definite").booleanValue(false)
+                ? new ProgramException.Refused(text)
+                : new ProgramException(text);
     }
 
-    private static Rebalance rebalance(JsonNode said) {
+    private static Rebalance rebalance(JsonNode message) {
         List<String> kinds = Stream.of("assigned", "revoked", "lost")
-                .filter(kind -> said.path(kind).isArray())
+                .filter(kind -> message.path(kind).isArray())
                 .toList();
-        require(kinds.size() == 1, "the id of a request, or one list of assigned, revoked or lost keys,");
+        require(kinds.size() == 1, "a request id, or one list of assigned, revoked or lost partitions");
         return new Rebalance(
                 kinds.get(0),
-                said.path(kinds.get(0))
+                message.path(kinds.get(0))
                         .valueStream()
                         .map(key -> partition(key.asString("")))
                         .toList());
     }
 
     static TopicPartition partition(String key) {
-        require(key.matches(".+-[0-9]{1,9}"), "a key such as orders-0");
+        require(key.matches(".+-[0-9]{1,9}"), "a partition such as orders-0");
         int dash = key.lastIndexOf('-');
         return new TopicPartition(key.substring(0, dash), Integer.parseInt(key.substring(dash + 1)));
     }
@@ -241,101 +248,104 @@ final class ClientProgram {
     static long number(JsonNode value, String name) {
         require(
                 value.isIntegralNumber() && value.canConvertToLong() && value.asLong() >= 0,
-                "a whole number from 0 as " + name);
+                "a non-negative integer as " + name);
         return value.asLong();
     }
 
     static void require(boolean holds, String expected) {
         if (!holds) {
-            throw new IllegalArgumentException(expected + " was expected");
+            throw new IllegalArgumentException("expected " + expected);
         }
     }
 
-    private void gone(String stream) {
-        boolean exited = exits(EXIT);
+    private void streamClosed(String stream) {
+        boolean exited = exits(EXIT_TIMEOUT);
         if (closing && (!exited || process.exitValue() == 0)) {
             kill();
         } else {
-            giveUp(exited ? "ended with exit code " + process.exitValue() : "closed its standard " + stream);
+            fail(exited ? "exited with code " + process.exitValue() : "closed its standard " + stream);
         }
     }
 
-    private boolean exits(Duration limit) {
+    private boolean exits(Duration timeout) {
         try {
-            return process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    /** Whether it ends by itself when its input ends, as it has to when the harness is killed. */
-    boolean endsWithItsInput() throws IOException {
+    /** Closes the program's input, and returns whether it exits. Programs must do so in case the harness is killed. */
+    boolean exitsAtEndOfInput() throws IOException {
         closing = true;
         process.getOutputStream().close();
-        return exits(patience);
+        return exits(gracePeriod);
     }
 
-    /** Gives its log another name, once it is known what the program is for. */
+    /** Renames the log file once the program's role is known. */
     void moveLog(Path to) {
         if (log.toFile().renameTo(to.toFile())) {
             log = to;
         }
     }
 
-    boolean isOver() {
-        return ended.isDone();
+    boolean isTerminated() {
+        return terminated.isDone();
     }
 
-    /** Asks it to finish what is in flight and to leave its group; kills it then, or at the limit. Idempotent. */
-    void close(Duration limit) {
+    /**
+     * Requests a graceful close, which flushes sends and leaves the group. Kills the program afterwards. Idempotent.
+     */
+    void close(Duration timeout) {
         closing = true;
         try {
-            await(ask("close", Map.of(), limit, answer -> true)
+            await(send("close", Map.of(), timeout, response -> true)
                     .exceptionally(error -> false)
-                    .completeOnTimeout(false, limit.plus(EXIT).toMillis(), TimeUnit.MILLISECONDS));
+                    .completeOnTimeout(false, timeout.plus(EXIT_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS));
         } finally {
             kill();
         }
     }
 
-    /** Ends it now. A request that has waited for long is told of, or a program that hangs would pass in a short run. */
+    /** Kills the program. Reports any overdue request, so that a hanging program does not pass a short run. */
     void kill() {
         open.values().stream()
-                .filter(asked -> !asked.result().isDone() && clock.nanoTime() - asked.at() > patience.toNanos())
+                .filter(pending ->
+                        !pending.result().isDone() && clock.nanoTime() - pending.at() > gracePeriod.toNanos())
                 .findFirst()
-                .ifPresent(asked -> giveUp(unanswered(asked)));
-        end("the program was closed before an answer came", reason -> {});
+                .ifPresent(pending -> fail(timeoutMessage(pending)));
+        terminate("the program was closed before it responded", reason -> {});
     }
 
-    private String unanswered(Asked<?> asked) {
-        return "did not answer '" + asked.verb() + "' for "
-                + Duration.ofNanos(clock.nanoTime() - asked.at()).toSeconds()
+    private String timeoutMessage(PendingRequest<?> pending) {
+        return "did not respond to '" + pending.verb() + "' for "
+                + Duration.ofNanos(clock.nanoTime() - pending.at()).toSeconds()
                 + " s (it hangs, or does not flush its output)";
     }
 
-    private void giveUp(String what) {
-        end("the program " + what + lastWords(), reason -> conduct.broke(log, reason));
+    private void fail(String what) {
+        terminate("the program " + what + logTail(), reason -> listener.failed(log, reason));
     }
 
-    private synchronized void end(String reason, Consumer<String> told) {
-        if (ended.complete(reason)) {
+    private synchronized void terminate(String reason, Consumer<String> reporter) {
+        if (terminated.complete(reason)) {
             List<ProcessHandle> children = process.descendants().toList();
             process.toHandle().destroyForcibly();
             children.forEach(ProcessHandle::destroyForcibly);
-            told.accept(reason);
+            reporter.accept(reason);
             failOpen();
         }
     }
 
     private synchronized void failOpen() {
-        open.forEach((id, asked) -> {
+        open.forEach((id, pending) -> {
             open.remove(id);
-            asked.result().completeExceptionally(new ProgramException.Fatal(ended.join()));
+            pending.result().completeExceptionally(new ProgramException.Fatal(terminated.join()));
         });
     }
 
-    private String lastWords() {
+    private String logTail() {
         try (InputStream in = Files.newInputStream(log)) {
             in.skipNBytes(Math.max(0, Files.size(log) - LOG_TAIL_BYTES));
             List<String> lines = new String(in.readNBytes(LOG_TAIL_BYTES), StandardCharsets.UTF_8)
@@ -349,11 +359,11 @@ final class ClientProgram {
                             + String.join(
                                     " | ", lines.subList(Math.max(0, lines.size() - LOG_TAIL_LINES), lines.size()));
         } catch (IOException e) {
-            return "; its log can't be read";
+            return "; its log cannot be read";
         }
     }
 
     private static String shortened(String text) {
-        return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "...";
+        return text.length() <= MAX_QUOTED_CHARS ? text : text.substring(0, MAX_QUOTED_CHARS) + "...";
     }
 }

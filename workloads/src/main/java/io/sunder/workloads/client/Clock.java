@@ -4,19 +4,21 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** Time, sleep and chance as a workload sees them. */
+/** The source of time and randomness for workloads and runs. */
 public interface Clock {
 
-    /** Monotonic time in nanoseconds from an arbitrary origin; only differences mean something. */
+    /** Returns monotonic time in nanoseconds from an arbitrary origin. */
     long nanoTime();
 
-    /** Sleeps for {@code nanos} nanoseconds (0 or less: not at all). */
+    /** Sleeps for {@code nanos} nanoseconds, or not at all if that is zero or less. */
     void sleep(long nanos) throws InterruptedException;
 
-    /** A generator of chance that depends on {@code seed} and {@code stream} alone: equal arguments, equal draws. */
-    RandomGenerator chance(long seed, int stream);
+    /**
+     * Returns a generator determined by {@code seed} and {@code stream}. Different arguments give unrelated sequences.
+     */
+    RandomGenerator random(long seed, int stream);
 
-    /** The machine's own clock. */
+    /** Returns the system clock. */
     static Clock system() {
         return new Clock() {
             @Override
@@ -30,9 +32,12 @@ public interface Clock {
             }
 
             @Override
-            public RandomGenerator chance(long seed, int stream) {
-                // The golden ratio spreads neighbouring streams over the seed space.
-                return new SplittableRandom(seed + stream * 0x9E3779B97F4A7C15L);
+            public RandomGenerator random(long seed, int stream) {
+                // nextLong() is a bijective hash of the generator's seed. Hashing before and after adding the stream
+                // keeps
+                // neighbouring seeds and streams from yielding equal or shifted sequences.
+                long hashedSeed = new SplittableRandom(seed).nextLong();
+                return new SplittableRandom(new SplittableRandom(hashedSeed + stream).nextLong());
             }
         };
     }

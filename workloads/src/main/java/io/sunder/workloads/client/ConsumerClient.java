@@ -15,7 +15,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/** What workloads need of a consumer. Methods and exceptions mean what those of Kafka's {@link Consumer} mean. */
+/**
+ * The consumer operations that workloads use. Methods and exceptions have the semantics of Kafka's {@link Consumer}.
+ */
 public interface ConsumerClient {
     void assignFromBeginning(List<TopicPartition> partitions);
 
@@ -23,27 +25,27 @@ public interface ConsumerClient {
 
     String group();
 
-    /** Empty where the consumer is in another process. */
+    /** Returns the group metadata, or empty if the consumer runs in another process. */
     Optional<ConsumerGroupMetadata> groupMetadata();
 
-    ConsumerRecords<byte[], byte[]> poll(Duration limit);
+    ConsumerRecords<byte[], byte[]> poll(Duration timeout);
 
-    void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration limit);
+    void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout);
 
     void seek(TopicPartition partition, long offset);
 
     void seekToBeginning(Collection<TopicPartition> partitions);
 
-    /** Empty where the client can't tell in time. */
-    OptionalLong position(TopicPartition partition, Duration limit);
+    /** Returns the position, or empty if it cannot be determined in time. */
+    OptionalLong position(TopicPartition partition, Duration timeout);
 
-    Map<TopicPartition, Long> endOffsets(List<TopicPartition> partitions, Duration limit);
+    Map<TopicPartition, Long> endOffsets(List<TopicPartition> partitions, Duration timeout);
 
     void wakeup();
 
-    void close(Duration limit);
+    void close(Duration timeout);
 
-    /** Kafka's own, in this process. */
+    /** Adapts an in-process Kafka consumer. */
     static ConsumerClient of(Consumer<byte[], byte[]> consumer) {
         return new ConsumerClient() {
             @Override
@@ -68,13 +70,13 @@ public interface ConsumerClient {
             }
 
             @Override
-            public ConsumerRecords<byte[], byte[]> poll(Duration limit) {
-                return consumer.poll(limit);
+            public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
+                return consumer.poll(timeout);
             }
 
             @Override
-            public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration limit) {
-                consumer.commitSync(offsets, limit);
+            public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
+                consumer.commitSync(offsets, timeout);
             }
 
             @Override
@@ -88,17 +90,17 @@ public interface ConsumerClient {
             }
 
             @Override
-            public OptionalLong position(TopicPartition partition, Duration limit) {
+            public OptionalLong position(TopicPartition partition, Duration timeout) {
                 try {
-                    return OptionalLong.of(consumer.position(partition, limit));
+                    return OptionalLong.of(consumer.position(partition, timeout));
                 } catch (TimeoutException e) {
                     return OptionalLong.empty();
                 }
             }
 
             @Override
-            public Map<TopicPartition, Long> endOffsets(List<TopicPartition> partitions, Duration limit) {
-                return consumer.endOffsets(partitions, limit);
+            public Map<TopicPartition, Long> endOffsets(List<TopicPartition> partitions, Duration timeout) {
+                return consumer.endOffsets(partitions, timeout);
             }
 
             @Override
@@ -107,8 +109,8 @@ public interface ConsumerClient {
             }
 
             @Override
-            public void close(Duration limit) {
-                consumer.close(CloseOptions.timeout(limit));
+            public void close(Duration timeout) {
+                consumer.close(CloseOptions.timeout(timeout));
             }
         };
     }

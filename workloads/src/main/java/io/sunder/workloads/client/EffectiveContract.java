@@ -18,13 +18,13 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * The contract that producer, consumer and topic configuration give in effect.
+ * Derives the contract from the producer, consumer and topic configuration.
  *
- * <p>Client properties are parsed by kafka-clients itself, because it changes some on its way: a producer with {@code
- * acks=1} or {@code retries=0} loses idempotence without an error unless idempotence was asked for by name.
+ * <p>Client properties are parsed by kafka-clients itself, because it adjusts some of them: {@code acks=1} or
+ * {@code retries=0} silently disables idempotence unless it was enabled explicitly.
  */
 public final class EffectiveContract {
-    /** What the client's constructor adds; parsing fails without it. */
+    /** Normally added by the client's constructor; parsing fails without them. */
     private static final Map<String, Object> PRODUCER_SERIALIZERS = Map.of(
             ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class,
             ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
@@ -36,38 +36,38 @@ public final class EffectiveContract {
     private EffectiveContract() {}
 
     /**
-     * What the configuration of a topic promises.
+     * The guarantees of a topic's configuration.
      *
-     * @param replicationFactor replicas of each partition
-     * @param minInsyncReplicas the effective minimum: {@code min.insync.replicas}, at most the replication factor
-     * @param uncleanLeaderElection whether {@code unclean.leader.election.enable} is on
-     * @param cleanupPolicy {@code COMPACT} where {@code cleanup.policy} contains compact
-     * @param retention {@code LIMITED} where records may be deleted while a run lasts
+     * @param replicationFactor the number of replicas of each partition
+     * @param minInsyncReplicas {@code min.insync.replicas}, capped at the replication factor
+     * @param uncleanLeaderElection the value of {@code unclean.leader.election.enable}
+     * @param cleanupPolicy {@code COMPACT} if {@code cleanup.policy} contains compact
+     * @param retention {@code LIMITED} if records may be deleted during a run
      */
-    public record TopicPromise(
+    public record TopicGuarantees(
             int replicationFactor,
             int minInsyncReplicas,
             boolean uncleanLeaderElection,
             CleanupPolicy cleanupPolicy,
             RecordRetention retention) {
-        /** A run is far shorter, so {@code retention.ms} from here on deletes nothing that it wrote. */
+        /** Runs are much shorter than this, so such a {@code retention.ms} deletes none of their records. */
         private static final long UNLIMITED_FROM_MS = Duration.ofDays(1).toMillis();
 
         private static final long KAFKA_DEFAULT_RETENTION_MS =
                 Duration.ofDays(7).toMillis();
 
         /**
-         * Reads the topic's configuration; a property that is absent has Kafka's default.
+         * Reads a topic's configuration. Absent properties have Kafka's defaults.
          *
-         * @throws IllegalArgumentException where a number is none, naming the property
+         * @throws IllegalArgumentException if a numeric property is malformed
          */
-        public static TopicPromise of(int replicationFactor, Map<String, String> config) {
+        public static TopicGuarantees of(int replicationFactor, Map<String, String> config) {
             long minInsync = number(config, "min.insync.replicas", 1);
             String cleanup = config.getOrDefault("cleanup.policy", "delete").toLowerCase(Locale.ROOT);
             long retentionMs = number(config, "retention.ms", KAFKA_DEFAULT_RETENTION_MS);
             boolean kept =
                     number(config, "retention.bytes", -1) < 0 && (retentionMs < 0 || retentionMs >= UNLIMITED_FROM_MS);
-            return new TopicPromise(
+            return new TopicGuarantees(
                     replicationFactor,
                     (int) Math.max(1, Math.min(minInsync, replicationFactor)),
                     Boolean.parseBoolean(config.getOrDefault("unclean.leader.election.enable", "false")),
@@ -84,74 +84,76 @@ public final class EffectiveContract {
                 return Long.parseLong(text.trim());
             } catch (NumberFormatException e) {
                 throw new IllegalArgumentException(
-                        "topic configuration " + property + " must be a whole number, but is '" + text + "'", e);
+                        "topic configuration " + property + " must be an integer, but is '" + text + "'", e);
             }
         }
 
         /**
-         * Where another topic promises something else; one contract judges a run, so its topics must not.
+         * Describes the first guarantee in which another topic differs. All topics of a run must have the same
+         * guarantees.
          *
-         * @return for instance {@code min-insync-replicas 2 and 1}; empty where they promise the same
+         * @return for example {@code min-insync-replicas 2 and 1}, or empty if there is no difference
          */
-        public Optional<String> differenceFrom(TopicPromise other) {
+        public Optional<String> differenceFrom(TopicGuarantees other) {
             Map<String, Object> others = other.byName();
             return byName().entrySet().stream()
-                    .filter(promise -> !promise.getValue().equals(others.get(promise.getKey())))
-                    .map(promise ->
-                            promise.getKey() + " " + promise.getValue() + " and " + others.get(promise.getKey()))
+                    .filter(guarantee -> !guarantee.getValue().equals(others.get(guarantee.getKey())))
+                    .map(guarantee ->
+                            guarantee.getKey() + " " + guarantee.getValue() + " and " + others.get(guarantee.getKey()))
                     .findFirst();
         }
 
-        /** As claims and verdicts have them. */
+        /** Returns the guarantees under the names used in claims and verdicts. */
         private Map<String, Object> byName() {
-            Map<String, Object> promises = new LinkedHashMap<>();
-            promises.put("replication-factor", replicationFactor);
-            promises.put("min-insync-replicas", minInsyncReplicas);
-            promises.put("unclean-leader-election", uncleanLeaderElection);
-            promises.put("cleanup-policy", cleanupPolicy.json());
-            promises.put("retention", retention.json());
-            return promises;
+            Map<String, Object> guarantees = new LinkedHashMap<>();
+            guarantees.put("replication-factor", replicationFactor);
+            guarantees.put("min-insync-replicas", minInsyncReplicas);
+            guarantees.put("unclean-leader-election", uncleanLeaderElection);
+            guarantees.put("cleanup-policy", cleanupPolicy.json());
+            guarantees.put("retention", retention.json());
+            return guarantees;
         }
     }
 
     /**
      * Computes the contract.
      *
-     * @param producer complete producer properties, as handed to the client
-     * @param consumer complete consumer properties, as handed to the client
-     * @param assignment how consumers get their partitions; {@code SUBSCRIBE} where any of them is a member of a group
-     * @throws org.apache.kafka.common.config.ConfigException where kafka-clients refuses the properties
+     * @param producer the complete producer properties, as passed to the client
+     * @param consumer the complete consumer properties, as passed to the client
+     * @param assignment how consumers get their partitions; {@code SUBSCRIBE} if any of them is a group member
+     * @throws org.apache.kafka.common.config.ConfigException if kafka-clients rejects the properties
      */
     public static Contract of(
-            Map<String, Object> producer, Map<String, Object> consumer, Assignment assignment, TopicPromise topic) {
-        ProducerConfig sending = new ProducerConfig(complete(producer, PRODUCER_SERIALIZERS));
-        ConsumerConfig reading = new ConsumerConfig(complete(consumer, CONSUMER_DESERIALIZERS));
+            Map<String, Object> producer, Map<String, Object> consumer, Assignment assignment, TopicGuarantees topic) {
+        ProducerConfig producerConfig = new ProducerConfig(complete(producer, PRODUCER_SERIALIZERS));
+        ConsumerConfig consumerConfig = new ConsumerConfig(complete(consumer, CONSUMER_DESERIALIZERS));
         return new Contract(
-                acks(sending.getString(ProducerConfig.ACKS_CONFIG)),
-                sending.getBoolean(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG),
-                Isolation.valueOf(
-                        reading.getString(ConsumerConfig.ISOLATION_LEVEL_CONFIG).toUpperCase(Locale.ROOT)),
+                acks(producerConfig.getString(ProducerConfig.ACKS_CONFIG)),
+                producerConfig.getBoolean(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG),
+                Isolation.valueOf(consumerConfig
+                        .getString(ConsumerConfig.ISOLATION_LEVEL_CONFIG)
+                        .toUpperCase(Locale.ROOT)),
                 topic.uncleanLeaderElection(),
                 topic.minInsyncReplicas(),
                 topic.replicationFactor(),
                 topic.cleanupPolicy(),
                 topic.retention(),
                 assignment,
-                !reading.getString(ConsumerConfig.CLIENT_RACK_CONFIG).isBlank(),
-                sending.getInt(ProducerConfig.RETRIES_CONFIG) > 0,
+                !consumerConfig.getString(ConsumerConfig.CLIENT_RACK_CONFIG).isBlank(),
+                producerConfig.getInt(ProducerConfig.RETRIES_CONFIG) > 0,
                 true);
     }
 
-    /** Producer properties that spell out what the contract rests on, for clients whose defaults differ from Kafka's. */
-    static Map<String, Object> spelledOut(Map<String, Object> producer) {
-        ProducerConfig sending = new ProducerConfig(complete(producer, PRODUCER_SERIALIZERS));
+    /** Makes {@code acks} and idempotence explicit, for client libraries whose defaults differ from Kafka's. */
+    static Map<String, Object> withExplicitGuarantees(Map<String, Object> producer) {
+        ProducerConfig producerConfig = new ProducerConfig(complete(producer, PRODUCER_SERIALIZERS));
         return complete(
                 producer,
                 Map.of(
                         ProducerConfig.ACKS_CONFIG,
-                        sending.getString(ProducerConfig.ACKS_CONFIG),
+                        producerConfig.getString(ProducerConfig.ACKS_CONFIG),
                         ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
-                        sending.getBoolean(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG)));
+                        producerConfig.getBoolean(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG)));
     }
 
     private static Map<String, Object> complete(Map<String, Object> properties, Map<String, Object> added) {
@@ -164,7 +166,7 @@ public final class EffectiveContract {
         return switch (value.trim()) {
             case "0" -> Acks.NONE;
             case "1" -> Acks.LEADER;
-            // kafka-clients accepts only 0, 1, all and -1, the last two being the same
+            // kafka-clients accepts only 0, 1, all and -1; the last two are equivalent
             default -> Acks.ALL;
         };
     }

@@ -5,29 +5,30 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the members of a workload's group have been handed so far. Thread-safe. */
+/** Tracks the records delivered to the members of the workload's group. Thread-safe. */
 public final class GroupDeliveries {
     private final AtomicLong count = new AtomicLong();
 
-    /** By key that the group reads, the highest offset. */
+    /** The highest delivered offset of each subscribed partition. */
     private final Map<String, Long> highest = new ConcurrentHashMap<>();
 
-    void subscribed(List<String> keys) {
-        keys.forEach(key -> highest.putIfAbsent(key, -1L));
+    void subscribed(List<String> partitions) {
+        partitions.forEach(partition -> highest.putIfAbsent(partition, -1L));
     }
 
-    void delivered(String key, long offset) {
-        highest.merge(key, offset, Math::max);
+    void delivered(String partition, long offset) {
+        highest.merge(partition, offset, Math::max);
         count.incrementAndGet();
     }
 
-    /** How many records, those that came again included. */
+    /** Returns the number of delivered records, including redeliveries. */
     public long count() {
         return count.get();
     }
 
-    /** Whether the group has not come to one of these offsets, by key. False if there is no group. */
+    /** Returns whether the group is behind the given offset in any partition, or false if there is no group. */
     public boolean isBehind(Map<String, Long> offsets) {
-        return highest.entrySet().stream().anyMatch(key -> key.getValue() < offsets.getOrDefault(key.getKey(), -1L));
+        return highest.entrySet().stream()
+                .anyMatch(partition -> partition.getValue() < offsets.getOrDefault(partition.getKey(), -1L));
     }
 }

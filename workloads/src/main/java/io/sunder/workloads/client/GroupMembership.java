@@ -16,20 +16,20 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * What a consumer has of its group: the partitions that it was given, and how far each was handed out and committed. Every
- * rebalance is recorded. A partition that goes takes its progress along, so that a member never commits what another one may
- * have gone on from. Used by the consumer's thread only.
+ * The group state of one consumer: its assigned partitions, and the delivered and committed position in each. Every
+ * rebalance is recorded. The progress of a revoked partition is discarded, so that a member never commits offsets for a
+ * partition that another member owns. Used only by the consumer's thread.
  */
 final class GroupMembership implements ConsumerRebalanceListener {
 
-    /** For the positions of all partitions that come with one rebalance. */
-    private static final Duration POSITION_LIMIT = Duration.ofSeconds(1);
+    /** The timeout for fetching the positions of the partitions assigned in one rebalance. */
+    private static final Duration POSITION_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final Duration POLL_TO_JOIN = Duration.ofSeconds(1);
-    /** A member that has heard nothing by then is believed to get nothing. */
+    private static final Duration JOIN_POLL_TIMEOUT = Duration.ofSeconds(1);
+    /** After this many long polls without an assignment, the member is assumed to get none. */
     private static final int POLLS_TO_JOIN = 5;
 
-    /** How many offsets a commit is ahead, where that is the mistake. */
+    /** The number of offsets by which {@link Mistake#COMMIT_AHEAD} overshoots. */
     private static final int AHEAD = 5;
 
     private static final int COMMITS_PER_MISTAKE = 2;
@@ -44,13 +44,13 @@ final class GroupMembership implements ConsumerRebalanceListener {
     private int pollsToJoin = POLLS_TO_JOIN;
     private String group = "";
     private boolean joined;
-    private boolean over;
+    private boolean ended;
 
     /**
-     * How far a partition came.
+     * The progress in one partition.
      *
-     * @param from where the group would go on from, as far as this member knows
-     * @param next one past the last offset that was handed out
+     * @param from the group's committed position, as far as this member knows
+     * @param next one past the last delivered offset
      */
     record Delivered(long from, long next) {}
 
@@ -61,51 +61,51 @@ final class GroupMembership implements ConsumerRebalanceListener {
         this.records = records;
     }
 
-    /** The group's name; empty before the consumer subscribed. */
+    /** Returns the group id, or an empty string before the consumer has subscribed. */
     String group() {
         return group;
     }
 
-    /** Whether the group has ever told it what it gets, be it nothing. */
+    /** Returns whether the member has ever received an assignment, even an empty one. */
     boolean hasJoined() {
         return joined;
     }
 
-    /** The member itself, for a producer that commits for it. */
+    /** Returns the consumer, for a producer that commits its offsets. */
     ConsumerClient client() {
         return consumer;
     }
 
     /**
-     * Subscribes as a member of the group that the consumer's properties name.
+     * Subscribes as a member of the group in the consumer's properties.
      *
-     * @param onPurpose what the member does wrong from now on
+     * @param deliberate the deliberate mistake that the member makes, if any
      */
-    void subscribe(List<String> topics, Optional<Mistake> onPurpose) {
-        mistake = onPurpose;
+    void subscribe(List<String> topics, Optional<Mistake> deliberate) {
+        mistake = deliberate;
         group = consumer.group();
         consumer.subscribe(topics, this);
     }
 
     /**
-     * How long the next poll should take at most. The group says what a member gets after several answers, and a member that
-     * waits for each of them in a short poll between other things has nothing for long.
+     * Returns the timeout for the next poll. It is longer while joining: an assignment takes several round trips, which
+     * would take a long time with short polls between other work.
      */
-    Duration pollLimit(Duration usual) {
+    Duration pollTimeout(Duration usual) {
         if (pollsToJoin == 0) {
             return usual;
         }
         pollsToJoin--;
-        return POLL_TO_JOIN;
+        return JOIN_POLL_TIMEOUT;
     }
 
-    /** The process is over: what the group takes from its consumer now belongs to nobody's history. */
+    /** Marks the process as ended, so that later rebalances are not recorded. */
     void end() {
-        over = true;
+        ended = true;
     }
 
-    /** A poll brought these. */
-    void handedOut(ConsumerRecords<byte[], byte[]> received) {
+    /** Advances the progress past the records of a poll. */
+    void recordDelivery(ConsumerRecords<byte[], byte[]> received) {
         for (TopicPartition partition : received.partitions()) {
             List<ConsumerRecord<byte[], byte[]>> messages = received.records(partition);
             Delivered known = delivered.get(partition);
@@ -116,37 +116,37 @@ final class GroupMembership implements ConsumerRebalanceListener {
         }
     }
 
-    /** What was handed out and not committed, and is to be committed now. */
+    /** Returns the delivered but uncommitted ranges. */
     Map<TopicPartition, Delivered> uncommitted() {
         Map<TopicPartition, Delivered> uncommitted = new HashMap<>(delivered);
-        uncommitted.values().removeIf(part -> part.next() == part.from());
+        uncommitted.values().removeIf(range -> range.next() == range.from());
         if (makes(Mistake.COMMIT_AHEAD)) {
-            uncommitted.replaceAll((partition, part) -> new Delivered(part.from(), part.next() + AHEAD));
+            uncommitted.replaceAll((partition, range) -> new Delivered(range.from(), range.next() + AHEAD));
         }
         return uncommitted;
     }
 
-    /** What a commit of these is to say. */
+    /** Converts uncommitted ranges to the offsets of a commit. */
     static Map<TopicPartition, OffsetAndMetadata> offsets(Map<TopicPartition, Delivered> uncommitted) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        uncommitted.forEach((partition, part) -> offsets.put(partition, new OffsetAndMetadata(part.next())));
+        uncommitted.forEach((partition, range) -> offsets.put(partition, new OffsetAndMetadata(range.next())));
         return offsets;
     }
 
-    /** All that was handed out is committed. */
+    /** Marks all delivered records as committed. */
     void committed() {
         boolean some = !uncommitted().isEmpty();
         if (makes(Mistake.PROCESS_TWICE) && some && ++commits % COMMITS_PER_MISTAKE == 0) {
             seekBack();
         } else {
-            goOn();
+            advance();
         }
     }
 
-    /** What was handed out and not committed is to be handed out again, to whoever has the partition then. */
-    void goBack() {
+    /** Rewinds to the committed position, so that uncommitted records are delivered again. */
+    void rewind() {
         if (makes(Mistake.SKIP_PROCESSING)) {
-            goOn();
+            advance();
         } else {
             seekBack();
         }
@@ -156,13 +156,13 @@ final class GroupMembership implements ConsumerRebalanceListener {
         return mistake.equals(Optional.of(one));
     }
 
-    private void goOn() {
-        delivered.replaceAll((partition, part) -> new Delivered(part.next(), part.next()));
+    private void advance() {
+        delivered.replaceAll((partition, range) -> new Delivered(range.next(), range.next()));
     }
 
     private void seekBack() {
-        uncommitted().forEach((partition, part) -> consumer.seek(partition, part.from()));
-        delivered.replaceAll((partition, part) -> new Delivered(part.from(), part.from()));
+        uncommitted().forEach((partition, range) -> consumer.seek(partition, range.from()));
+        delivered.replaceAll((partition, range) -> new Delivered(range.from(), range.from()));
     }
 
     @Override
@@ -173,15 +173,16 @@ final class GroupMembership implements ConsumerRebalanceListener {
             consumer.seekToBeginning(partitions);
         }
         Map<String, Long> starts = new TreeMap<>();
-        Duration limit = POSITION_LIMIT;
+        Duration timeout = POSITION_TIMEOUT;
         for (TopicPartition partition : partitions) {
             delivered.remove(partition);
-            long start = consumer.position(partition, limit).orElse(HistoryRecorder.UNKNOWN_OFFSET);
+            long start = consumer.position(partition, timeout).orElse(HistoryRecorder.UNKNOWN_OFFSET);
             if (start != HistoryRecorder.UNKNOWN_OFFSET) {
                 delivered.put(partition, new Delivered(start, start));
             } else {
-                // No coordinator or leader tells now; the first record shows it. The others get no time on top.
-                limit = Duration.ZERO;
+                // The coordinator or leader is unavailable; the first record will show the position. Do not wait for
+                // the other partitions.
+                timeout = Duration.ZERO;
             }
             starts.put(records.name(partition), start);
         }
@@ -190,17 +191,17 @@ final class GroupMembership implements ConsumerRebalanceListener {
 
     @Override
     public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-        taken(partitions);
+        release(partitions);
         record(Map.of(), names(partitions), List.of());
     }
 
     @Override
     public void onPartitionsLost(Collection<TopicPartition> partitions) {
-        taken(partitions);
+        release(partitions);
         record(Map.of(), List.of(), names(partitions));
     }
 
-    private void taken(Collection<TopicPartition> partitions) {
+    private void release(Collection<TopicPartition> partitions) {
         delivered.keySet().removeAll(partitions);
         pollsToJoin = POLLS_TO_JOIN;
     }
@@ -211,7 +212,7 @@ final class GroupMembership implements ConsumerRebalanceListener {
 
     private void record(Map<String, Long> assigned, List<String> revoked, List<String> lost) {
         boolean changes = !assigned.isEmpty() || !revoked.isEmpty() || !lost.isEmpty();
-        if (changes && !over) {
+        if (changes && !ended) {
             history.rebalance(process, group, assigned, revoked, lost);
         }
     }

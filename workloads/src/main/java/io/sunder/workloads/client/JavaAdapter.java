@@ -30,19 +30,19 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
- * The client program behind {@code client: java:VERSION}. It runs with another release of kafka-clients on its class path, so it
- * uses only what that has had since 2.8.
+ * The client program for {@code client: java:VERSION}. It runs with another release of kafka-clients on its class path,
+ * so it uses only APIs that have existed since 2.8.
  */
 public final class JavaAdapter implements ConsumerRebalanceListener {
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final Set<Long> unanswered = ConcurrentHashMap.newKeySet();
+    private final Set<Long> pending = ConcurrentHashMap.newKeySet();
     private Optional<Producer<byte[], byte[]>> producer = Optional.empty();
     private Optional<Consumer<byte[], byte[]>> consumer = Optional.empty();
 
     private JavaAdapter() {}
 
-    /** Answers requests until its input ends. */
+    /** Serves requests until the end of standard input. */
     public static void main(String[] arguments) {
         JavaAdapter adapter = new JavaAdapter();
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
@@ -52,12 +52,12 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
 
     private void serve(JsonNode request) {
         String verb = request.path("do").asString();
-        unanswered.add(request.path("id").asLong());
+        pending.add(request.path("id").asLong());
         try {
             if (verb.equals("send")) {
                 send(request);
             } else {
-                answer(
+                respond(
                         request,
                         perform(
                                 verb,
@@ -67,7 +67,7 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
         } catch (CommitFailedException | RebalanceInProgressException e) {
             failed(request, e, verb.equals("commit"), false);
         } catch (RuntimeException e) {
-            failed(request, e, false, verb.equals("send") || ClientErrors.endsProducer(e));
+            failed(request, e, false, verb.equals("send") || ClientErrors.isFatalForProducer(e));
         }
     }
 
@@ -84,20 +84,20 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
                                 request.path("value").binaryValue()),
                         (metadata, error) -> {
                             if (error == null) {
-                                answer(request, Map.of("offset", metadata.offset()));
+                                respond(request, Map.of("offset", metadata.offset()));
                             } else {
                                 Attempts attempts = Thread.currentThread() == caller ? Attempts.NONE : Attempts.SEVERAL;
                                 failed(
                                         request,
                                         error,
-                                        ClientErrors.endOfSend(error, attempts) == EventType.FAIL,
-                                        ClientErrors.endsProducer(error));
+                                        ClientErrors.sendOutcome(error, attempts) == EventType.FAIL,
+                                        ClientErrors.isFatalForProducer(error));
                             }
                         });
     }
 
-    private Map<String, ?> perform(String verb, JsonNode request, Duration limit) {
-        List<TopicPartition> keys =
+    private Map<String, ?> perform(String verb, JsonNode request, Duration timeout) {
+        List<TopicPartition> partitions =
                 request.path("keys").valueStream().map(JavaAdapter::partition).toList();
         switch (verb) {
             case "hello" -> {}
@@ -108,8 +108,8 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
                 consumer = Optional.of(
                         new KafkaConsumer<>(config(request), new ByteArrayDeserializer(), new ByteArrayDeserializer()));
             case "assign" -> {
-                consumer().assign(keys);
-                consumer().seekToBeginning(keys);
+                consumer().assign(partitions);
+                consumer().seekToBeginning(partitions);
             }
             case "subscribe" ->
                 consumer()
@@ -120,12 +120,12 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
                                         .toList(),
                                 this);
             case "poll" -> {
-                return Map.of("records", poll(limit));
+                return Map.of("records", poll(timeout));
             }
             case "end-offsets" -> {
-                return Map.of("offsets", consumer().endOffsets(keys, limit));
+                return Map.of("offsets", consumer().endOffsets(partitions, timeout));
             }
-            case "commit" -> consumer().commitSync(offsets(request), limit);
+            case "commit" -> consumer().commitSync(offsets(request), timeout);
             case "seek" ->
                 consumer()
                         .seek(
@@ -138,7 +138,7 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
             case "commit-transaction" -> producer().commitTransaction();
             case "abort-transaction" -> producer().abortTransaction();
             case "close" -> {
-                producer.ifPresent(open -> open.close(limit));
+                producer.ifPresent(open -> open.close(timeout));
                 consumer.ifPresent(Consumer::close);
             }
             default -> throw new IllegalArgumentException("unknown request " + verb);
@@ -154,10 +154,10 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
         return consumer.orElseThrow();
     }
 
-    private JsonNode poll(Duration limit) {
+    private JsonNode poll(Duration timeout) {
         ArrayNode records = JSON.createArrayNode();
         consumer()
-                .poll(limit)
+                .poll(timeout)
                 .forEach(one -> records.addArray()
                         .add(one.topic() + "-" + one.partition())
                         .add(one.offset())
@@ -167,21 +167,21 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
 
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-        tell("assigned", partitions);
+        reportRebalance("assigned", partitions);
     }
 
     @Override
     public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-        tell("revoked", partitions);
+        reportRebalance("revoked", partitions);
     }
 
     @Override
     public void onPartitionsLost(Collection<TopicPartition> partitions) {
-        tell("lost", partitions);
+        reportRebalance("lost", partitions);
     }
 
-    private static void tell(String kind, Collection<TopicPartition> partitions) {
-        say(Map.of(kind, partitions.stream().map(TopicPartition::toString).toList()));
+    private static void reportRebalance(String kind, Collection<TopicPartition> partitions) {
+        writeLine(Map.of(kind, partitions.stream().map(TopicPartition::toString).toList()));
     }
 
     private static TopicPartition partition(JsonNode key) {
@@ -202,21 +202,21 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
         return offsets;
     }
 
-    private void failed(JsonNode request, Exception error, boolean sure, boolean fatal) {
-        answer(request, Map.of("error", ClientErrors.text(error), "sure", sure, "fatal", fatal));
+    private void failed(JsonNode request, Exception error, boolean definite, boolean fatal) {
+        respond(request, Map.of("error", ClientErrors.text(error), "definite", definite, "fatal", fatal));
     }
 
-    /** Once: kafka-clients may throw from {@code send()}, and call back as well when it discards the record. */
-    private void answer(JsonNode request, Map<String, ?> fields) {
+    /** Responds at most once per request: kafka-clients may both throw from {@code send()} and invoke the callback. */
+    private void respond(JsonNode request, Map<String, ?> fields) {
         long id = request.path("id").asLong();
-        if (unanswered.remove(id)) {
-            Map<String, Object> answer = new HashMap<>(fields);
-            answer.put("id", id);
-            say(answer);
+        if (pending.remove(id)) {
+            Map<String, Object> response = new HashMap<>(fields);
+            response.put("id", id);
+            writeLine(response);
         }
     }
 
-    private static void say(Map<String, ?> line) {
+    private static void writeLine(Map<String, ?> line) {
         System.out.writeBytes((JSON.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8));
         System.out.flush();
     }

@@ -10,7 +10,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** What workloads need of a producer. Methods and exceptions mean what those of Kafka's {@link Producer} mean. */
+/**
+ * The producer operations that workloads use. Methods and exceptions have the semantics of Kafka's {@link Producer}.
+ */
 public interface ProducerClient {
     Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> message, Callback callback);
 
@@ -18,16 +20,16 @@ public interface ProducerClient {
 
     void beginTransaction();
 
-    /** Commits offsets for the consumer that was opened with this producer. */
+    /** Adds the offsets of the consumer that was opened with this producer to the transaction. */
     void sendOffsetsToTransaction(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerClient member);
 
     void commitTransaction();
 
     void abortTransaction();
 
-    void close(Duration limit);
+    void close(Duration timeout);
 
-    /** Kafka's own, in this process. */
+    /** Adapts an in-process Kafka producer. */
     static ProducerClient of(Producer<byte[], byte[]> producer) {
         return new ProducerClient() {
             @Override
@@ -63,8 +65,8 @@ public interface ProducerClient {
             }
 
             @Override
-            public void close(Duration limit) {
-                producer.close(limit);
+            public void close(Duration timeout) {
+                producer.close(timeout);
             }
         };
     }

@@ -3,7 +3,7 @@ package io.sunder.workloads.client;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryRecorder;
-import io.sunder.histories.history.HistoryRecorder.ProducerNote;
+import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
 import io.sunder.workloads.client.ClientErrors.Attempts;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,14 +26,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One producer connection and the processes that send over it, each with at most one send in flight. After a send of unknown
- * outcome a process is over, and its successor takes its place.
+ * One producer and the logical processes that send through it, each with at most one send in flight. After a send with
+ * an unknown outcome, the process is retired and replaced by a new one.
  *
- * <p>The processes are shared out fairly: no key may hold more than its share of them, so that a partition which hangs
- * does not stop the sends to the others.
+ * <p>Each partition may occupy only its share of the processes, so that an unavailable partition does not block sends
+ * to the others.
  *
- * <p>One thread sends, so that invocations are recorded in the order in which the producer was given the records;
- * completions come on the producer's own thread.
+ * <p>A single thread sends, so invocations are recorded in the order in which the producer receives the records.
+ * Completions arrive on the producer's I/O thread.
  */
 public final class ProducerSession {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerSession.class);
@@ -42,20 +42,20 @@ public final class ProducerSession {
     private final Recording recording;
     private final WorkloadRecords records;
     private final Attempts attemptsOnceQueued;
-    private final ProducerNote note;
+    private final ProducerInfo note;
     private final BlockingQueue<Integer> idle;
     private final Set<PendingSend> inFlight = ConcurrentHashMap.newKeySet();
-    private final AtomicIntegerArray inFlightByKey;
-    private final int shareOfKey;
+    private final AtomicIntegerArray inFlightByPartition;
+    private final int sharePerPartition;
     private volatile boolean broken;
 
     /**
-     * A session over a fresh producer, owned from here on.
+     * Creates a session that takes ownership of a new producer.
      *
-     * @param records of the keys that are written; the first ones of the recording's
-     * @param processes how many sends may be in flight
-     * @param attemptsOnceQueued {@link Attempts#ONE} where the producer doesn't retry, else {@link Attempts#SEVERAL}
-     * @param acks what the producer waits for, where that has to be told of each send
+     * @param records the partitions to write, which must be a prefix of the recording's partitions
+     * @param processes the maximum number of sends in flight
+     * @param attemptsOnceQueued {@link Attempts#ONE} if the producer does not retry, otherwise {@link Attempts#SEVERAL}
+     * @param acks the producer's acks setting, if it must be recorded with each send
      */
     ProducerSession(
             ProducerClient producer,
@@ -68,60 +68,60 @@ public final class ProducerSession {
         this.recording = recording;
         this.records = records;
         this.attemptsOnceQueued = attemptsOnceQueued;
-        this.note = new ProducerNote(recording.newProducer(), acks);
+        this.note = new ProducerInfo(recording.newProducer(), acks);
         this.idle = new ArrayBlockingQueue<>(processes);
-        this.inFlightByKey = new AtomicIntegerArray(records.count());
-        // Rounded up: with an idle process there is always a key that has a share left.
-        this.shareOfKey = (processes + records.count() - 1) / records.count();
+        this.inFlightByPartition = new AtomicIntegerArray(records.count());
+        // Rounded up, so that an idle process always finds a partition below its share.
+        this.sharePerPartition = (processes + records.count() - 1) / records.count();
         for (int i = 0; i < processes; i++) {
             idle.add(recording.newProcess());
         }
     }
 
-    /** Whether the producer must be replaced. */
+    /** Returns whether the producer must be replaced. */
     public boolean broken() {
         return broken;
     }
 
-    /** Takes an idle process, or none if all stay busy for {@code wait}. */
+    /** Takes an idle process, or returns empty if none becomes idle within {@code wait}. */
     public OptionalInt takeIdle(Duration wait) throws InterruptedException {
         Integer process = idle.poll(wait.toNanos(), TimeUnit.NANOSECONDS);
         return process == null ? OptionalInt.empty() : OptionalInt.of(process);
     }
 
-    /** Gives back a process that was taken and didn't send. */
-    public void giveBack(int process) {
+    /** Releases a process that was taken but did not send. */
+    public void release(int process) {
         idle.add(process);
     }
 
-    /** The first key from {@code preferred} on (round about) that has not used up its share of processes. */
-    public OptionalInt keyWithShare(int preferred) {
+    /** Returns the first partition below its share of processes, searching cyclically from {@code preferred}. */
+    public OptionalInt partitionWithCapacity(int preferred) {
         return IntStream.range(0, records.count())
                 .map(i -> (preferred + i) % records.count())
-                .filter(key -> inFlightByKey.get(key) < shareOfKey)
+                .filter(partition -> inFlightByPartition.get(partition) < sharePerPartition)
                 .findFirst();
     }
 
     /**
-     * Records the invocation, then sends; may block for the producer's {@code max.block.ms}.
+     * Records the invocation, then sends. May block for the producer's {@code max.block.ms}.
      *
-     * @param process one that was taken and sends nothing else
-     * @return false if the producer refused the record at once, which is recorded
+     * @param process a process from {@link #takeIdle}
+     * @return false if the producer rejected the record immediately; the failure is recorded
      */
-    public boolean send(int process, int key, long value) {
-        PendingSend send = new PendingSend(process, key, value);
-        inFlightByKey.incrementAndGet(key);
+    public boolean send(int process, int partition, long value) {
+        PendingSend send = new PendingSend(process, partition, value);
+        inFlightByPartition.incrementAndGet(partition);
         inFlight.add(send);
-        recording.invokeSend(process, key, value, note);
+        recording.invokeSend(process, partition, value, note);
         try {
-            // The callback is told everything that the future would tell.
-            Future<RecordMetadata> unused = producer.send(records.message(key, value), send);
+            // The callback receives the same result as the future.
+            Future<RecordMetadata> unused = producer.send(records.message(partition, value), send);
             return send.isQueued();
         } catch (InterruptException e) {
             send.fail(e);
             return false;
         } catch (RuntimeException e) {
-            // What send() throws instead of giving it to the callback is a closed producer or one in its fatal state.
+            // send() throws, rather than invoking the callback, only if the producer is closed or in its fatal state.
             broken = true;
             send.fail(e);
             return false;
@@ -129,46 +129,46 @@ public final class ProducerSession {
     }
 
     /**
-     * Waits for the sends in flight and closes the producer, both within {@code limit}; what has no answer then is
-     * completed as of unknown outcome.
+     * Closes the producer, waiting up to the timeout for sends in flight. The rest are recorded with an unknown
+     * outcome.
      */
-    public void close(Duration limit) {
+    public void close(Duration timeout) {
         try {
-            producer.close(limit);
+            producer.close(timeout);
         } catch (InterruptException e) {
             throw e;
         } catch (KafkaException e) {
-            // The outcome of each send is recorded one by one; that closing complained adds nothing to it.
+            // The outcome of each send is recorded separately, so this error needs no event.
             LOG.warn("A producer did not close cleanly", e);
         } finally {
             inFlight.forEach(send -> send.complete(
-                    EventType.INFO, HistoryRecorder.UNKNOWN_OFFSET, "producer closed before an answer came"));
+                    EventType.INFO, HistoryRecorder.UNKNOWN_OFFSET, "producer closed before a response arrived"));
         }
     }
 
     /**
-     * One send from its invocation to its completion. It completes once: kafka-clients may report an error twice (from
-     * {@code send()} and again when it discards the queued record), and the session completes what it abandons.
+     * A send in flight. It completes only once, although kafka-clients may report an error twice (from {@code send()}
+     * and when it discards the queued record) and the session completes abandoned sends.
      */
     private final class PendingSend implements Callback {
         private final int process;
-        private final int key;
+        private final int partition;
         private final long value;
         private final Thread caller = Thread.currentThread();
         private final AtomicBoolean completed = new AtomicBoolean();
 
-        /** Whether {@code send()} has returned; written and read by the caller's thread only, as {@link #refused}. */
+        /** Whether {@code send()} has returned. Like {@link #refused}, accessed only by the sending thread. */
         private boolean returned;
 
         private boolean refused;
 
-        PendingSend(int process, int key, long value) {
+        PendingSend(int process, int partition, long value) {
             this.process = process;
-            this.key = key;
+            this.partition = partition;
             this.value = value;
         }
 
-        /** To be called when {@code send()} has returned; false if the callback was given an error inside it. */
+        /** Called after {@code send()} returns. Returns false if the callback received an error during that call. */
         boolean isQueued() {
             returned = true;
             return !refused;
@@ -183,15 +183,18 @@ public final class ProducerSession {
             }
         }
 
-        /** The send ended with an error, given to the callback or thrown. */
+        /** Completes the send with an error that was thrown or passed to the callback. */
         void fail(Exception error) {
             boolean insideSend = Thread.currentThread() == caller && !returned;
             if (insideSend) {
                 refused = true;
             }
             Attempts attempts = insideSend ? Attempts.NONE : attemptsOnceQueued;
-            complete(ClientErrors.endOfSend(error, attempts), HistoryRecorder.UNKNOWN_OFFSET, ClientErrors.text(error));
-            if (ClientErrors.endsProducer(error)) {
+            complete(
+                    ClientErrors.sendOutcome(error, attempts),
+                    HistoryRecorder.UNKNOWN_OFFSET,
+                    ClientErrors.text(error));
+            if (ClientErrors.isFatalForProducer(error)) {
                 broken = true;
             }
         }
@@ -202,17 +205,17 @@ public final class ProducerSession {
             }
             try {
                 if (type == EventType.OK) {
-                    recording.okSend(process, key, offset, value);
+                    recording.okSend(process, partition, offset, value);
                 } else {
-                    recording.failedSend(type, process, key, value, error);
+                    recording.failedSend(type, process, partition, value, error);
                 }
             } catch (RuntimeException e) {
-                // Thrown into the producer's thread it would only be logged there.
+                // An exception thrown on the producer's I/O thread would only be logged.
                 recording.failed(e);
             }
             inFlight.remove(this);
-            // Before a process is idle again: see shareOfKey.
-            inFlightByKey.decrementAndGet(key);
+            // Decrement before the process becomes idle; see sharePerPartition.
+            inFlightByPartition.decrementAndGet(partition);
             idle.add(type == EventType.INFO ? recording.newProcess() : process);
         }
     }

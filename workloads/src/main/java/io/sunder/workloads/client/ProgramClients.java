@@ -21,31 +21,31 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Clients of any library: a program is started for each producer, consumer and transactor. The final read is left to Kafka's own
- * client, so that the library under test is not its own judge. Thread-safe.
+ * Clients implemented by external programs, with one process for each producer, consumer and transactor. The final read
+ * uses Kafka's Java client, so that the library under test does not verify itself. Thread-safe.
  */
 public final class ProgramClients implements KafkaClients, AutoCloseable {
-    /** How much later than a request allows its answer may come; less than a run waits for sends in flight at its end. */
-    public static final Duration PATIENCE = Duration.ofSeconds(20);
+    /** The grace period for a response after the request's own timeout. It is shorter than a run's drain timeout. */
+    public static final Duration GRACE_PERIOD = Duration.ofSeconds(20);
 
-    private static final Duration OPENING = Duration.ofSeconds(30);
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(30);
 
-    /** A run may have so few of these that all fail for good reasons. */
-    private static final Set<String> RARE = Set.of("close", "seek", "abort-transaction");
+    /** Requests that are so rare that all of them may legitimately fail in a run. */
+    private static final Set<String> RARE_REQUESTS = Set.of("close", "seek", "abort-transaction");
 
-    /** Hears what a person should know. */
+    /** Receives messages for the user. */
     public interface Notes {
-        /** A program died, hung or talked nonsense, or some request never succeeded. */
-        void problem(String words);
+        /** Called if a program exited, hung or violated the protocol, or if a request type never succeeded. */
+        void problem(String message);
 
-        /** A program says that it does not apply a property. */
+        /** Called if a program reports that it ignores a property. */
         default void ignored(String property) {}
     }
 
     private final List<String> command;
     private final Path logs;
-    private final Set<String> keys;
-    private final Duration patience;
+    private final Set<String> partitions;
+    private final Duration gracePeriod;
     private final Notes notes;
     private final Clock clock;
     private final List<ClientProgram> programs = new ArrayList<>();
@@ -55,27 +55,32 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
     private boolean closed;
 
     /**
-     * Starts none yet.
+     * Creates the factory without starting a program.
      *
-     * @param logs a folder for the standard error of each program
-     * @param keys all partitions that may be read
+     * @param logs the directory for the standard error of each program
+     * @param partitions all partitions that may be read
      */
     public ProgramClients(
-            List<String> command, Path logs, Collection<String> keys, Duration patience, Notes notes, Clock clock) {
+            List<String> command,
+            Path logs,
+            Collection<String> partitions,
+            Duration gracePeriod,
+            Notes notes,
+            Clock clock) {
         this.command = List.copyOf(command);
         this.logs = logs;
-        this.keys = Set.copyOf(keys);
-        this.patience = patience;
+        this.partitions = Set.copyOf(partitions);
+        this.gracePeriod = gracePeriod;
         this.notes = notes;
         this.clock = clock;
     }
 
     /**
-     * Sees to it that the program starts and answers at all; needs no cluster.
+     * Verifies that the program starts and responds. Needs no cluster.
      *
-     * @throws ProgramException if not
+     * @throws ProgramException if it does not
      */
-    public void greet() {
+    public void handshake() {
         ClientProgram program = start("first-start");
         try {
             program.call("hello", Map.of(), Duration.ZERO);
@@ -85,14 +90,14 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
     }
 
     /**
-     * Starts programs for the next clients, and waits until they answer. A JVM takes seconds for that, in which a run's first faults
-     * would meet no client.
+     * Starts programs for the next clients, and waits until they respond. A JVM takes seconds to start, during which
+     * the first faults would otherwise affect no client.
      *
-     * @throws ProgramException if one does not answer
+     * @throws ProgramException if a program does not respond
      */
     public void prepare(int count) {
         IntStream.rangeClosed(1, count).forEach(n -> prepared.add(start("prepared-" + n)));
-        prepared.forEach(program -> program.call("hello", Map.of(), OPENING));
+        prepared.forEach(program -> program.call("hello", Map.of(), OPEN_TIMEOUT));
     }
 
     @Override
@@ -101,7 +106,7 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
     }
 
     private ProducerClient producer(ClientProgram program, Map<String, Object> properties) {
-        open(program, "producer", EffectiveContract.spelledOut(properties));
+        open(program, "producer", EffectiveContract.withExplicitGuarantees(properties));
         String deliveryMs = String.valueOf(properties.get(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG));
         return new ProgramProducer(program, Duration.ofMillis(Long.parseLong(deliveryMs.trim())));
     }
@@ -116,10 +121,10 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
         return new ProgramConsumer(
                 program,
                 properties.getOrDefault(ConsumerConfig.GROUP_ID_CONFIG, "").toString(),
-                partition -> keys.contains(partition.toString()));
+                partition -> partitions.contains(partition.toString()));
     }
 
-    /** Both in one program: some libraries have one client for both, and others can't hand a member's identity to another process. */
+    /** Uses one program for both: some libraries have a single client, and others cannot export group metadata. */
     @Override
     public ClientPair transactor(Map<String, Object> producer, Map<String, Object> consumer) {
         ClientProgram program = take(producer);
@@ -133,7 +138,7 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
 
     @Override
     public ShareConsumer<byte[], byte[]> shareConsumer(Map<String, Object> properties) {
-        throw new ProgramException("client programs have no share groups");
+        throw new ProgramException("client programs do not support share groups");
     }
 
     private ClientProgram take(Map<String, Object> properties) {
@@ -149,57 +154,61 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
 
     synchronized ClientProgram start(String name) {
         if (closed) {
-            throw new ProgramException.Fatal("the run is over");
+            throw new ProgramException.Fatal("the run has ended");
         }
-        ClientProgram.Conduct conduct = new ClientProgram.Conduct() {
+        ClientProgram.Listener listener = new ClientProgram.Listener() {
             @Override
-            public void answered(String verb, JsonNode answer) {
-                if (answer.hasNonNull("error")) {
-                    lastErrors.put(verb, answer.path("error").asString());
-                } else if (verb.equals("poll") && answer.path("records").isEmpty()) {
-                    lastErrors.putIfAbsent(verb, "it brought no record");
+            public void responded(String verb, JsonNode response) {
+                if (response.hasNonNull("error")) {
+                    lastErrors.put(verb, response.path("error").asString());
+                } else if (verb.equals("poll") && response.path("records").isEmpty()) {
+                    lastErrors.putIfAbsent(verb, "it returned no records");
                 } else {
                     succeeded.add(verb);
                 }
             }
 
             @Override
-            public void broke(Path log, String problem) {
+            public void failed(Path log, String problem) {
                 notes.problem(logs.getFileName() + "/" + log.getFileName() + ": " + problem);
             }
         };
-        programs.removeIf(ClientProgram::isOver);
-        ClientProgram program = new ClientProgram(command, logs.resolve(name + ".log"), patience, conduct, clock);
+        programs.removeIf(ClientProgram::isTerminated);
+        ClientProgram program = new ClientProgram(command, logs.resolve(name + ".log"), gracePeriod, listener, clock);
         programs.add(program);
         return program;
     }
 
     /**
-     * What never worked has wrong properties, and is thrown. Later it may be a library that connects at once, during a fault:
-     * then the first operation fails, and its worker opens another client.
+     * Opens a client. If no open has ever succeeded, a failure means invalid properties and is thrown. Otherwise the
+     * library may have connected eagerly during a fault; the first operation then fails, and the worker opens a new
+     * client.
      */
     private void open(ClientProgram program, String verb, Map<String, Object> properties) {
         Map<String, String> config = new TreeMap<>();
         properties.forEach((name, value) -> config.put(name, value.toString()));
         try {
-            program.call(verb, Map.of("config", config), OPENING)
+            program.call(verb, Map.of("config", config), OPEN_TIMEOUT)
                     .path("ignored")
                     .forEach(name -> notes.ignored(name.asString("")));
         } catch (ProgramException e) {
             program.kill();
             if (!succeeded.contains(verb)) {
-                throw new ProgramException("the client program can't open a " + verb + ": " + e.getMessage());
+                throw new ProgramException("the client program cannot open a " + verb + ": " + e.getMessage());
             }
         }
     }
 
-    /** Kills what still runs, and tells of requests that never succeeded: the final read alone must not make a client valid. */
+    /**
+     * Kills all programs, and reports request types that never succeeded: the final read alone must not validate a
+     * client.
+     */
     @Override
     public synchronized void close() {
         closed = true;
         programs.forEach(ClientProgram::kill);
         new TreeMap<>(lastErrors).forEach((verb, error) -> {
-            if (!succeeded.contains(verb) && !RARE.contains(verb)) {
+            if (!succeeded.contains(verb) && !RARE_REQUESTS.contains(verb)) {
                 notes.problem("no '" + verb + "' of the client program succeeded: " + error);
             }
         });

@@ -24,13 +24,13 @@ import org.apache.kafka.common.errors.WakeupException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The consumer of a client program. Rebalances reach the listener within a poll and before its records, as with Kafka's own.
- * Any error of a poll ends the consumer: nobody knows whether a library has moved past records that it did not hand out.
+ * The consumer of a client program. As with Kafka's consumer, the rebalance listener is called during a poll, before
+ * its records are returned. Any poll error is fatal, because the library may have advanced past undelivered records.
  */
 final class ProgramConsumer implements ConsumerClient {
-    private static final Duration STEP = Duration.ofSeconds(4);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
 
-    private record PollAnswer(List<ClientProgram.Rebalance> rebalances, ConsumerRecords<byte[], byte[]> records) {}
+    private record PollResponse(List<ClientProgram.Rebalance> rebalances, ConsumerRecords<byte[], byte[]> records) {}
 
     private final ClientProgram program;
     private final String group;
@@ -48,14 +48,14 @@ final class ProgramConsumer implements ConsumerClient {
     @Override
     public void assignFromBeginning(List<TopicPartition> partitions) {
         topics = partitions.stream().map(TopicPartition::topic).distinct().toList();
-        program.call("assign", keys(partitions), STEP);
+        program.call("assign", keys(partitions), REQUEST_TIMEOUT);
     }
 
     @Override
-    public void subscribe(List<String> wanted, ConsumerRebalanceListener told) {
-        topics = wanted;
-        listener = Optional.of(told);
-        program.call("subscribe", Map.of("topics", wanted), STEP);
+    public void subscribe(List<String> subscription, ConsumerRebalanceListener callback) {
+        topics = subscription;
+        listener = Optional.of(callback);
+        program.call("subscribe", Map.of("topics", subscription), REQUEST_TIMEOUT);
     }
 
     @Override
@@ -69,25 +69,25 @@ final class ProgramConsumer implements ConsumerClient {
     }
 
     @Override
-    public ConsumerRecords<byte[], byte[]> poll(Duration limit) {
-        PollAnswer answer = await(program.ask("poll", Map.of(), limit, this::polled));
-        listener.ifPresent(told -> answer.rebalances().forEach(change -> {
+    public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
+        PollResponse response = await(program.send("poll", Map.of(), timeout, this::polled));
+        listener.ifPresent(callback -> response.rebalances().forEach(change -> {
             switch (change.kind()) {
-                case "assigned" -> told.onPartitionsAssigned(change.partitions());
-                case "revoked" -> told.onPartitionsRevoked(change.partitions());
-                default -> told.onPartitionsLost(change.partitions());
+                case "assigned" -> callback.onPartitionsAssigned(change.partitions());
+                case "revoked" -> callback.onPartitionsRevoked(change.partitions());
+                default -> callback.onPartitionsLost(change.partitions());
             }
         }));
-        return answer.records();
+        return response.records();
     }
 
-    private PollAnswer polled(JsonNode answer) {
-        ClientProgram.require(answer.path("records").isArray(), "a list of records, maybe an empty one,");
+    private PollResponse polled(JsonNode response) {
+        ClientProgram.require(response.path("records").isArray(), "a list of records, which may be empty");
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> records = new LinkedHashMap<>();
-        for (JsonNode one : answer.path("records")) {
+        for (JsonNode one : response.path("records")) {
             ClientProgram.require(
                     one.size() == 3 && (one.path(2).isString() || one.path(2).isNull()),
-                    "[key, offset, value in base64]");
+                    "[partition, offset, value in base64]");
             TopicPartition from = ClientProgram.partition(one.path(0).asString(""));
             requireRead(from);
             byte[] value = one.path(2).isNull()
@@ -99,23 +99,23 @@ final class ProgramConsumer implements ConsumerClient {
         }
         List<ClientProgram.Rebalance> rebalances = program.takeRebalances();
         rebalances.forEach(change -> change.partitions().forEach(this::requireRead));
-        return new PollAnswer(rebalances, new ConsumerRecords<>(records, Map.of()));
+        return new PollResponse(rebalances, new ConsumerRecords<>(records, Map.of()));
     }
 
     private void requireRead(TopicPartition partition) {
         if (!topics.contains(partition.topic()) || !exists.test(partition)) {
-            throw new IllegalArgumentException(partition + " is no partition of " + topics);
+            throw new IllegalArgumentException(partition + " is not a partition of " + topics);
         }
     }
 
     @Override
-    public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration limit) {
-        await(program.ask("commit", offsets(offsets), limit, answer -> answer));
+    public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
+        await(program.send("commit", offsets(offsets), timeout, response -> response));
     }
 
     @Override
     public void seek(TopicPartition partition, long offset) {
-        program.call("seek", Map.of("key", partition.toString(), "offset", offset), STEP);
+        program.call("seek", Map.of("key", partition.toString(), "offset", offset), REQUEST_TIMEOUT);
     }
 
     @Override
@@ -123,32 +123,33 @@ final class ProgramConsumer implements ConsumerClient {
         partitions.forEach(partition -> seek(partition, 0));
     }
 
-    /** Few libraries know it before they have fetched; the first record shows it. */
+    /** Always returns empty: few libraries know the position before they fetch. The first record shows it. */
     @Override
-    public OptionalLong position(TopicPartition partition, Duration limit) {
+    public OptionalLong position(TopicPartition partition, Duration timeout) {
         return OptionalLong.empty();
     }
 
     @Override
-    public Map<TopicPartition, Long> endOffsets(List<TopicPartition> partitions, Duration limit) {
+    public Map<TopicPartition, Long> endOffsets(List<TopicPartition> partitions, Duration timeout) {
         try {
-            return await(program.ask(
+            return await(program.send(
                     "end-offsets",
                     keys(partitions),
-                    limit,
-                    answer -> partitions.stream()
+                    timeout,
+                    response -> partitions.stream()
                             .collect(Collectors.toMap(
                                     key -> key,
                                     key -> ClientProgram.number(
-                                            answer.path("offsets").path(key.toString()), "offsets." + key)))));
+                                            response.path("offsets").path(key.toString()), "offsets." + key)))));
         } catch (ProgramException e) {
-            // Retriable: the question moves no position, and only one process can see end offsets go back.
+            // Retriable: the request changes no position, and a regression of end offsets is only visible within one
+            // process.
             throw e instanceof ProgramException.Fatal ? e : new TimeoutException(e.getMessage(), e);
         }
     }
 
-    private <T> T await(CompletableFuture<T> answer) {
-        CompletableFuture<T> wakeable = answer.copy();
+    private <T> T await(CompletableFuture<T> response) {
+        CompletableFuture<T> wakeable = response.copy();
         awaited = wakeable;
         return ClientProgram.await(wakeable);
     }
@@ -159,8 +160,8 @@ final class ProgramConsumer implements ConsumerClient {
     }
 
     @Override
-    public void close(Duration limit) {
-        program.close(limit);
+    public void close(Duration timeout) {
+        program.close(timeout);
     }
 
     private static Map<String, ?> keys(List<TopicPartition> partitions) {
@@ -168,8 +169,8 @@ final class ProgramConsumer implements ConsumerClient {
     }
 
     static Map<String, ?> offsets(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        Map<String, Long> byKey = new TreeMap<>();
-        offsets.forEach((partition, next) -> byKey.put(partition.toString(), next.offset()));
-        return Map.of("offsets", byKey);
+        Map<String, Long> byPartition = new TreeMap<>();
+        offsets.forEach((partition, next) -> byPartition.put(partition.toString(), next.offset()));
+        return Map.of("offsets", byPartition);
     }
 }

@@ -2,7 +2,7 @@ package io.sunder.workloads.client;
 
 import org.apache.kafka.common.KafkaException;
 
-/** An operation of a client program did not succeed. Nobody knows whether it had an effect, unless it is {@link Refused}. */
+/** An operation of a client program failed. Its effect is unknown unless this is a {@link Refused}. */
 public class ProgramException extends KafkaException {
     private static final long serialVersionUID = 1L;
 
@@ -10,7 +10,7 @@ public class ProgramException extends KafkaException {
         super(message);
     }
 
-    /** The program is sure that the operation had no effect, and will have none. */
+    /** The program reports that the operation definitely had and will have no effect. */
     static final class Refused extends ProgramException {
         private static final long serialVersionUID = 1L;
 
@@ -19,7 +19,7 @@ public class ProgramException extends KafkaException {
         }
     }
 
-    /** The program is gone, or says that its client can't go on. */
+    /** The program has exited, or reports that its client is unusable. */
     static final class Fatal extends ProgramException {
         private static final long serialVersionUID = 1L;
 

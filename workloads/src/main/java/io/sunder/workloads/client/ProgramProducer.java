@@ -14,13 +14,13 @@ import tools.jackson.databind.JsonNode;
 
 /** The producer of a client program. */
 final class ProgramProducer implements ProducerClient {
-    /** For a step of a transaction, with the library's own retries: a commit is not asked for twice. */
-    private static final Duration STEP = Duration.ofSeconds(15);
+    /** The timeout of a transactional request, including the library's own retries. A commit is not requested twice. */
+    private static final Duration TRANSACTION_REQUEST_TIMEOUT = Duration.ofSeconds(15);
 
     private final ClientProgram program;
     private final Duration delivery;
 
-    /** @param delivery how long a send may take */
+    /** {@code delivery} is the timeout of a send. */
     ProgramProducer(ClientProgram program, Duration delivery) {
         this.program = program;
         this.delivery = delivery;
@@ -33,48 +33,48 @@ final class ProgramProducer implements ProducerClient {
         if (message.key() != null) {
             fields.put("record-key", message.key());
         }
-        return program.ask(
+        return program.send(
                         "send",
                         fields,
                         delivery,
-                        answer -> new RecordMetadata(to, offset(answer.path("offset")), 0, -1, -1, -1))
+                        response -> new RecordMetadata(to, offset(response.path("offset")), 0, -1, -1, -1))
                 .whenComplete((metadata, error) -> callback.onCompletion(metadata, (Exception) error));
     }
 
-    /** Libraries say null or something negative where the broker told none, as with acks=0. */
-    private static long offset(JsonNode told) {
-        return told.isNull() || told.longValue(0) < 0
+    /** Parses an offset. Libraries report null or a negative number if the broker returned none, as with acks=0. */
+    private static long offset(JsonNode value) {
+        return value.isNull() || value.longValue(0) < 0
                 ? HistoryRecorder.UNKNOWN_OFFSET
-                : ClientProgram.number(told, "offset");
+                : ClientProgram.number(value, "offset");
     }
 
     @Override
     public void initTransactions() {
-        program.call("init-transactions", Map.of(), STEP);
+        program.call("init-transactions", Map.of(), TRANSACTION_REQUEST_TIMEOUT);
     }
 
     @Override
     public void beginTransaction() {
-        program.call("begin", Map.of(), STEP);
+        program.call("begin", Map.of(), TRANSACTION_REQUEST_TIMEOUT);
     }
 
     @Override
     public void sendOffsetsToTransaction(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerClient member) {
-        program.call("send-offsets", ProgramConsumer.offsets(offsets), STEP);
+        program.call("send-offsets", ProgramConsumer.offsets(offsets), TRANSACTION_REQUEST_TIMEOUT);
     }
 
     @Override
     public void commitTransaction() {
-        program.call("commit-transaction", Map.of(), STEP);
+        program.call("commit-transaction", Map.of(), TRANSACTION_REQUEST_TIMEOUT);
     }
 
     @Override
     public void abortTransaction() {
-        program.call("abort-transaction", Map.of(), STEP);
+        program.call("abort-transaction", Map.of(), TRANSACTION_REQUEST_TIMEOUT);
     }
 
     @Override
-    public void close(Duration limit) {
-        program.close(limit);
+    public void close(Duration timeout) {
+        program.close(timeout);
     }
 }

@@ -15,50 +15,52 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Opens the clients of a workload on one cluster, each under an id of its own. Whatever they do is recorded: the invocation before
- * it is sent, the completion after. Thread-safe.
+ * Opens the clients of a workload, each with a unique client id. Every operation is recorded: the invocation before it
+ * is sent, and the completion afterwards. Thread-safe.
  */
 public final class RecordedClients {
-    /** Opens clients. Each call opens a new one, which the caller closes. Keys and values are bytes. */
+    /**
+     * A factory of clients with byte-array keys and values. Each call opens a new client, which the caller must close.
+     */
     public interface KafkaClients {
 
         /**
-         * Opens a producer; it need not have connected when this returns.
+         * Opens a producer, which may connect lazily.
          *
-         * @throws org.apache.kafka.common.KafkaException where the properties are invalid
+         * @throws org.apache.kafka.common.KafkaException if the properties are invalid
          */
         ProducerClient producer(Map<String, Object> properties);
 
         /**
-         * Opens a consumer; it need not have connected when this returns.
+         * Opens a consumer, which may connect lazily.
          *
-         * @throws org.apache.kafka.common.KafkaException where the properties are invalid
+         * @throws org.apache.kafka.common.KafkaException if the properties are invalid
          */
         ConsumerClient consumer(Map<String, Object> properties);
 
         /**
-         * Opens a member of a share group; it need not have connected when this returns.
+         * Opens a share consumer, which may connect lazily.
          *
-         * @throws org.apache.kafka.common.KafkaException where the properties are invalid
+         * @throws org.apache.kafka.common.KafkaException if the properties are invalid
          */
         ShareConsumer<byte[], byte[]> shareConsumer(Map<String, Object> properties);
 
-        /** Opens a transactional producer, and the member of a group whose offsets it commits. */
+        /** Opens a transactional producer and the group member whose offsets it commits. */
         default ClientPair transactor(Map<String, Object> producer, Map<String, Object> consumer) {
             return new ClientPair(producer(producer), consumer(consumer));
         }
 
-        /** Opens the consumer of the final read. */
+        /** Opens the consumer for the final read. */
         default ConsumerClient finalReader(Map<String, Object> properties) {
             return consumer(properties);
         }
 
-        /** Real clients, over the network. */
+        /** Returns a factory of real Kafka clients. */
         static KafkaClients network() {
             return new KafkaClients() {
                 @Override
                 public ProducerClient producer(Map<String, Object> properties) {
-                    return ProducerClient.of(SenderBrake.fitted(
+                    return ProducerClient.of(SenderBrake.install(
                             new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())));
                 }
 
@@ -77,7 +79,7 @@ public final class RecordedClients {
         }
     }
 
-    /** The two clients of a transactor. */
+    /** The producer and the consumer of a transactor. */
     public record ClientPair(ProducerClient producer, ConsumerClient consumer) {}
 
     private final KafkaClients kafka;
@@ -88,11 +90,11 @@ public final class RecordedClients {
     private final AtomicInteger nextClient = new AtomicInteger(1);
 
     /**
-     * Opens none yet.
+     * Creates the factory without opening a client.
      *
-     * @param bootstrapServers {@code host:port,...} as clients take it
-     * @param producerProperties override {@link ClientDefaults} for producers
-     * @param consumerProperties override {@link ClientDefaults} for consumers
+     * @param bootstrapServers a list of the form {@code host:port,...}
+     * @param producerProperties overrides of {@link ClientDefaults} for producers
+     * @param consumerProperties overrides of {@link ClientDefaults} for consumers
      */
     public RecordedClients(
             KafkaClients kafka,
@@ -108,11 +110,11 @@ public final class RecordedClients {
     }
 
     /**
-     * A producer.
+     * Opens a producer.
      *
-     * @param acks what it waits for, where producers differ in that
-     * @param inFlight how many sends may be in flight
-     * @param written records of the keys that it writes; the first ones of the recording's
+     * @param acks the producer's acks setting, if producers have different ones
+     * @param inFlight the maximum number of sends in flight
+     * @param written the partitions to write, which must be a prefix of the recording's partitions
      */
     public ProducerSession producer(Optional<Acks> acks, int inFlight, WorkloadRecords written) {
         Map<String, Object> properties =
@@ -123,11 +125,11 @@ public final class RecordedClients {
     }
 
     /**
-     * A transactional producer with its consumer.
+     * Opens a transactional producer and its consumer.
      *
-     * @param n the same for each session that takes the place of another
-     * @param consumed records of the keys that it polls
-     * @param mistake one that it makes on purpose
+     * @param n determines the transactional id; a replacement session uses the same number
+     * @param consumed the partitions to poll
+     * @param mistake the deliberate mistake that the transactor makes, if any
      */
     public TransactionSession transactor(int n, WorkloadRecords consumed, Optional<Mistake> mistake) {
         ClientPair pair = kafka.transactor(
@@ -138,7 +140,7 @@ public final class RecordedClients {
                 pair.producer(), new RecordedConsumer(pair.consumer(), recording, consumed), mistake, recording);
     }
 
-    /** The consumer of the final read. */
+    /** Opens the consumer for the final read. */
     public RecordedConsumer finalReader(WorkloadRecords read) {
         Map<String, Object> properties =
                 ClientDefaults.consumer(bootstrapServers, id("final"), consumerProperties, Optional.empty());
@@ -146,24 +148,24 @@ public final class RecordedClients {
     }
 
     /**
-     * A consumer outside of groups.
+     * Opens a consumer without a group.
      *
-     * @param role what it does, for its id
-     * @param rack where it stands
+     * @param role part of the client id
+     * @param rack the consumer's {@code client.rack}
      */
     public RecordedConsumer consumer(String role, Optional<String> rack, WorkloadRecords read) {
         return recorded(ClientDefaults.consumer(bootstrapServers, id(role), consumerProperties, rack), read);
     }
 
-    /** A consumer that can join the workload's group. */
+    /** Opens a consumer that can join the workload's group. */
     public RecordedConsumer member(String role, WorkloadRecords read) {
         return recorded(ClientDefaults.member(bootstrapServers, id(role), consumerProperties), read);
     }
 
-    /** A consumer that can join the workload's share group. */
-    public RecordedShareConsumer sharer() {
+    /** Opens a consumer that can join the workload's share group. */
+    public RecordedShareConsumer shareConsumer() {
         return new RecordedShareConsumer(
-                kafka.shareConsumer(ClientDefaults.sharing(bootstrapServers, id("sharer"), consumerProperties)),
+                kafka.shareConsumer(ClientDefaults.shareConsumer(bootstrapServers, id("sharer"), consumerProperties)),
                 ClientDefaults.group(consumerProperties),
                 recording);
     }

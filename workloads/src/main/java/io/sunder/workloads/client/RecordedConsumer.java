@@ -14,51 +14,51 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.WakeupException;
 
-/** A consumer that assigns itself all keys, asks for their ends, or is a member of a group. */
+/** A consumer whose operations are recorded. It assigns all partitions, requests end offsets, or joins a group. */
 public final class RecordedConsumer extends RecordedReader {
 
-    private static final Duration COMMIT_LIMIT = Duration.ofSeconds(4);
+    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(4);
 
     private final ConsumerClient consumer;
     private final GroupMembership membership;
 
     /**
-     * A mistake that clients make on purpose, so that a run on a healthy cluster shows what the checkers say of it. Members of a
-     * group make the first two, transactors the others.
+     * A deliberate client mistake, which demonstrates the checkers on a healthy cluster. The first two apply to group
+     * members, and the others to transactors.
      */
     public enum Mistake {
-        /** Commits say more than was handed out. */
+        /** Commits offsets beyond the delivered records. */
         COMMIT_AHEAD("commit-ahead"),
-        /** A member starts its partitions from the beginning, whatever the group has committed. */
+        /** Starts each assigned partition from the beginning, ignoring the committed offset. */
         FORGET_COMMIT("forget-commit"),
-        /** Now and then a transaction consumes once more what the one before it has consumed and committed. */
+        /** Periodically consumes the input of the previous committed transaction again. */
         PROCESS_TWICE("process-twice"),
-        /** After an abort the transactor goes on behind what the aborted transaction was handed out. */
+        /** Does not rewind after an abort, and so skips the aborted transaction's input. */
         SKIP_PROCESSING("skip-processing");
 
-        private final String word;
+        private final String scenarioName;
 
-        Mistake(String word) {
-            this.word = word;
+        Mistake(String scenarioName) {
+            this.scenarioName = scenarioName;
         }
 
-        /** Whether it makes a run invalid; commits that say too much are merely noted. */
+        /** Returns whether the mistake is a violation. Committing ahead is only reported as a note. */
         public boolean makesRunsInvalid() {
             return this != COMMIT_AHEAD;
         }
 
-        /** As scenarios write it. */
+        /** Returns the name used in scenarios. */
         @Override
         public String toString() {
-            return word;
+            return scenarioName;
         }
     }
 
     /**
-     * A consumer that reads nothing yet.
+     * Creates a consumer without an assignment.
      *
-     * @param consumer a fresh consumer, owned from here on
-     * @param records of the keys that it reads
+     * @param consumer a new consumer, which this object now owns
+     * @param records the partitions to read
      */
     public RecordedConsumer(ConsumerClient consumer, Recording recording, WorkloadRecords records) {
         super(recording, records);
@@ -66,7 +66,7 @@ public final class RecordedConsumer extends RecordedReader {
         this.membership = new GroupMembership(consumer, process, history, records);
     }
 
-    /** Assigns all keys, from their beginning. */
+    /** Assigns all partitions and seeks to their beginning. */
     public void assignFromBeginning() {
         recorded(
                 (type, error) -> history.assign(type, process, records.names(), true, error),
@@ -74,27 +74,26 @@ public final class RecordedConsumer extends RecordedReader {
     }
 
     /**
-     * Subscribes to the topics of all keys, as a member of the group that the consumer's properties name.
+     * Subscribes to all topics as a member of the group in the consumer's properties.
      *
-     * @param mistake what the member does wrong on purpose from now on
+     * @param mistake the deliberate mistake that the member makes, if any
      */
     public void subscribe(Optional<Mistake> mistake) {
         subscribe(consumer.group(), () -> membership.subscribe(records.topics(), mistake));
     }
 
-    /** Whether its group has ever told it what it gets, be it nothing. */
+    /** Returns whether the member has ever received an assignment, even an empty one. */
     public boolean hasJoined() {
         return membership.hasJoined();
     }
 
-    /** What it has of its group. */
     GroupMembership membership() {
         return membership;
     }
 
     /**
-     * Commits what was polled of the partitions that the consumer still has. After a commit of unknown outcome the process
-     * is over, and the exception says so by being fatal.
+     * Commits the polled records of the partitions that are still assigned. If the outcome is unknown, the process ends
+     * and a fatal exception is thrown.
      */
     public void commit() {
         Map<TopicPartition, GroupMembership.Delivered> uncommitted = membership.uncommitted();
@@ -102,11 +101,11 @@ public final class RecordedConsumer extends RecordedReader {
             return;
         }
         Map<String, Long> offsets = new TreeMap<>();
-        uncommitted.forEach((partition, part) -> offsets.put(records.name(partition), part.next()));
+        uncommitted.forEach((partition, range) -> offsets.put(records.name(partition), range.next()));
         String group = membership.group();
         history.commit(EventType.INVOKE, process, group, offsets, null);
         try {
-            consumer.commitSync(GroupMembership.offsets(uncommitted), COMMIT_LIMIT);
+            consumer.commitSync(GroupMembership.offsets(uncommitted), COMMIT_TIMEOUT);
         } catch (CommitFailedException | RebalanceInProgressException | ProgramException.Refused e) {
             history.commit(EventType.FAIL, process, group, offsets, ClientErrors.text(e));
             return;
@@ -115,7 +114,7 @@ public final class RecordedConsumer extends RecordedReader {
             end();
             throw e instanceof WakeupException || e instanceof InterruptException
                     ? e
-                    : new KafkaException("a commit of unknown outcome", e);
+                    : new KafkaException("the outcome of a commit is unknown", e);
         }
         history.commit(EventType.OK, process, group, offsets, null);
         membership.committed();
@@ -124,33 +123,33 @@ public final class RecordedConsumer extends RecordedReader {
     @Override
     ConsumerRecords<byte[], byte[]> receive(Duration timeout) {
         ConsumerRecords<byte[], byte[]> received = consumer.poll(timeout);
-        membership.handedOut(received);
+        membership.recordDelivery(received);
         return received;
     }
 
-    /** Asks for the end offsets of all keys; the answer is in the order of keys. */
+    /** Requests the end offsets of all partitions, and returns them in partition order. */
     public Map<String, Long> endOffsets(Duration timeout) {
         history.invokeEndOffsets(process, records.names());
-        Map<String, Long> byKey = new LinkedHashMap<>();
+        Map<String, Long> byPartition = new LinkedHashMap<>();
         try {
-            Map<TopicPartition, Long> answer = consumer.endOffsets(records.partitions(), timeout);
+            Map<TopicPartition, Long> response = consumer.endOffsets(records.partitions(), timeout);
             for (TopicPartition partition : records.partitions()) {
-                Long offset = answer.get(partition);
+                Long offset = response.get(partition);
                 if (offset != null) {
-                    byKey.put(records.name(partition), offset);
+                    byPartition.put(records.name(partition), offset);
                 }
             }
         } catch (RuntimeException e) {
             history.completeEndOffsets(EventType.FAIL, process, records.names(), ClientErrors.text(e));
             throw e;
         }
-        history.okEndOffsets(process, byKey);
-        return byKey;
+        history.okEndOffsets(process, byPartition);
+        return byPartition;
     }
 
-    /** The offset of a key that the next poll starts at, or 0 while the client can't learn where the beginning is. */
-    public long position(int key, Duration timeout) {
-        return consumer.position(records.partition(key), timeout).orElse(0);
+    /** Returns the next offset to poll from a partition, or 0 if the client cannot determine it yet. */
+    public long position(int partition, Duration timeout) {
+        return consumer.position(records.partition(partition), timeout).orElse(0);
     }
 
     @Override
@@ -165,7 +164,7 @@ public final class RecordedConsumer extends RecordedReader {
     }
 
     @Override
-    void close(Duration limit) {
-        consumer.close(limit);
+    void close(Duration timeout) {
+        consumer.close(timeout);
     }
 }

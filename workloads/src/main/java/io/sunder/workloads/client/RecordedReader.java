@@ -14,15 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A consumer of some kind with the process for which it reads. Each read is recorded before it starts and after it ended;
- * one that throws is recorded as failed and its exception goes on to the caller, who decides whether to go on.
+ * A consumer of any kind and its logical process. Each read is recorded before it starts and after it completes. A read
+ * that throws is recorded as failed, and the exception is rethrown to the caller.
  *
- * <p>Used by one thread, except {@link #wakeup()}.
+ * <p>Not thread-safe, except for {@link #wakeup()}.
  */
 public abstract class RecordedReader {
     private static final Logger LOG = LoggerFactory.getLogger(RecordedReader.class);
 
-    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(1);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     final int process;
     final Recording recording;
@@ -32,7 +32,6 @@ public abstract class RecordedReader {
     private boolean member;
     private boolean ended;
 
-    /** @param records of the keys that are read */
     RecordedReader(Recording recording, WorkloadRecords records) {
         this.process = recording.newProcess();
         this.recording = recording;
@@ -40,33 +39,33 @@ public abstract class RecordedReader {
         this.records = records;
     }
 
-    /** Polls the client once, and keeps in mind what it handed out. */
+    /** Polls the client once, and tracks the delivered records. */
     abstract ConsumerRecords<byte[], byte[]> receive(Duration timeout);
 
-    /** Ends a read that another thread waits in. */
+    /** Aborts a read in which another thread is blocked. */
     public abstract void wakeup();
 
     /** Closes the client. */
-    abstract void close(Duration limit);
+    abstract void close(Duration timeout);
 
-    /** Writes the event of an operation; only a failed one has an error. */
-    interface Row {
+    /** Writes one event of an operation. The error is null unless the operation failed. */
+    interface EventWriter {
         void write(EventType type, @Nullable String error);
     }
 
-    /** Performs and records what has certainly no effect on the cluster where it throws. */
-    final void recorded(Row row, Runnable operation) {
-        row.write(EventType.INVOKE, null);
+    /** Performs and records an operation that has no effect on the cluster if it throws. */
+    final void recorded(EventWriter writer, Runnable operation) {
+        writer.write(EventType.INVOKE, null);
         try {
             operation.run();
         } catch (RuntimeException e) {
-            row.write(EventType.FAIL, ClientErrors.text(e));
+            writer.write(EventType.FAIL, ClientErrors.text(e));
             throw e;
         }
-        row.write(EventType.OK, null);
+        writer.write(EventType.OK, null);
     }
 
-    /** Becomes a member of a group for the topics of all keys, which {@code joining} does. */
+    /** Records a subscription to all topics, which {@code joining} performs. */
     final void subscribe(String group, Runnable joining) {
         recorded((type, error) -> history.subscribe(type, process, group, records.topics(), error), joining);
         member = true;
@@ -86,18 +85,18 @@ public abstract class RecordedReader {
         return polled.count();
     }
 
-    /** Polls once as a part of something else that is recorded. The next poll fills the same instance anew. */
+    /** Polls once without recording, as part of a transaction or a recorded poll. The next poll reuses the result. */
     final PolledRecords take(Duration timeout) {
-        ConsumerRecords<byte[], byte[]> received = understood(timeout);
+        ConsumerRecords<byte[], byte[]> received = receiveChecked(timeout);
         polled.clear();
         for (TopicPartition partition : received.partitions()) {
-            String key = records.name(partition);
+            String name = records.name(partition);
             long first = records.firstOffset(partition);
             for (ConsumerRecord<byte[], byte[]> message : received.records(partition)) {
                 if (message.offset() >= first) {
-                    polled.add(key, message.offset(), records.decode(message.value()));
+                    polled.add(name, message.offset(), records.decode(message.value()));
                     if (member) {
-                        recording.group().delivered(key, message.offset());
+                        recording.group().delivered(name, message.offset());
                     }
                 }
             }
@@ -105,18 +104,21 @@ public abstract class RecordedReader {
         return polled;
     }
 
-    /** kafka-clients throws a bare {@link RuntimeException} at a malformed answer, which is the broker's doing and not ours. */
-    private ConsumerRecords<byte[], byte[]> understood(Duration timeout) {
+    /**
+     * Polls the client. kafka-clients throws a plain {@link RuntimeException} on a malformed response, which is the
+     * broker's fault and must not fail the harness.
+     */
+    private ConsumerRecords<byte[], byte[]> receiveChecked(Duration timeout) {
         try {
             return receive(timeout);
         } catch (RuntimeException e) {
             throw e.getClass() == RuntimeException.class
-                    ? new KafkaException("an answer that can't be understood: " + e.getMessage(), e)
+                    ? new KafkaException("malformed response: " + e.getMessage(), e)
                     : e;
         }
     }
 
-    /** The process ends here, for a reason that its history should show. */
+    /** Records that the process crashed, unless it has already ended. */
     public final void crashed(Throwable error) {
         if (!ended) {
             history.crash(process, ClientErrors.text(error));
@@ -124,19 +126,19 @@ public abstract class RecordedReader {
         }
     }
 
-    /** The process is over, as its history shows already. */
+    /** Marks the process as ended. The history must already show why. */
     void end() {
         ended = true;
     }
 
-    /** Closes the client; an interrupt alone keeps it from that. */
+    /** Closes the client. Errors other than an interrupt are only logged. */
     public final void close() {
         try {
-            close(CLOSE_LIMIT);
+            close(CLOSE_TIMEOUT);
         } catch (InterruptException e) {
             throw e;
         } catch (KafkaException e) {
-            // Every read is recorded by now; that closing complained adds nothing to it.
+            // All reads are already recorded, so this error needs no event.
             LOG.warn("A consumer did not close cleanly", e);
         }
     }

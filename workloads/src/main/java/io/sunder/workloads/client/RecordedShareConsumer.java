@@ -17,23 +17,23 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * One member of a share group (KIP-932) with its process. What it polls is its own until it acknowledges or releases it, or
- * the broker's lock on it lapses. Every poll and every acknowledgement is recorded.
+ * A member of a share group (KIP-932) and its logical process. It holds polled records until it accepts or releases
+ * them, or the acquisition lock expires. Every poll and acknowledgement is recorded.
  */
 public final class RecordedShareConsumer extends RecordedReader {
 
-    private static final Duration ACKNOWLEDGE_LIMIT = Duration.ofSeconds(4);
+    private static final Duration ACKNOWLEDGE_TIMEOUT = Duration.ofSeconds(4);
 
     private final ShareConsumer<byte[], byte[]> consumer;
     private final String group;
-    /** What it has and has not acknowledged. */
+    /** The records that were acquired and not yet acknowledged. */
     private final List<ConsumerRecord<byte[], byte[]>> acquired = new ArrayList<>();
 
     /**
-     * A member that has not joined yet.
+     * Creates a member that has not joined yet.
      *
-     * @param consumer a fresh consumer that acknowledges explicitly, owned from here on
-     * @param group the group that its properties name
+     * @param consumer a new consumer in explicit acknowledgement mode, which this object now owns
+     * @param group the group id in the consumer's properties
      */
     RecordedShareConsumer(ShareConsumer<byte[], byte[]> consumer, String group, Recording recording) {
         super(recording, recording.records());
@@ -41,12 +41,12 @@ public final class RecordedShareConsumer extends RecordedReader {
         this.group = group;
     }
 
-    /** Joins the group, for the topics of all records. */
+    /** Subscribes to all topics. */
     public void subscribe() {
         subscribe(group, () -> consumer.subscribe(records.topics()));
     }
 
-    /** What the poll before brought must be acknowledged. */
+    /** Polls the client. The records of the previous poll must have been acknowledged. */
     @Override
     ConsumerRecords<byte[], byte[]> receive(Duration timeout) {
         ConsumerRecords<byte[], byte[]> received = consumer.poll(timeout);
@@ -55,10 +55,10 @@ public final class RecordedShareConsumer extends RecordedReader {
     }
 
     /**
-     * Says of each record that it has whether it was processed; the others are handed out again.
+     * Accepts the acquired records that were processed, and releases the others for redelivery.
      *
-     * @param processed asked for each record once
-     * @throws KafkaException where nobody knows what became of any of it; the process is over then
+     * @param processed called once with the offset of each record
+     * @throws KafkaException if the outcome is unknown for all records; the process then ends
      */
     public void acknowledge(LongPredicate processed) {
         Map<String, List<Long>> accepted = new TreeMap<>();
@@ -72,32 +72,32 @@ public final class RecordedShareConsumer extends RecordedReader {
         }
         acquired.clear();
         history.acknowledge(EventType.INVOKE, process, accepted, null);
-        Map<TopicIdPartition, Optional<KafkaException>> answers;
+        Map<TopicIdPartition, Optional<KafkaException>> results;
         try {
-            answers = consumer.commitSync(ACKNOWLEDGE_LIMIT);
+            results = consumer.commitSync(ACKNOWLEDGE_TIMEOUT);
         } catch (RuntimeException e) {
             unknown(accepted, e);
             throw e;
         }
-        complete(accepted, answers);
+        complete(accepted, results);
     }
 
-    /** An error may come of a second try whose first one was heard, so it says nothing for certain. */
-    private void complete(Map<String, List<Long>> accepted, Map<TopicIdPartition, Optional<KafkaException>> answers) {
-        Map<String, List<Long>> heard = new TreeMap<>(accepted);
+    /** Records the result. An error is indefinite, because it may come from a retry of a request that succeeded. */
+    private void complete(Map<String, List<Long>> accepted, Map<TopicIdPartition, Optional<KafkaException>> results) {
+        Map<String, List<Long>> confirmed = new TreeMap<>(accepted);
         Optional<KafkaException> error = Optional.empty();
-        for (Map.Entry<TopicIdPartition, Optional<KafkaException>> answer : answers.entrySet()) {
-            if (answer.getValue().isPresent()) {
-                heard.remove(records.name(answer.getKey().topicPartition()));
-                error = answer.getValue();
+        for (Map.Entry<TopicIdPartition, Optional<KafkaException>> result : results.entrySet()) {
+            if (result.getValue().isPresent()) {
+                confirmed.remove(records.name(result.getKey().topicPartition()));
+                error = result.getValue();
             }
         }
-        if (heard.isEmpty() && error.isPresent()) {
+        if (confirmed.isEmpty() && error.isPresent()) {
             unknown(accepted, error.get());
-            throw new KafkaException("acknowledgements of unknown outcome", error.get());
+            throw new KafkaException("the outcome of the acknowledgements is unknown", error.get());
         }
         history.acknowledge(
-                EventType.OK, process, heard, error.map(ClientErrors::text).orElse(null));
+                EventType.OK, process, confirmed, error.map(ClientErrors::text).orElse(null));
     }
 
     private void unknown(Map<String, List<Long>> accepted, Exception error) {
@@ -115,7 +115,7 @@ public final class RecordedShareConsumer extends RecordedReader {
     }
 
     @Override
-    void close(Duration limit) {
-        consumer.close(limit);
+    void close(Duration timeout) {
+        consumer.close(timeout);
     }
 }

@@ -2,7 +2,7 @@ package io.sunder.workloads.client;
 
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryRecorder;
-import io.sunder.histories.history.HistoryRecorder.ProducerNote;
+import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
 import io.sunder.histories.history.PolledRecords;
 import io.sunder.histories.history.RecordedTransaction;
 import java.util.EnumMap;
@@ -17,10 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Where all clients of a workload record what they do: the history, with the numbering of processes and counters beside it.
- * Thread-safe.
- */
+/** The state shared by all clients of a workload: the history, process numbering and counters. Thread-safe. */
 public final class Recording {
     private static final Logger LOG = LoggerFactory.getLogger(Recording.class);
 
@@ -35,24 +32,24 @@ public final class Recording {
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
     /**
-     * The progress of a workload at one moment.
+     * A snapshot of a workload's progress.
      *
-     * @param lastAcknowledged highest acknowledged offset by key; a key without a known one is absent
+     * @param lastAcknowledged the highest acknowledged offset of each partition that has one
      */
     public record WorkloadStats(Totals send, Totals poll, Map<String, Long> lastAcknowledged) {
-        /** Acknowledged sends so far. */
+        /** Returns the number of acknowledged sends. */
         public long acknowledged() {
             return send.ok();
         }
     }
 
     /**
-     * How many operations of one kind ended in which way so far.
+     * The numbers of operations of one kind, by outcome.
      *
      * @param ok succeeded
-     * @param fail certainly had no effect
-     * @param info unknown outcome
-     * @param inFlight invoked and not yet completed
+     * @param fail definitely had no effect
+     * @param info have an unknown outcome
+     * @param inFlight were invoked and have not completed
      */
     public record Totals(long ok, long fail, long info, long inFlight) {}
 
@@ -74,83 +71,84 @@ public final class Recording {
             events.get(type).add(times);
         }
 
-        /** While operations run the numbers may be of slightly different moments, but none is negative. */
+        /** Returns the counts. They are not an atomic snapshot, but are never negative. */
         Totals totals() {
             long ok = events.get(EventType.OK).sum();
             long fail = events.get(EventType.FAIL).sum();
             long info = events.get(EventType.INFO).sum();
-            // Read last: whatever completed above was invoked before.
+            // Read last, so that it includes the invocation of every completion counted above.
             long invoked = events.get(EventType.INVOKE).sum();
             return new Totals(ok, fail, info, Math.max(0, invoked - ok - fail - info));
         }
     }
 
-    /** @param records of all keys of the workload */
+    /** Creates a recording. {@code records} covers all partitions of the workload. */
     public Recording(HistoryRecorder history, WorkloadRecords records) {
         this.history = history;
         this.records = records;
         this.lastAcknowledged = new AtomicLongArray(records.count());
-        for (int key = 0; key < records.count(); key++) {
-            lastAcknowledged.set(key, HistoryRecorder.UNKNOWN_OFFSET);
+        for (int partition = 0; partition < records.count(); partition++) {
+            lastAcknowledged.set(partition, HistoryRecorder.UNKNOWN_OFFSET);
         }
     }
 
-    /** The history itself, for what is neither counted nor numbered. */
+    /** Returns the history, for events that are not counted. */
     public HistoryRecorder history() {
         return history;
     }
 
-    /** The records of all keys. */
+    /** Returns the record mapping of all partitions. */
     public WorkloadRecords records() {
         return records;
     }
 
-    /** What the clients that subscribe have received. */
+    /** Returns the deliveries to group members. */
     public GroupDeliveries group() {
         return group;
     }
 
-    /** A process number that was never used before. */
+    /** Returns a new process number. */
     public int newProcess() {
         return nextProcess.getAndIncrement();
     }
 
-    /** A producer's number that was never used before. */
+    /** Returns a new producer number. */
     int newProducer() {
         return nextProducer.getAndIncrement();
     }
 
-    /** Something broke down that is no fault of the cluster's, so that not all is recorded any more. The first one is kept. */
+    /** Reports a harness failure that makes the recording incomplete. Only the first failure is kept. */
     public void failed(Throwable error) {
         if (failure.compareAndSet(null, error)) {
             LOG.error("A client of the workload failed", error);
         }
     }
 
-    /** The first of what {@link #failed} was told. */
+    /** Returns the first error passed to {@link #failed}. */
     public Optional<Throwable> failure() {
         return Optional.ofNullable(failure.get());
     }
 
-    void invokeSend(int process, int key, long value, ProducerNote producer) {
+    void invokeSend(int process, int partition, long value, ProducerInfo producer) {
         sends.count(EventType.INVOKE);
-        history.invokeSend(process, records.name(key), value, producer, records.recordKey(key, value));
+        history.invokeSend(process, records.name(partition), value, producer, records.recordKey(partition, value));
     }
 
-    void okSend(int process, int key, long offset, long value) {
-        history.completeSend(EventType.OK, process, records.name(key), offset, value, null);
-        acknowledged(key, offset);
+    void okSend(int process, int partition, long offset, long value) {
+        history.completeSend(EventType.OK, process, records.name(partition), offset, value, null);
+        acknowledged(partition, offset);
         sends.count(EventType.OK);
     }
 
-    void failedSend(EventType failOrInfo, int process, int key, long value, String error) {
-        history.completeSend(failOrInfo, process, records.name(key), HistoryRecorder.UNKNOWN_OFFSET, value, error);
+    void failedSend(EventType failOrInfo, int process, int partition, long value, String error) {
+        history.completeSend(
+                failOrInfo, process, records.name(partition), HistoryRecorder.UNKNOWN_OFFSET, value, error);
         sends.count(failOrInfo);
     }
 
-    /** An unknown offset is below all others. */
-    private void acknowledged(int key, long offset) {
-        lastAcknowledged.accumulateAndGet(key, offset, Math::max);
+    /** Updates the highest acknowledged offset. An unknown offset is lower than all others. */
+    private void acknowledged(int partition, long offset) {
+        lastAcknowledged.accumulateAndGet(partition, offset, Math::max);
     }
 
     void invokeTransaction(int process, RecordedTransaction transaction) {
@@ -159,27 +157,27 @@ public final class Recording {
     }
 
     /**
-     * A transaction ended.
+     * Records the completion of a transaction.
      *
-     * @param keys of its sends
-     * @param offsets of its sends, as far as known
-     * @param error empty where there was none
+     * @param partitions the partition of each send
+     * @param offsets the offset of each send, if known
+     * @param error the error message, or an empty string
      */
     void completeTransaction(
             EventType type,
             int process,
             RecordedTransaction transaction,
-            List<Integer> keys,
+            List<Integer> partitions,
             AtomicLongArray offsets,
             String error) {
-        for (int i = 0; i < keys.size(); i++) {
+        for (int i = 0; i < partitions.size(); i++) {
             transaction.sent(i, offsets.get(i));
         }
         history.completeTransaction(type, process, transaction, error.isEmpty() ? null : error);
         sends.count(type, transaction.sends());
         if (type == EventType.OK) {
-            for (int i = 0; i < keys.size(); i++) {
-                acknowledged(keys.get(i), offsets.get(i));
+            for (int i = 0; i < partitions.size(); i++) {
+                acknowledged(partitions.get(i), offsets.get(i));
             }
         }
     }
@@ -195,21 +193,21 @@ public final class Recording {
     }
 
     /**
-     * A poll threw. A read changes nothing, and kafka-clients does not move a consumer past records of a poll that threw, so
-     * every failed read is definite, whatever its error.
+     * Records a failed poll. The failure is always definite: a read has no effect, and kafka-clients does not advance
+     * the position when a poll throws.
      */
     void failedPoll(int process, Throwable error) {
         history.completePoll(EventType.FAIL, process, ClientErrors.text(error));
         polls.count(EventType.FAIL);
     }
 
-    /** The counts now; cheap. */
+    /** Returns the current counts; cheap. */
     public WorkloadStats stats() {
         Map<String, Long> acknowledged = new TreeMap<>();
-        for (int key = 0; key < records.count(); key++) {
-            long offset = lastAcknowledged.get(key);
+        for (int partition = 0; partition < records.count(); partition++) {
+            long offset = lastAcknowledged.get(partition);
             if (offset != HistoryRecorder.UNKNOWN_OFFSET) {
-                acknowledged.put(records.name(key), offset);
+                acknowledged.put(records.name(partition), offset);
             }
         }
         return new WorkloadStats(sends.totals(), polls.totals(), acknowledged);

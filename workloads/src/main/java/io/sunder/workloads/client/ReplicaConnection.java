@@ -19,14 +19,17 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 
 /**
- * Fetches from one broker as a consumer that names a rack does, so that a follower serves, too (KIP-392). The rack is the
- * broker's own: a leader then keeps the consumer and sends it nowhere else. Answers at once, with what lies below the
- * broker's own high watermark. One thread asks; any may close. After an {@link IOException} the next question connects anew.
+ * Fetches from one broker's local replica, whether leader or follower (KIP-392). Requests carry the broker's own rack,
+ * so a leader does not redirect them. The broker responds immediately with records below its own high watermark. After
+ * an {@link IOException}, the next request reconnects. One thread fetches; any thread may close the connection.
  *
- * <p>Tests answer in a broker's place by overriding {@link #fetch}.
+ * <p>Tests simulate a broker by overriding {@link #fetch}.
  */
 public class ReplicaConnection implements Closeable {
-    /** Names topics, has a rack, and no tagged fields: several brokers write those of later versions into version 12. */
+    /**
+     * Has topic names and a rack, but no tagged fields. Several brokers wrongly write later versions' tags into version
+     * 12.
+     */
     private static final short VERSION = 11;
 
     private static final int PARTITION_BYTES = 1024 * 1024;
@@ -35,17 +38,17 @@ public class ReplicaConnection implements Closeable {
     private final String rack;
 
     /**
-     * What a broker answered to one fetch of a partition.
+     * A broker's response to a fetch of one partition.
      *
-     * @param refusal why there is nothing; empty where the broker served
-     * @param outOfRange whether the refusal says that the log does not have the offset
-     * @param start the log's first offset, 0 where the broker does not tell; meaningless in a refusal
-     * @param highWatermark the replica's high watermark; meaningless in a refusal
-     * @param messages data records from the offset asked for, in their order, those beyond the high watermark left out by the broker
-     * @param epochs leader epoch and base offset of each batch, control batches included
-     * @param next the offset to go on from
+     * @param refusal the error, or empty on success
+     * @param outOfRange whether the error is OFFSET_OUT_OF_RANGE
+     * @param start the log start offset, or 0 if the broker does not report it; undefined after an error
+     * @param highWatermark the replica's high watermark; undefined after an error
+     * @param messages the data records from the fetch offset, in order and below the high watermark
+     * @param epochs the leader epoch and base offset of each batch, including control batches
+     * @param next the next fetch offset
      */
-    public record LogPart(
+    public record FetchResult(
             Optional<String> refusal,
             boolean outOfRange,
             long start,
@@ -53,51 +56,46 @@ public class ReplicaConnection implements Closeable {
             List<Message> messages,
             List<BatchEpoch> epochs,
             long next) {
-        public LogPart {
+        public FetchResult {
             messages = List.copyOf(messages);
             epochs = List.copyOf(epochs);
         }
 
-        /** The answer of a broker that gives nothing. */
-        public static LogPart refused(String why, boolean outOfRange, long asked) {
-            return new LogPart(Optional.of(why), outOfRange, 0, -1, List.of(), List.of(), asked);
+        /** Returns an error response. */
+        public static FetchResult refused(String error, boolean outOfRange, long fetchOffset) {
+            return new FetchResult(Optional.of(error), outOfRange, 0, -1, List.of(), List.of(), fetchOffset);
         }
     }
 
-    /**
-     * One record of a replica's log.
-     *
-     * @param value its value; empty where it has none
-     */
+    /** One record of a replica's log. {@code value} is empty if the record's value is null. */
     public record Message(long offset, Optional<ByteBuffer> value) {}
 
     /** A batch's leader epoch and first offset. */
     public record BatchEpoch(int epoch, long start) {}
 
     /**
-     * Connects with the first question.
+     * Creates a connection that is opened by the first fetch.
      *
-     * @param broker where the broker listens
-     * @param rack the broker's rack; empty for none
-     * @param deadline longest wait for a connection, and then for each answer
+     * @param broker the broker's address
+     * @param rack the broker's rack, or an empty string
+     * @param timeout the timeout for connecting and for each response
      */
-    public ReplicaConnection(BrokerEndpoint broker, String rack, Duration deadline) {
-        this.connection = new BrokerConnection(broker, "sunder-replica-reader", deadline);
+    public ReplicaConnection(BrokerEndpoint broker, String rack, Duration timeout) {
+        this.connection = new BrokerConnection(broker, "sunder-replica-reader", timeout);
         this.rack = rack;
     }
 
     /**
-     * Fetches some records.
+     * Fetches records starting at an offset.
      *
-     * @param offset where to begin
-     * @throws IOException if there was no answer in time, or none that could be understood
+     * @throws IOException if the request times out or the response is malformed
      */
-    public LogPart fetch(TopicPartition partition, long offset) throws IOException {
+    public FetchResult fetch(TopicPartition partition, long offset) throws IOException {
         try {
-            return part(connection.ask(request(partition, offset), FetchResponse.class), partition, offset);
-        } catch (RuntimeException e) { // damaged records are no failure of ours
+            return part(connection.send(request(partition, offset), FetchResponse.class), partition, offset);
+        } catch (RuntimeException e) { // corrupt records are the broker's fault
 
-            throw new IOException("an answer that can't be understood: " + e, e);
+            throw new IOException("malformed response: " + e, e);
         }
     }
 
@@ -114,39 +112,40 @@ public class ReplicaConnection implements Closeable {
                 .rackId(rack);
     }
 
-    private static LogPart part(FetchResponse response, TopicPartition partition, long asked) throws IOException {
+    private static FetchResult part(FetchResponse response, TopicPartition partition, long fetchOffset)
+            throws IOException {
         if (response.error() != Errors.NONE) {
-            return LogPart.refused(response.error().name(), false, asked);
+            return FetchResult.refused(response.error().name(), false, fetchOffset);
         }
-        FetchResponseData.PartitionData answer =
+        FetchResponseData.PartitionData data =
                 response.responseData(Map.of(), VERSION).get(partition);
-        if (answer == null) {
-            throw new IOException("an answer without " + partition);
+        if (data == null) {
+            throw new IOException("the response does not contain " + partition);
         }
-        Errors error = Errors.forCode(answer.errorCode());
+        Errors error = Errors.forCode(data.errorCode());
         if (error != Errors.NONE) {
-            return LogPart.refused(error.name(), error == Errors.OFFSET_OUT_OF_RANGE, asked);
+            return FetchResult.refused(error.name(), error == Errors.OFFSET_OUT_OF_RANGE, fetchOffset);
         }
         List<Message> messages = new ArrayList<>();
         List<BatchEpoch> epochs = new ArrayList<>();
-        long next = asked;
-        for (RecordBatch batch : FetchResponse.recordsOrFail(answer).batches()) {
+        long next = fetchOffset;
+        for (RecordBatch batch : FetchResponse.recordsOrFail(data).batches()) {
             if (!epochs.isEmpty() && batch.baseOffset() < next) {
                 throw new IOException(
-                        "an answer whose batches go back from offset " + next + " to " + batch.baseOffset());
+                        "the batches of the response go backwards from offset " + next + " to " + batch.baseOffset());
             }
             epochs.add(new BatchEpoch(batch.partitionLeaderEpoch(), batch.baseOffset()));
             next = batch.nextOffset();
             if (!batch.isControlBatch()) {
                 for (Record message : batch) {
-                    if (message.offset() >= asked) {
+                    if (message.offset() >= fetchOffset) {
                         messages.add(new Message(message.offset(), Optional.ofNullable(message.value())));
                     }
                 }
             }
         }
-        long start = Math.max(0, answer.logStartOffset());
-        return new LogPart(Optional.empty(), false, start, answer.highWatermark(), messages, epochs, next);
+        long start = Math.max(0, data.logStartOffset());
+        return new FetchResult(Optional.empty(), false, start, data.highWatermark(), messages, epochs, next);
     }
 
     @Override

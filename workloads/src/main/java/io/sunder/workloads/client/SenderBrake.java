@@ -10,28 +10,28 @@ import org.apache.kafka.common.metrics.Sensor;
 import org.apache.kafka.common.metrics.stats.CumulativeSum;
 
 /**
- * Keeps a producer's network thread from spinning. While a retried batch waits for the answer to an earlier one, Kafka's {@code Sender}
- * finds a broker ready, drains nothing for it, and polls without a timeout, again and again. So a fault that holds answers back costs a
- * processor for each producer, which the nodes on the same machine then lack.
+ * Prevents a producer's network thread from spinning. While a retried batch waits for the response to an earlier one,
+ * Kafka's {@code Sender} repeatedly finds the broker ready, drains nothing and polls with a zero timeout. A fault that
+ * delays responses therefore costs one CPU per producer, and starves the nodes on the same machine.
  *
- * <p>The producer has no setting for this, and calls no plug-in in that loop. But it tells its sensors of each poll and of all bytes, in
- * that thread. A pause there is one that any scheduler might make; what is sent stays the same.
+ * <p>The producer has no setting or plug-in for that loop, but it updates its metric sensors on each poll and for all
+ * bytes, on that thread. Pausing in a sensor is equivalent to a scheduling delay and does not change what is sent.
  */
 final class SenderBrake {
-    /** So many polls in a row without a wait and without a byte are spinning. */
+    /** The number of consecutive polls without waiting or I/O that counts as spinning. */
     static final int IDLE_POLLS = 20;
 
     private static final long WAIT_NANOS = Duration.ofMillis(1).toNanos();
 
-    /** As long as a batch lingers by default. */
+    /** The default {@code linger.ms}. */
     private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
 
     private int idlePolls;
 
     private SenderBrake() {}
 
-    /** Returns the producer. One of a release whose sensors are out of reach works without a brake. */
-    static <K, V> KafkaProducer<K, V> fitted(KafkaProducer<K, V> producer) {
+    /** Installs the brake and returns the producer. Does nothing if this release's sensors are inaccessible. */
+    static <K, V> KafkaProducer<K, V> install(KafkaProducer<K, V> producer) {
         try {
             Field field = KafkaProducer.class.getDeclaredField("metrics");
             if (field.trySetAccessible() && field.get(producer) instanceof Metrics metrics) {

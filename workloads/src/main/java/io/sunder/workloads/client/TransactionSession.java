@@ -23,19 +23,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One transactional producer with the consumer whose offsets it commits, and the process for which both act.
+ * A transactional producer, the consumer whose offsets it commits, and their shared logical process.
  *
- * <p>A transaction is recorded as committed when commit returned, as aborted when commit was never called (whether or not
- * the abort was acknowledged: nobody else could commit it) or a client program is sure that it refused to commit,
- * and else as of unknown outcome. After a session has answered
- * false it must be closed; what it left open is ended by the next one of the same transactional id.
+ * <p>A transaction is recorded as committed if the commit returned. It is recorded as aborted if commit was never
+ * called (even if the abort failed, since no other client can commit it) or a client program reports a definite commit
+ * failure. Otherwise its outcome is unknown. After a method returns false, the session must be closed. The next session
+ * with the same transactional id completes any open transaction.
  */
 public final class TransactionSession {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionSession.class);
 
-    private static final Duration POLL = Duration.ofMillis(100);
-    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(1);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     private final ProducerClient producer;
     private final RecordedConsumer consumer;
@@ -45,24 +45,19 @@ public final class TransactionSession {
     private final GroupMembership membership;
 
     /**
-     * What a transaction is to do.
+     * The contents of a transaction.
      *
-     * @param keys the key of each send
-     * @param firstValue value of the first send; those of the others follow it
-     * @param commit whether it is committed, if nothing fails; else it is aborted by choice
+     * @param partitions the partition of each send
+     * @param firstValue the value of the first send; later sends use consecutive values
+     * @param commit whether to commit if nothing fails, rather than abort deliberately
      */
-    public record Plan(List<Integer> keys, long firstValue, boolean commit) {
+    public record Plan(List<Integer> partitions, long firstValue, boolean commit) {
         private long value(int send) {
             return firstValue + send;
         }
     }
 
-    /**
-     * A session over fresh clients, owned from here on.
-     *
-     * @param consumer has the keys that are polled
-     * @param mistake one that the transactor makes on purpose
-     */
+    /** Creates a session that takes ownership of two new clients. {@code mistake} is made deliberately, if present. */
     TransactionSession(
             ProducerClient producer, RecordedConsumer consumer, Optional<Mistake> mistake, Recording recording) {
         this.producer = producer;
@@ -73,7 +68,7 @@ public final class TransactionSession {
         this.membership = consumer.membership();
     }
 
-    /** Ends what an earlier session left open, and joins the group; false if the coordinator could not be had. */
+    /** Completes any transaction of an earlier session, and joins the group. Returns false if that fails. */
     public boolean begin() {
         try {
             producer.initTransactions();
@@ -92,20 +87,20 @@ public final class TransactionSession {
         }
     }
 
-    /** One transaction on its way. Offsets come on the producer's own thread. */
+    /** A transaction in progress. Its offsets are set on the producer's I/O thread. */
     private record Attempt(Plan plan, RecordedTransaction recorded, AtomicLongArray offsets) {}
 
     /**
      * Performs one transaction.
      *
-     * @param timeLeft whether a commit without an answer may be tried again
+     * @param timeLeft returns whether a commit that timed out may be retried
      * @return false if the session must be replaced
      */
     public boolean transact(Plan plan, BooleanSupplier timeLeft) {
         Attempt attempt = invoke(plan);
         try {
             producer.beginTransaction();
-            attempt.recorded().polled(consumer.take(membership.pollLimit(POLL)));
+            attempt.recorded().polled(consumer.take(membership.pollTimeout(POLL_TIMEOUT)));
             produceAndConsume(attempt);
         } catch (InterruptException e) {
             complete(EventType.FAIL, attempt, ClientErrors.text(e));
@@ -121,10 +116,10 @@ public final class TransactionSession {
 
     private Attempt invoke(Plan plan) {
         RecordedTransaction recorded = new RecordedTransaction(true);
-        AtomicLongArray offsets = new AtomicLongArray(plan.keys().size());
-        for (int i = 0; i < plan.keys().size(); i++) {
-            int key = plan.keys().get(i);
-            recorded.send(records.name(key), plan.value(i), records.recordKey(key, plan.value(i)));
+        AtomicLongArray offsets = new AtomicLongArray(plan.partitions().size());
+        for (int i = 0; i < plan.partitions().size(); i++) {
+            int partition = plan.partitions().get(i);
+            recorded.send(records.name(partition), plan.value(i), records.recordKey(partition, plan.value(i)));
             offsets.set(i, HistoryRecorder.UNKNOWN_OFFSET);
         }
         recording.invokeTransaction(consumer.process, recorded);
@@ -133,24 +128,24 @@ public final class TransactionSession {
 
     private void produceAndConsume(Attempt attempt) throws InterruptedException {
         Plan plan = attempt.plan();
-        List<Future<RecordMetadata>> answers = new ArrayList<>();
-        for (int i = 0; i < plan.keys().size(); i++) {
+        List<Future<RecordMetadata>> results = new ArrayList<>();
+        for (int i = 0; i < plan.partitions().size(); i++) {
             int send = i;
-            answers.add(producer.send(records.message(plan.keys().get(i), plan.value(i)), (answer, error) -> {
-                if (error == null && answer.hasOffset()) {
-                    attempt.offsets().set(send, answer.offset());
+            results.add(producer.send(records.message(plan.partitions().get(i), plan.value(i)), (result, error) -> {
+                if (error == null && result.hasOffset()) {
+                    attempt.offsets().set(send, result.offset());
                 }
             }));
         }
         Map<TopicPartition, GroupMembership.Delivered> progress = membership.uncommitted();
         if (!progress.isEmpty()) {
             producer.sendOffsetsToTransaction(GroupMembership.offsets(progress), membership.client());
-            progress.forEach((partition, part) ->
-                    attempt.recorded().consumed(membership.group(), records.name(partition), part.from(), part.next()));
+            progress.forEach((partition, range) -> attempt.recorded()
+                    .consumed(membership.group(), records.name(partition), range.from(), range.next()));
         }
-        for (Future<RecordMetadata> answer : answers) {
+        for (Future<RecordMetadata> result : results) {
             try {
-                answer.get();
+                result.get();
             } catch (ExecutionException e) {
                 throw new KafkaException("a send failed with " + ClientErrors.text(e.getCause()), e.getCause());
             }
@@ -172,7 +167,7 @@ public final class TransactionSession {
                     complete(EventType.INFO, attempt, ClientErrors.text(e));
                     return false;
                 }
-                LOG.info("A commit had no answer and is tried again");
+                LOG.info("A commit timed out; retrying");
             } catch (InterruptException e) {
                 complete(EventType.INFO, attempt, ClientErrors.text(e));
                 throw e;
@@ -183,38 +178,38 @@ public final class TransactionSession {
         }
     }
 
-    /** @param error why, or null where it is aborted by choice */
+    /** Aborts the transaction. {@code error} is the reason, or null for a deliberate abort. */
     private boolean abort(Attempt attempt, @Nullable RuntimeException error) {
-        boolean usable = error == null || !ClientErrors.endsProducer(error);
+        boolean usable = error == null || !ClientErrors.isFatalForProducer(error);
         try {
             if (usable) {
                 producer.abortTransaction();
             }
-            membership.goBack();
+            membership.rewind();
         } catch (InterruptException e) {
             complete(EventType.FAIL, attempt, ClientErrors.text(e));
             throw e;
         } catch (KafkaException | IllegalStateException e) {
-            LOG.info("A transaction could not be aborted; the next session does so", e);
+            LOG.info("A transaction could not be aborted; the next session will abort it", e);
             usable = false;
         }
-        complete(EventType.FAIL, attempt, error == null ? "aborted by choice" : ClientErrors.text(error));
+        complete(EventType.FAIL, attempt, error == null ? "aborted deliberately" : ClientErrors.text(error));
         return usable;
     }
 
-    /** Records the end of a transaction, with all that is known of it by now. */
+    /** Records the completion of a transaction, with the offsets known so far. */
     private void complete(EventType type, Attempt attempt, String error) {
         recording.completeTransaction(
-                type, consumer.process, attempt.recorded(), attempt.plan().keys(), attempt.offsets(), error);
+                type, consumer.process, attempt.recorded(), attempt.plan().partitions(), attempt.offsets(), error);
         if (type == EventType.INFO) {
             consumer.end();
         }
     }
 
-    /** Closes both clients; what is open then is left to the next session. */
+    /** Closes both clients. An open transaction is left to the next session. */
     public void close() {
         try {
-            producer.close(CLOSE_LIMIT);
+            producer.close(CLOSE_TIMEOUT);
         } catch (InterruptException e) {
             throw e;
         } catch (KafkaException e) {

@@ -15,131 +15,136 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the keys and values of a history are records in a cluster. A key of a history, {@code topic-partition}, stands for that
- * partition; keys are numbered from 0. Records may have keys of their own, {@code user-1} and so on: each goes to one partition of
- * a topic, as the producer's partitioner would have it.
+ * Maps the partitions and values of a history to Kafka records. Partitions are named {@code topic-partition} and
+ * indexed from 0. Records may have keys such as {@code user-1}; as with the producer's partitioner, each key goes to
+ * one partition of a topic.
  *
- * <p>The eight bytes of a value, big-endian, are repeated until the record is full, so that bytes which were mixed up, torn or
- * flipped on their way don't pass for a value that was sent.
+ * <p>The payload repeats the value's eight big-endian bytes, so that mixed, torn or flipped bytes are not mistaken for
+ * a value that was sent.
  */
 public final class WorkloadRecords {
-    private record Key(TopicPartition partition, String name, List<String> recordKeys) {}
+    private record PartitionEntry(TopicPartition partition, String name, List<String> recordKeys) {}
 
-    private final List<Key> keys;
+    private final List<PartitionEntry> entries;
     private final Map<TopicPartition, String> names = new HashMap<>();
     private final int recordSize;
     private final Map<String, Long> firstOffsets;
 
     /**
-     * Records of some partitions.
+     * Creates the mapping for a list of partitions.
      *
-     * @param partitions all partitions of each topic, those of one topic in their order
-     * @param recordKeys how many keys there are for records; 0: these have none
-     * @param recordSize bytes of a record's value, at least 8
+     * @param partitions all partitions of each topic, in order
+     * @param recordKeys the number of distinct record keys, or 0 for records without a key
+     * @param recordSize the size of a record's value in bytes, at least 8
      */
     public WorkloadRecords(List<TopicPartition> partitions, int recordKeys, int recordSize) {
         this(
                 partitions.stream()
-                        .map(partition ->
-                                new Key(partition, partition.toString(), recordKeys(partition, partitions, recordKeys)))
+                        .map(partition -> new PartitionEntry(
+                                partition, partition.toString(), recordKeys(partition, partitions, recordKeys)))
                         .toList(),
                 recordSize,
                 Map.of());
     }
 
-    private WorkloadRecords(List<Key> keys, int recordSize, Map<String, Long> firstOffsets) {
+    private WorkloadRecords(List<PartitionEntry> entries, int recordSize, Map<String, Long> firstOffsets) {
         this.firstOffsets = firstOffsets;
-        this.keys = keys;
+        this.entries = entries;
         this.recordSize = recordSize;
-        keys.forEach(key -> names.put(key.partition(), key.name()));
+        entries.forEach(entry -> names.put(entry.partition(), entry.name()));
     }
 
-    /** Those of one partition. There may be fewer keys than partitions, which then share them. */
-    private static List<String> recordKeys(TopicPartition partition, List<TopicPartition> all, int different) {
+    /** Returns the record keys of one partition. If there are fewer keys than partitions, partitions share keys. */
+    private static List<String> recordKeys(TopicPartition partition, List<TopicPartition> all, int distinctKeys) {
         long partitions = all.stream()
                 .filter(other -> other.topic().equals(partition.topic()))
                 .count();
-        return IntStream.range(0, different)
-                .filter(n -> n % partitions == partition.partition() % different)
+        return IntStream.range(0, distinctKeys)
+                .filter(n -> n % partitions == partition.partition() % distinctKeys)
                 .mapToObj(n -> "user-" + (n + 1))
                 .toList();
     }
 
-    /** Those of the first topic only. */
+    /** Returns the mapping for the first topic only. */
     public WorkloadRecords ofFirstTopic() {
         String first = topics().get(0);
-        return only(key -> key.partition().topic().equals(first));
+        return only(entry -> entry.partition().topic().equals(first));
     }
 
-    /** Those of the keys that are not gone, which are numbered anew. */
+    /** Returns the mapping without the given partitions. The remaining ones are reindexed. */
     public WorkloadRecords without(Set<String> gone) {
-        return only(key -> !gone.contains(key.name()));
+        return only(entry -> !gone.contains(entry.name()));
     }
 
-    private WorkloadRecords only(Predicate<Key> kept) {
-        return new WorkloadRecords(keys.stream().filter(kept).toList(), recordSize, firstOffsets);
+    private WorkloadRecords only(Predicate<PartitionEntry> kept) {
+        return new WorkloadRecords(entries.stream().filter(kept).toList(), recordSize, firstOffsets);
     }
 
-    /** The same in partitions that had records before the run, up to these offsets by key. Those are kept out of the history. */
+    /**
+     * Returns a mapping that excludes records below the given offsets from the history, because they predate the run.
+     */
     public WorkloadRecords from(Map<String, Long> offsets) {
-        return new WorkloadRecords(keys, recordSize, offsets);
+        return new WorkloadRecords(entries, recordSize, offsets);
     }
 
-    /** Where the run's own records begin. */
+    /** Returns the offset at which the run's own records start. */
     public long firstOffset(TopicPartition partition) {
         return firstOffsets.getOrDefault(name(partition), 0L);
     }
 
-    /** Number of keys. */
+    /** Returns the number of partitions. */
     public int count() {
-        return keys.size();
+        return entries.size();
     }
 
-    /** The names of the keys. */
+    /** Returns the partition names in index order. */
     public List<String> names() {
-        return keys.stream().map(Key::name).toList();
+        return entries.stream().map(PartitionEntry::name).toList();
     }
 
-    /** The partitions that the keys stand for. */
+    /** Returns the partitions in index order. */
     public List<TopicPartition> partitions() {
-        return keys.stream().map(Key::partition).toList();
+        return entries.stream().map(PartitionEntry::partition).toList();
     }
 
-    /** The topics, each once, in the order of their keys. */
+    /** Returns the distinct topics in the order of their partitions. */
     public List<String> topics() {
-        return keys.stream().map(key -> key.partition().topic()).distinct().toList();
+        return entries.stream()
+                .map(entry -> entry.partition().topic())
+                .distinct()
+                .toList();
     }
 
-    /** The name of a key. */
-    public String name(int key) {
-        return keys.get(key).name();
+    /** Returns the name of the partition with an index. */
+    public String name(int index) {
+        return entries.get(index).name();
     }
 
-    /** The partition that a key stands for. */
-    public TopicPartition partition(int key) {
-        return keys.get(key).partition();
+    /** Returns the partition with an index. */
+    public TopicPartition partition(int index) {
+        return entries.get(index).partition();
     }
 
-    /** The name of the key that stands for a partition of the workload. */
+    /** Returns the name of a partition of the workload. */
     public String name(TopicPartition partition) {
         String name = names.get(partition);
         if (name == null) {
-            throw new IllegalArgumentException(partition + " is no partition of this workload: " + names());
+            throw new IllegalArgumentException(partition + " is not a partition of this workload: " + names());
         }
         return name;
     }
 
-    /** The record's own key for a value that is sent to a key, or null where records have none. */
+    /** Returns the record key for a value sent to a partition, or null if records have no keys. */
     @Nullable
-    String recordKey(int key, long value) {
-        List<String> own = keys.get(key).recordKeys();
+    String recordKey(int index, long value) {
+        List<String> own = entries.get(index).recordKeys();
         return own.isEmpty() ? null : own.get((int) (value % own.size()));
     }
 
-    /** The record of a value, which must not be negative, on its way to a key's partition. */
-    ProducerRecord<byte[], byte[]> message(int key, long value) {
-        String recordKey = recordKey(key, value);
-        TopicPartition to = partition(key);
+    /** Returns the producer record for a non-negative value. */
+    ProducerRecord<byte[], byte[]> message(int index, long value) {
+        String recordKey = recordKey(index, value);
+        TopicPartition to = partition(index);
         return new ProducerRecord<>(
                 to.topic(),
                 to.partition(),
@@ -147,7 +152,7 @@ public final class WorkloadRecords {
                 encode(value));
     }
 
-    /** The bytes of a value. */
+    /** Returns the payload for a value. */
     public byte[] encode(long value) {
         byte[] bytes = new byte[recordSize];
         ByteBuffer.wrap(bytes).putLong(value);
@@ -158,8 +163,8 @@ public final class WorkloadRecords {
     }
 
     /**
-     * The value of a record. Bytes that no value has (among them a missing record value) give a negative number, derived
-     * from them: nobody ever sends one, so that a checker reports them as a phantom.
+     * Returns the value of a payload. A malformed or null payload gives a negative number derived from its bytes.
+     * Negative values are never sent, so the checker reports a phantom.
      */
     public long decode(byte @Nullable [] bytes) {
         if (bytes != null && bytes.length == recordSize && repeats(bytes)) {

@@ -17,24 +17,23 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.WakeupException;
 
 /**
- * Reads every key once from its beginning to the end offset asked before, with a fresh consumer. After an error it starts
- * over with another one, end offsets included, until the limit passes.
+ * Performs the final read: requests the end offsets, then reads every partition from the beginning up to them. After an
+ * error it starts again with a new consumer, until the timeout expires.
  */
 public final class FinalReader {
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
-    private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
 
-    /** For the position of a key that a poll brought nothing of; usually known without a request. */
-    private static final Duration POSITION = Duration.ofMillis(100);
+    /** The timeout for a position lookup, which usually needs no request. */
+    private static final Duration POSITION_TIMEOUT = Duration.ofMillis(100);
 
-    private static final Duration BETWEEN_TRIES = Duration.ofMillis(250);
+    private static final Duration RETRY_BACKOFF = Duration.ofMillis(250);
 
     /**
-     * How long end offsets that are behind an acknowledged send are asked again before they are believed. A leader that
-     * was cut off may answer for a moment after healing, with the end of its own prefix; believing it would turn every
-     * record beyond into a loss.
+     * How long to retry while an end offset is below an acknowledged send. Just after a heal, a deposed leader may
+     * still report the end of its own shorter log, and every later record would then appear to be lost.
      */
-    private static final Duration SETTLE = Duration.ofSeconds(5);
+    private static final Duration STALE_END_OFFSET_TIMEOUT = Duration.ofSeconds(5);
 
     private final Function<WorkloadRecords, RecordedConsumer> consumers;
     private final WorkloadRecords records;
@@ -44,37 +43,38 @@ public final class FinalReader {
     private final AtomicReference<Optional<RecordedConsumer>> current = new AtomicReference<>(Optional.empty());
 
     /**
-     * How far the final complete read came.
+     * The result of the final read.
      *
-     * @param keys by key; empty where not even the end offsets became known
-     * @param complete whether every key that is not gone was read from its beginning to the end offset asked before
-     * @param tries how many fresh consumers were needed, at least 1 unless all is gone or the workload was closed before
-     * @param lastError what ended the last try that failed, for people
+     * @param partitions the progress by partition; empty if the end offsets could not be obtained
+     * @param complete whether every existing partition was read from the beginning to its end offset
+     * @param attempts the number of consumers used; 0 only if no partition exists or the workload was already closed
+     * @param lastError the message of the error that ended the last failed attempt
      */
-    public record Extent(Map<String, KeyExtent> keys, boolean complete, int tries, Optional<String> lastError) {
+    public record Extent(
+            Map<String, PartitionExtent> partitions, boolean complete, int attempts, Optional<String> lastError) {
         public Extent {
-            keys = Map.copyOf(keys);
+            partitions = Map.copyOf(partitions);
         }
     }
 
     /**
-     * How far one key was read.
+     * The progress of the final read in one partition.
      *
-     * @param reached offset up to which (exclusive) it was read
-     * @param wanted end offset asked before the read
+     * @param reached the offset up to which the partition was read, exclusive
+     * @param endOffset the end offset obtained before the read
      */
-    public record KeyExtent(long reached, long wanted) {
+    public record PartitionExtent(long reached, long endOffset) {
         boolean complete() {
-            return reached >= wanted;
+            return reached >= endOffset;
         }
     }
 
     /**
-     * A reader that has not begun.
+     * Creates a reader.
      *
-     * @param consumers opens one that reads these keys only
-     * @param records of the keys that are read
-     * @param lastAcknowledged highest acknowledged offset by key
+     * @param consumers opens a consumer for the given partitions
+     * @param records the partitions to read
+     * @param lastAcknowledged supplies the highest acknowledged offset of each partition
      */
     FinalReader(
             Function<WorkloadRecords, RecordedConsumer> consumers,
@@ -89,40 +89,45 @@ public final class FinalReader {
         this.stopping = stopping;
     }
 
-    /** Ends a read that waits in another thread; {@code stopping} must be true before. */
+    /** Aborts a read in another thread. {@code stopping} must already return true. */
     void wakeup() {
         current.get().ifPresent(RecordedConsumer::wakeup);
     }
 
-    Extent read(Duration limit) {
-        long deadline = clock.nanoTime() + limit.toNanos();
-        Map<String, KeyExtent> keys = Map.of();
+    Extent read(Duration timeout) {
+        long deadline = clock.nanoTime() + timeout.toNanos();
+        Map<String, PartitionExtent> partitions = Map.of();
         Optional<String> lastError = Optional.empty();
-        int tries = 0;
+        int attempts = 0;
         try {
-            while (goesOn(deadline) && !complete(keys)) {
-                tries++;
-                Map<String, KeyExtent> reached = new LinkedHashMap<>();
-                lastError = tryOnce(reached, deadline);
-                keys = reached;
-                if (lastError.isPresent() && goesOn(deadline)) {
-                    clock.sleep(BETWEEN_TRIES.toNanos());
+            while (shouldContinue(deadline) && !complete(partitions)) {
+                attempts++;
+                Map<String, PartitionExtent> reached = new LinkedHashMap<>();
+                lastError = attempt(reached, deadline);
+                partitions = reached;
+                if (lastError.isPresent() && shouldContinue(deadline)) {
+                    clock.sleep(RETRY_BACKOFF.toNanos());
                 }
             }
         } catch (InterruptedException | InterruptException e) {
             Thread.currentThread().interrupt();
         }
-        return new Extent(keys, complete(keys), tries, lastError);
+        return new Extent(partitions, complete(partitions), attempts, lastError);
     }
 
-    /** One try with a fresh consumer; fills {@code keys} and returns the error that ended it, if one did. */
-    private Optional<String> tryOnce(Map<String, KeyExtent> keys, long deadline) throws InterruptedException {
+    /**
+     * Makes one attempt with a new consumer. Updates the progress, and returns the error that ended the attempt, if
+     * any.
+     */
+    private Optional<String> attempt(Map<String, PartitionExtent> partitions, long deadline)
+            throws InterruptedException {
         RecordedConsumer consumer = consumers.apply(records);
         current.set(Optional.of(consumer));
         try {
-            settledEndOffsets(consumer, deadline).forEach((key, end) -> keys.put(key, new KeyExtent(0, end)));
+            settledEndOffsets(consumer, deadline)
+                    .forEach((partition, end) -> partitions.put(partition, new PartitionExtent(0, end)));
             consumer.assignFromBeginning();
-            readToTheEnd(consumer, keys, deadline);
+            readToTheEnd(consumer, partitions, deadline);
             return Optional.empty();
         } catch (WakeupException e) {
             return Optional.of("the workload was closed");
@@ -138,18 +143,18 @@ public final class FinalReader {
     }
 
     private Map<String, Long> settledEndOffsets(RecordedConsumer consumer, long deadline) throws InterruptedException {
-        long settled = Math.min(deadline, clock.nanoTime() + SETTLE.toNanos());
-        Map<String, Long> ends = consumer.endOffsets(patience(deadline));
-        while (behindAcknowledged(ends) && goesOn(settled)) {
-            clock.sleep(BETWEEN_TRIES.toNanos());
-            ends = consumer.endOffsets(patience(deadline));
+        long settled = Math.min(deadline, clock.nanoTime() + STALE_END_OFFSET_TIMEOUT.toNanos());
+        Map<String, Long> ends = consumer.endOffsets(requestTimeout(deadline));
+        while (behindAcknowledged(ends) && shouldContinue(settled)) {
+            clock.sleep(RETRY_BACKOFF.toNanos());
+            ends = consumer.endOffsets(requestTimeout(deadline));
         }
         return ends;
     }
 
-    private Duration patience(long deadline) {
+    private Duration requestTimeout(long deadline) {
         Duration left = Duration.ofNanos(Math.max(1, deadline - clock.nanoTime()));
-        return left.compareTo(PATIENCE) < 0 ? left : PATIENCE;
+        return left.compareTo(REQUEST_TIMEOUT) < 0 ? left : REQUEST_TIMEOUT;
     }
 
     private boolean behindAcknowledged(Map<String, Long> ends) {
@@ -157,32 +162,34 @@ public final class FinalReader {
         return ends.entrySet().stream().anyMatch(end -> end.getValue() <= acknowledged.getOrDefault(end.getKey(), -1L));
     }
 
-    private void readToTheEnd(RecordedConsumer consumer, Map<String, KeyExtent> keys, long deadline) {
-        while (!complete(keys) && goesOn(deadline)) {
+    private void readToTheEnd(RecordedConsumer consumer, Map<String, PartitionExtent> partitions, long deadline) {
+        while (!complete(partitions) && shouldContinue(deadline)) {
             try {
-                consumer.poll(POLL);
+                consumer.poll(POLL_TIMEOUT);
             } catch (KafkaException e) {
-                if (ClientErrors.endsConsumer(e)) {
+                if (ClientErrors.isFatalForConsumer(e)) {
                     throw e;
                 }
             }
-            for (int key = 0; key < records.count(); key++) {
-                int asked = key;
-                keys.computeIfPresent(
-                        records.name(key),
+            for (int partition = 0; partition < records.count(); partition++) {
+                int index = partition;
+                partitions.computeIfPresent(
+                        records.name(partition),
                         (name, known) -> known.complete()
                                 ? known
-                                : new KeyExtent(
-                                        Math.max(known.reached(), consumer.position(asked, POSITION)), known.wanted()));
+                                : new PartitionExtent(
+                                        Math.max(known.reached(), consumer.position(index, POSITION_TIMEOUT)),
+                                        known.endOffset()));
             }
         }
     }
 
-    private boolean complete(Map<String, KeyExtent> keys) {
-        return keys.size() == records.count() && keys.values().stream().allMatch(KeyExtent::complete);
+    private boolean complete(Map<String, PartitionExtent> partitions) {
+        return partitions.size() == records.count()
+                && partitions.values().stream().allMatch(PartitionExtent::complete);
     }
 
-    private boolean goesOn(long deadline) {
+    private boolean shouldContinue(long deadline) {
         return !stopping.getAsBoolean() && deadline - clock.nanoTime() > 0;
     }
 }

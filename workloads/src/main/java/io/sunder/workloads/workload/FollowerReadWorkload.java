@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Consumers take the brokers' racks in turn and are served by the replica in theirs; without racks, by leaders. */
+/**
+ * Assigns the brokers' racks to consumers round-robin, so that each reads from the replica in its rack. Without racks,
+ * consumers read from the leaders.
+ */
 final class FollowerReadWorkload extends LogWorkload {
     FollowerReadWorkload() {
         super("follower-read", "like log, but each consumer reads from the replica in its rack");
@@ -17,7 +20,7 @@ final class FollowerReadWorkload extends LogWorkload {
         return different.isEmpty() ? Optional.empty() : Optional.of(different.get(consumer % different.size()));
     }
 
-    /** What followers have is half of the story here. */
+    /** Reads replicas more often, since this workload is about the followers' logs. */
     @Override
     Duration replicaInterval() {
         return Duration.ofSeconds(1);

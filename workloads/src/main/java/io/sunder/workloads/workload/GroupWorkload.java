@@ -12,15 +12,13 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Consumers are members of one group, which commit what they have polled. A member leaves after a time that chance decides, with or
- * without a last commit, so that the group rebalances and records that were polled and not committed are delivered again; then it
- * comes back as a new member.
+ * A workload whose consumers form one group and commit what they poll. Each member leaves after a random time, with or
+ * without a final commit, and rejoins as a new member. This causes rebalances and the redelivery of uncommitted
+ * records.
  */
-final class GroupWorkload extends Workload {
-    static final Setting<Duration> STAY = Setting.duration(
-            "stay",
-            Duration.ofSeconds(8),
-            "how long a member stays on average, plus or minus 50 %; `0s`: until the end");
+public final class GroupWorkload extends Workload {
+    public static final Setting<Duration> STAY = Setting.duration(
+            "stay", Duration.ofSeconds(8), "average time until a member leaves, plus or minus 50 %; `0s`: never");
 
     static final Setting<Optional<Mistake>> MISBEHAVE =
             mistakes("members", Mistake.COMMIT_AHEAD, Mistake.FORGET_COMMIT);
@@ -35,21 +33,21 @@ final class GroupWorkload extends Workload {
                 MISBEHAVE);
     }
 
-    /** The setting of a mistake that some clients make on purpose. */
+    /** Returns the {@code misbehave} setting, which selects a deliberate client mistake. */
     static Setting<Optional<Mistake>> mistakes(String clients, Mistake... known) {
         List<Mistake> all = List.of(known);
-        return Setting.word(
+        return Setting.keyword(
                 "misbehave",
-                "mistake that these clients make",
+                "client mistake",
                 all,
                 Mistake::toString,
                 "a mistake that " + clients + " make on purpose: "
                         + all.stream().map(one -> "`" + one + "`").collect(Collectors.joining(" or ")));
     }
 
-    /** Where a member's chance comes from. */
-    static RandomGenerator chance(Context run, int member) {
-        return run.clock().chance(run.seed(), FIRST_MEMBER_STREAM + member);
+    /** Returns the random generator of a member. */
+    static RandomGenerator random(Context run, int member) {
+        return run.clock().random(run.seed(), FIRST_MEMBER_STREAM + member);
     }
 
     @Override
@@ -58,8 +56,8 @@ final class GroupWorkload extends Workload {
     }
 
     @Override
-    public Optional<Mistake> mistake(WorkloadSettings given) {
-        return given.get(MISBEHAVE);
+    public Optional<Mistake> mistake(WorkloadSettings configured) {
+        return configured.get(MISBEHAVE);
     }
 
     @Override
@@ -71,51 +69,51 @@ final class GroupWorkload extends Workload {
     ReaderWorker<?> consumer(Context run, int n) {
         return new ReaderWorker<>(
                 () -> run.clients().member("member", run.records()),
-                new Member(run.get(STAY), run.get(MISBEHAVE), chance(run, n), run.clock()),
+                new Member(run.get(STAY), run.get(MISBEHAVE), random(run, n), run.clock()),
                 run.clock());
     }
 
-    /** Polls as a member that leaves: after half of the average time to one and a half times, as chance decides. */
-    abstract static class Visitor<R extends RecordedReader> extends ReaderWorker.Polling<R> {
+    /** Polls as a member that leaves after a random 50% to 150% of the average stay. */
+    abstract static class TransientMember<R extends RecordedReader> extends ReaderWorker.Polling<R> {
         private final Duration stay;
         private final Clock clock;
         private long stayNanos;
         private long since;
-        final RandomGenerator chance;
+        final RandomGenerator random;
 
-        /** @param stay on average; zero: until the end */
-        Visitor(Duration stay, RandomGenerator chance, Clock clock) {
+        /** {@code stay} is the average time until the member leaves, or zero to stay until the end. */
+        TransientMember(Duration stay, RandomGenerator random, Clock clock) {
             super(clock);
             this.stay = stay;
-            this.chance = chance;
+            this.random = random;
             this.clock = clock;
         }
 
         @Override
         public void begin(R consumer) {
-            stayNanos = (long) (stay.toNanos() * (0.5 + chance.nextDouble()));
-            countFromNow();
+            stayNanos = (long) (stay.toNanos() * (0.5 + random.nextDouble()));
+            restartTimer();
         }
 
-        final void countFromNow() {
+        final void restartTimer() {
             since = clock.nanoTime();
         }
 
         @Override
-        public final boolean over() {
+        public final boolean shouldReplace() {
             return !stay.isZero() && clock.nanoTime() - since >= stayNanos;
         }
     }
 
-    /** Commits after every few polls that brought records. */
-    static final class Member extends Visitor<RecordedConsumer> {
+    /** Commits after every few non-empty polls. */
+    static final class Member extends TransientMember<RecordedConsumer> {
         private static final int POLLS_PER_COMMIT = 3;
 
         private final Optional<Mistake> mistake;
         private int uncommittedPolls;
 
-        Member(Duration stay, Optional<Mistake> mistake, RandomGenerator chance, Clock clock) {
-            super(stay, chance, clock);
+        Member(Duration stay, Optional<Mistake> mistake, RandomGenerator random, Clock clock) {
+            super(stay, random, clock);
             this.mistake = mistake;
         }
 
@@ -128,15 +126,15 @@ final class GroupWorkload extends Workload {
 
         @Override
         void polled(RecordedConsumer consumer, int records) {
-            // The group waits a session for one that left while it was joining. If the next ones left meanwhile too, it
-            // would never settle.
+            // The group waits a session timeout for a member that left while joining. If others also left during that
+            // wait, the group would never stabilize.
             if (!consumer.hasJoined()) {
-                countFromNow();
+                restartTimer();
             }
             if (records > 0) {
                 uncommittedPolls++;
             }
-            boolean lastOne = over() && chance.nextBoolean();
+            boolean lastOne = shouldReplace() && random.nextBoolean();
             if (uncommittedPolls >= POLLS_PER_COMMIT || (lastOne && uncommittedPolls > 0)) {
                 uncommittedPolls = 0;
                 consumer.commit();

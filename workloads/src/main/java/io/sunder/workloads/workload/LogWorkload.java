@@ -9,15 +9,15 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
- * Producers append unique values to all partitions, consumers assign themselves all partitions and read them from their beginning,
- * others ask for end offsets. The other workloads have these producers and askers as well.
+ * The basic workload. Producers append unique values to all partitions, consumers read all partitions from the
+ * beginning, and other clients request end offsets. All other workloads have the same producers and end-offset readers.
  */
 class LogWorkload extends Workload {
     LogWorkload() {
-        this("log", "producers write, consumers read assigned partitions, and other clients ask for end offsets");
+        this("log", "producers write, consumers read assigned partitions, and other clients request end offsets");
     }
 
-    /** A workload with these consumers and something besides. */
+    /** Creates a workload that extends this one. */
     LogWorkload(String name, String about, Setting<?>... own) {
         super(name, about, own);
     }
@@ -30,7 +30,7 @@ class LogWorkload extends Workload {
                 run.clock());
     }
 
-    /** Assigns all keys from their beginning, then polls. */
+    /** Assigns all partitions, seeks to their beginning, and polls. */
     static final class FromBeginning extends ReaderWorker.Polling<RecordedConsumer> {
         FromBeginning(Clock clock) {
             super(clock);
@@ -42,45 +42,44 @@ class LogWorkload extends Workload {
         }
     }
 
-    /** Asks for the end offsets of all keys again and again. */
-    static final class AskingForEnds implements ReaderWorker.Reading<RecordedConsumer> {
+    /** Periodically requests the end offsets of all partitions. */
+    static final class EndOffsetPolling implements ReaderWorker.Reading<RecordedConsumer> {
         private static final Duration INTERVAL = Duration.ofMillis(250);
 
-        /** Longest that one question waits for its answers. */
-        private static final Duration PATIENCE = Duration.ofSeconds(3);
+        private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
         @Override
         public void begin(RecordedConsumer consumer) {
-            // Nothing to assign: an end-offset question names its partitions.
+            // Nothing to assign: an end-offset request names its partitions.
         }
 
         @Override
         public Duration read(RecordedConsumer consumer) {
-            consumer.endOffsets(PATIENCE);
+            consumer.endOffsets(REQUEST_TIMEOUT);
             return INTERVAL;
         }
     }
 
     /**
-     * Generates sends over one producer session after another: a key by chance, the next value of the workload. A session that
-     * broke is closed and a new one opened, with new processes.
+     * Sends the workload's next value to a random partition, repeatedly. A broken session is replaced by a new one with
+     * new processes.
      */
     static final class ProducerWorker extends SendingWorker {
-        private static final Duration CLOSE_BROKEN = Duration.ofSeconds(1);
+        private static final Duration BROKEN_CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-        /** A producer that refuses records at once, say for their size, must not flood the history with failures. */
-        private static final Duration REFUSED_PAUSE = Duration.ofMillis(20);
+        /** Prevents records that are rejected immediately, such as oversized ones, from flooding the history. */
+        private static final Duration REJECTION_BACKOFF = Duration.ofMillis(20);
 
         private final Supplier<ProducerSession> sessions;
-        private final int keys;
+        private final int partitions;
 
-        /** @param n its number, from 0 */
+        /** {@code n} is the producer's index, counted from 0. */
         ProducerWorker(Workload.Context run, int n) {
             super(run, n);
             WorkloadRecords written = run.settings().kind().written(run.records());
             this.sessions =
                     () -> run.clients().producer(run.settings().acksOf(n), run.get(Workload.IN_FLIGHT), written);
-            this.keys = written.count();
+            this.partitions = written.count();
         }
 
         @Override
@@ -90,10 +89,10 @@ class LogWorkload extends Workload {
                 try {
                     sendUntilBroken(session);
                 } finally {
-                    session.close(stopping() ? untilDeadline() : CLOSE_BROKEN);
+                    session.close(stopping() ? untilDeadline() : BROKEN_CLOSE_TIMEOUT);
                 }
                 if (!stopping()) {
-                    clock.sleep(REOPEN_PAUSE.toNanos());
+                    clock.sleep(REOPEN_BACKOFF.toNanos());
                 }
             }
         }
@@ -103,20 +102,21 @@ class LogWorkload extends Workload {
                 if (Thread.interrupted()) {
                     throw new InterruptedException();
                 }
-                OptionalInt process = session.takeIdle(ATTENTION);
+                OptionalInt process = session.takeIdle(STOP_CHECK_INTERVAL);
                 if (process.isPresent()) {
-                    sendInTurn(session, process.getAsInt());
+                    sendWhenPermitted(session, process.getAsInt());
                 }
             }
         }
 
-        private void sendInTurn(ProducerSession session, int process) throws InterruptedException {
-            OptionalInt key =
-                    awaitTurns(1, session::broken) ? session.keyWithShare(chance.nextInt(keys)) : OptionalInt.empty();
-            if (key.isEmpty()) {
-                session.giveBack(process);
-            } else if (!session.send(process, key.getAsInt(), nextValues(1))) {
-                clock.sleep(REFUSED_PAUSE.toNanos());
+        private void sendWhenPermitted(ProducerSession session, int process) throws InterruptedException {
+            OptionalInt partition = awaitPermits(1, session::broken)
+                    ? session.partitionWithCapacity(random.nextInt(partitions))
+                    : OptionalInt.empty();
+            if (partition.isEmpty()) {
+                session.release(process);
+            } else if (!session.send(process, partition.getAsInt(), nextValues(1))) {
+                clock.sleep(REJECTION_BACKOFF.toNanos());
             }
         }
     }

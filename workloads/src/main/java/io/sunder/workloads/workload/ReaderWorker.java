@@ -12,41 +12,40 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.WakeupException;
 
 /**
- * Repeats reads over one consumer after another until it is told to stop. A consumer that met a fatal error is recorded
- * as crashed and replaced by a fresh one with a new process, which starts from the beginning again.
+ * Reads repeatedly until it is stopped. After a fatal error, the consumer is recorded as crashed and replaced by a new
+ * consumer and process, which starts from the beginning.
  *
- * @param <R> the kind of consumer
+ * @param <R> the type of consumer
  */
 final class ReaderWorker<R extends RecordedReader> implements Runnable {
 
-    /** What is done with a consumer. */
+    /** The read loop's behaviour for one type of consumer. */
     interface Reading<R extends RecordedReader> {
-        /** Called once for a fresh consumer. */
+        /** Called once for each new consumer. */
         void begin(R consumer);
 
         /** Reads once and returns how long to pause before the next read. */
         Duration read(R consumer);
 
-        /** Whether it is time to close this consumer and go on with a fresh one. */
-        default boolean over() {
+        /** Returns whether to close this consumer and continue with a new one. */
+        default boolean shouldReplace() {
             return false;
         }
     }
 
     /**
-     * Polls again at once where that brought records.
+     * Polls continuously, and pauses only after an empty poll.
      *
-     * @param <R> the kind of consumer
+     * @param <R> the type of consumer
      */
     abstract static class Polling<R extends RecordedReader> implements Reading<R> {
-        /** How long a poll waits for records. */
-        static final Duration POLL = Duration.ofMillis(250);
+        static final Duration POLL_TIMEOUT = Duration.ofMillis(250);
 
         /**
-         * A poll may come back empty before its timeout, for instance after a transaction marker. Empty polls are therefore
-         * at least this far apart, or they would flood the history.
+         * The minimum interval between empty polls. A poll can return empty before its timeout, for example after a
+         * transaction marker, and such polls would otherwise flood the history.
          */
-        private static final Duration BETWEEN_EMPTY_POLLS = Duration.ofMillis(100);
+        private static final Duration EMPTY_POLL_INTERVAL = Duration.ofMillis(100);
 
         private final Clock clock;
 
@@ -57,26 +56,25 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
         @Override
         public final Duration read(R consumer) {
             long begin = clock.nanoTime();
-            int records = consumer.poll(POLL);
+            int records = consumer.poll(POLL_TIMEOUT);
             polled(consumer, records);
-            return records > 0 ? Duration.ZERO : BETWEEN_EMPTY_POLLS.minusNanos(clock.nanoTime() - begin);
+            return records > 0 ? Duration.ZERO : EMPTY_POLL_INTERVAL.minusNanos(clock.nanoTime() - begin);
         }
 
-        /** What is done after a poll that brought so many records. */
+        /** Called after each poll with the number of records returned. */
         void polled(R consumer, int records) {}
     }
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
-    /** Longest sleep without looking whether the worker should stop. */
-    private static final Duration ATTENTION = Duration.ofMillis(100);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
+    private static final Duration STOP_CHECK_INTERVAL = Duration.ofMillis(100);
 
     private final Supplier<R> consumers;
     private final Reading<R> reading;
     private final Clock clock;
     private final AtomicReference<Optional<R>> current = new AtomicReference<>(Optional.empty());
     private volatile boolean stopping;
-    private Duration reopenPause = FIRST_PAUSE;
+    private Duration reopenBackoff = INITIAL_BACKOFF;
 
     ReaderWorker(Supplier<R> consumers, Reading<R> reading, Clock clock) {
         this.consumers = consumers;
@@ -84,12 +82,12 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
         this.clock = clock;
     }
 
-    /** Starts no more reads; the one that waits comes to its end. */
+    /** Starts no further reads. A read in progress completes normally. */
     void stop() {
         stopping = true;
     }
 
-    /** Ends the read that waits, which is recorded as failed. */
+    /** Aborts the read in progress, which is recorded as failed. */
     void wakeup() {
         current.get().ifPresent(RecordedReader::wakeup);
     }
@@ -106,40 +104,40 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
                     current.set(Optional.empty());
                     consumer.close();
                 }
-                pause(reopenPause);
+                pause(reopenBackoff);
             }
         } catch (InterruptedException | InterruptException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Returns when the worker should stop, or after a fatal error, which is recorded. */
+    /** Reads until the worker is stopped or a fatal error occurs. The error is recorded. */
     private void readUntilFatal(R consumer) throws InterruptedException {
         try {
             reading.begin(consumer);
-            while (!stopping && !reading.over()) {
+            while (!stopping && !reading.shouldReplace()) {
                 pause(readOnce(consumer));
             }
         } catch (WakeupException e) {
-            // Woken to stop: the loop in run() sees that flag.
+            // The worker is being stopped; the loop in run() checks the flag.
         } catch (InterruptException e) {
             throw e;
         } catch (KafkaException | IllegalStateException e) {
             consumer.crashed(e);
-            reopenPause = shorter(reopenPause.multipliedBy(2), LONGEST_PAUSE);
+            reopenBackoff = shorter(reopenBackoff.multipliedBy(2), MAX_BACKOFF);
         }
     }
 
     private Duration readOnce(R consumer) {
         try {
             Duration pause = reading.read(consumer);
-            reopenPause = FIRST_PAUSE;
+            reopenBackoff = INITIAL_BACKOFF;
             return pause;
         } catch (KafkaException e) {
-            if (ClientErrors.endsConsumer(e)) {
+            if (ClientErrors.isFatalForConsumer(e)) {
                 throw e;
             }
-            return FIRST_PAUSE;
+            return INITIAL_BACKOFF;
         }
     }
 
@@ -147,7 +145,7 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
         long end = clock.nanoTime() + pause.toNanos();
         long left = pause.toNanos();
         while (left > 0 && !stopping) {
-            clock.sleep(Math.min(left, ATTENTION.toNanos()));
+            clock.sleep(Math.min(left, STOP_CHECK_INTERVAL.toNanos()));
             left = end - clock.nanoTime();
         }
     }

@@ -8,7 +8,7 @@ import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.Recording;
 import io.sunder.workloads.client.ReplicaConnection;
 import io.sunder.workloads.client.ReplicaConnection.BatchEpoch;
-import io.sunder.workloads.client.ReplicaConnection.LogPart;
+import io.sunder.workloads.client.ReplicaConnection.FetchResult;
 import io.sunder.workloads.client.ReplicaConnection.Message;
 import io.sunder.workloads.client.WorkloadRecords;
 import java.io.IOException;
@@ -24,24 +24,24 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one broker's own logs again and again: each time what lies above the high watermark of the time before, and some
- * records below it, so that a record that went or changed is seen. At the end it reads them whole.
+ * Periodically reads one broker's local logs. Each read covers the new records and overlaps the previous read, so that
+ * lost or changed records are detected. At the end of the run it reads the logs in full.
  *
- * <p>It must not slow the clients: it rests ten times as long as a read took, and where more was written meanwhile than
- * {@link #MOST_BETWEEN} offsets of a log, it reads the newest and leaves the others to the end.
+ * <p>To avoid slowing the clients, it pauses ten times as long as a read took. If a log grew by more than
+ * {@link #MAX_PERIODIC_OFFSETS} offsets, it reads only the newest and leaves the rest to the final read.
  */
 final class ReplicaReader implements Runnable {
 
-    private static final Duration ATTENTION = Duration.ofMillis(100);
-    private static final int RESTS = 10;
-    /** How many offsets below the last high watermark are read again. */
+    private static final Duration STOP_CHECK_INTERVAL = Duration.ofMillis(100);
+    private static final int PAUSE_FACTOR = 10;
+    /** The number of offsets below the previous high watermark that are read again. */
     private static final long OVERLAP = 200;
-    /** How many offsets of a log are read at most, until the end. */
-    static final long MOST_BETWEEN = 10_000;
-    /** As many records make a row of about 20 MB; a reader of histories takes 64 MB. */
-    static final long MOST_AT_END = 1_000_000;
-    /** A log that brings less than one batch a fetch would be endless. */
-    private static final int MOST_FETCHES = 100_000;
+    /** The maximum number of offsets of a log in a periodic read. */
+    static final long MAX_PERIODIC_OFFSETS = 10_000;
+    /** This many records make an event of about 20 MB. The history reader accepts 64 MB. */
+    static final long MAX_FINAL_OFFSETS = 1_000_000;
+    /** Bounds the read of a log whose fetches make almost no progress. */
+    private static final int MAX_FETCHES = 100_000;
 
     private final int broker;
     private final ReplicaConnection connection;
@@ -51,12 +51,12 @@ final class ReplicaReader implements Runnable {
     private final Clock clock;
     private final int process;
     private final long[] starts;
-    private final long[] shown;
+    private final long[] highWatermarks;
     private volatile boolean stopping;
-    /** Once it was read whole: what is read later would tell less. */
+    /** Set by the full read. Later partial reads would add no information. */
     private volatile boolean complete;
 
-    /** @param interval least pause between two reads */
+    /** {@code interval} is the minimum pause between reads. */
     ReplicaReader(int broker, ReplicaConnection connection, Recording recording, Duration interval, Clock clock) {
         this.broker = broker;
         this.connection = connection;
@@ -66,10 +66,10 @@ final class ReplicaReader implements Runnable {
         this.clock = clock;
         this.process = recording.newProcess();
         this.starts = new long[records.count()];
-        this.shown = new long[records.count()];
+        this.highWatermarks = new long[records.count()];
     }
 
-    /** Reads no more, and breaks off the read that waits. */
+    /** Stops reading, and aborts the read in progress. */
     void stop() {
         stopping = true;
         connection.close();
@@ -80,11 +80,11 @@ final class ReplicaReader implements Runnable {
         try {
             while (!stopping && !complete) {
                 long begin = clock.nanoTime();
-                readNews();
+                readIncrement();
                 long now = clock.nanoTime();
-                long end = now + Math.max(interval.toNanos(), RESTS * (now - begin));
+                long end = now + Math.max(interval.toNanos(), PAUSE_FACTOR * (now - begin));
                 while (!stopping && !complete && end - clock.nanoTime() > 0) {
-                    clock.sleep(Math.min(ATTENTION.toNanos(), Math.max(1, end - clock.nanoTime())));
+                    clock.sleep(Math.min(STOP_CHECK_INTERVAL.toNanos(), Math.max(1, end - clock.nanoTime())));
                 }
             }
         } catch (InterruptedException e) {
@@ -96,43 +96,42 @@ final class ReplicaReader implements Runnable {
         }
     }
 
-    /** Reads what is new in all logs. Partitions that the broker does not serve are left out. */
-    synchronized void readNews() {
+    /** Reads the new records of all logs, omitting partitions that the broker does not serve. */
+    synchronized void readIncrement() {
         if (!complete) {
             read(IntStream.range(0, records.count()).toArray(), false);
         }
     }
 
     /**
-     * Reads all logs from their beginnings, each in a row of its own, and is the last to read. A broker that twice gives no
-     * answer is given up.
+     * Reads each log in full as a separate operation, and ends periodic reads. Gives up after two consecutive failures.
      */
-    synchronized void readWhole() {
+    synchronized void readFully() {
         complete = true;
-        boolean answers = true;
-        for (int key = 0; key < records.count() && answers; key++) {
-            int[] one = {key};
-            answers = read(one, true) || (!stopping && read(one, true));
+        boolean responsive = true;
+        for (int index = 0; index < records.count() && responsive; index++) {
+            int[] one = {index};
+            responsive = read(one, true) || (!stopping && read(one, true));
         }
         connection.close();
     }
 
-    /** Reads some keys once and records it; false if the broker gave no answer. */
-    private boolean read(int[] asked, boolean whole) {
-        List<String> names = Arrays.stream(asked).mapToObj(records::name).toList();
+    /** Reads the given partitions and records the operation. Returns false if a fetch failed with an I/O error. */
+    private boolean read(int[] indexes, boolean full) {
+        List<String> names = Arrays.stream(indexes).mapToObj(records::name).toList();
         history.invokeReplicaRead(process, broker, names);
         ReplicaLogRead read = new ReplicaLogRead(broker);
         List<String> refusals = new ArrayList<>();
         try {
-            for (int key : asked) {
-                log(key, whole, read).ifPresent(refusals::add);
+            for (int index : indexes) {
+                log(index, full, read).ifPresent(refusals::add);
             }
         } catch (IOException e) {
-            // A read changes nothing, so a failed one is definite.
+            // A read has no effect, so its failure is definite.
             history.completeReplicaRead(EventType.FAIL, process, broker, names, ClientErrors.text(e));
             return false;
         }
-        if (refusals.size() == asked.length) {
+        if (refusals.size() == indexes.length) {
             history.completeReplicaRead(EventType.FAIL, process, broker, names, String.join(", ", refusals));
         } else {
             history.okReplicaRead(process, read);
@@ -140,70 +139,71 @@ final class ReplicaReader implements Runnable {
         return true;
     }
 
-    /** Reads one log, whole or what is new of it; returns why it can't be read. */
-    private Optional<String> log(int key, boolean whole, ReplicaLogRead read) throws IOException {
-        TopicPartition partition = records.partition(key);
-        long most = whole ? MOST_AT_END : MOST_BETWEEN;
+    /** Reads one log in full or incrementally. Returns the reason if it cannot be read. */
+    private Optional<String> log(int index, boolean full, ReplicaLogRead read) throws IOException {
+        TopicPartition partition = records.partition(index);
+        long maxOffsets = full ? MAX_FINAL_OFFSETS : MAX_PERIODIC_OFFSETS;
         long first = records.firstOffset(partition);
-        long start = Math.max(first, whole ? starts[key] : Math.max(starts[key], shown[key] - OVERLAP));
-        LogPart part = connection.fetch(partition, start);
+        long start = Math.max(first, full ? starts[index] : Math.max(starts[index], highWatermarks[index] - OVERLAP));
+        FetchResult part = connection.fetch(partition, start);
         if (part.outOfRange()) {
-            // Deleted up to beyond the start, or cut off before it: where the log was read to last may tell which.
-            LogPart last = connection.fetch(partition, shown[key]);
+            // The offset was deleted or truncated away. A fetch at the last read position may show which.
+            FetchResult last = connection.fetch(partition, highWatermarks[index]);
             start = Math.max(first, last.outOfRange() ? 0 : last.start());
             part = connection.fetch(partition, start);
         }
         if (part.refusal().isPresent()) {
-            return part.refusal().map(why -> records.name(key) + " " + why);
+            return part.refusal().map(error -> records.name(index) + " " + error);
         }
         long highWatermark = part.highWatermark();
         long covered = highWatermark - start;
-        if (covered < 0 || covered > most) {
-            start = Math.max(part.start(), highWatermark - (covered < 0 ? OVERLAP : most));
+        if (covered < 0 || covered > maxOffsets) {
+            start = Math.max(part.start(), highWatermark - (covered < 0 ? OVERLAP : maxOffsets));
             part = connection.fetch(partition, start);
             if (part.refusal().isPresent()) {
-                return part.refusal().map(why -> records.name(key) + " " + why);
+                return part.refusal().map(error -> records.name(index) + " " + error);
             }
             highWatermark = part.highWatermark();
         }
         if (start < first) {
-            return Optional.of(records.name(key) + " has not come to the run's records");
+            return Optional.of(records.name(index) + " has not reached the run's first offset");
         }
-        read.log(records.name(key), start, highWatermark, highWatermark);
-        records(key, part, start, highWatermark, read);
-        starts[key] = part.start();
-        shown[key] = highWatermark;
+        read.log(records.name(index), start, highWatermark, highWatermark);
+        records(index, part, start, highWatermark, read);
+        starts[index] = part.start();
+        highWatermarks[index] = highWatermark;
         return Optional.empty();
     }
 
-    /** Adds the records from a first part on up to the high watermark that came with it. */
-    private void records(int key, LogPart first, long start, long highWatermark, ReplicaLogRead read)
+    /** Adds the records from the first response up to that response's high watermark, fetching more as needed. */
+    private void records(int index, FetchResult first, long start, long highWatermark, ReplicaLogRead read)
             throws IOException {
-        LogPart part = first;
+        FetchResult part = first;
         OptionalInt epoch = add(part, highWatermark, start == 0 ? OptionalInt.empty() : firstEpoch(part), read);
-        for (int fetches = 1; part.next() < highWatermark && fetches < MOST_FETCHES; fetches++) {
-            part = connection.fetch(records.partition(key), part.next());
+        for (int fetches = 1; part.next() < highWatermark && fetches < MAX_FETCHES; fetches++) {
+            part = connection.fetch(records.partition(index), part.next());
             if (part.refusal().isPresent() || part.epochs().isEmpty()) {
-                // It showed a high watermark and no longer has what lies below it: the next read tells, this one can't.
-                throw new IOException(
-                        records.name(key) + " ended at " + part.next() + " while it was read, below " + highWatermark
-                                + part.refusal().map(why -> " (" + why + ")").orElse(""));
+                // The log no longer has records below the high watermark that it reported. Fail this read; the next one
+                // shows the new state.
+                throw new IOException(records.name(index) + " ended at " + part.next() + " while it was read, below "
+                        + highWatermark
+                        + part.refusal().map(error -> " (" + error + ")").orElse(""));
             }
             epoch = add(part, highWatermark, epoch, read);
         }
     }
 
-    /** Where a window's first epoch began nobody knows, so it is not told. */
-    private static OptionalInt firstEpoch(LogPart part) {
+    /** Returns the first epoch of a partial read. Its start offset is unknown, so it is not recorded. */
+    private static OptionalInt firstEpoch(FetchResult part) {
         return part.epochs().isEmpty()
                 ? OptionalInt.empty()
                 : OptionalInt.of(part.epochs().get(0).epoch());
     }
 
-    private OptionalInt add(LogPart part, long below, OptionalInt epochBefore, ReplicaLogRead read) {
+    private OptionalInt add(FetchResult part, long below, OptionalInt epochBefore, ReplicaLogRead read) {
         OptionalInt epoch = epochBefore;
         for (BatchEpoch batch : part.epochs()) {
-            // A broker without leader epochs leaves the producer's -1 in its batches.
+            // A broker without leader epochs leaves the producer's -1 in each batch.
             if (batch.epoch() >= 0 && batch.start() < below && !epoch.equals(OptionalInt.of(batch.epoch()))) {
                 read.epoch(batch.epoch(), batch.start());
                 epoch = OptionalInt.of(batch.epoch());

@@ -24,25 +24,23 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The clients of a run at work: they write, read and ask, everything is recorded, nothing judged.
+ * The running clients of a run. They record every operation and check nothing.
  *
- * <p>Life: {@link #start()}; faults strike and heal; {@link #stopProducing}; {@link #finalRead}; {@link #close()}.
- * Readers go on until {@code close}, which may come at any time and from any thread.
+ * <p>The lifecycle is {@link #start()}, then faults are injected and healed, then {@link #stopProducing},
+ * {@link #finalRead} and {@link #close()}. Readers continue until {@code close}, which any thread may call at any time.
  *
- * <p>Values count up from a start that depends on the seed; keys are chosen by chance from the seed. What the threads
- * make of it depends on their timing, so the seed does not fix the history.
+ * <p>The seed determines the first value and the choice of partitions. It does not determine the history, which also
+ * depends on thread timing.
  */
 public final class RunningWorkload implements AutoCloseable {
-    /** Values start below this number, so that they stay short to read. */
+    /** Keeps values short enough to read easily. */
     private static final int FIRST_VALUE_BELOW = 1_000_000;
 
     private static final int VALUE_STREAM = -1;
 
-    /** Longest wait for a broker whose own log is read. */
-    private static final Duration REPLICA_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration REPLICA_FETCH_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Longest that closing takes, whatever the brokers do. */
-    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final Recording recording;
     private final RecordedClients clients;
@@ -57,19 +55,19 @@ public final class RunningWorkload implements AutoCloseable {
     private volatile boolean closing;
 
     /**
-     * The cluster as the clients know it.
+     * The cluster as the clients see it.
      *
-     * @param bootstrapServers {@code host:port,...} as clients take it
-     * @param partitions all partitions of the topics that are written and read, which exist; topic by topic
-     * @param brokers whose own logs are read while clients work, and whole at the end
-     * @param firstOffsets by key, the end of what a partition had before the run
+     * @param bootstrapServers a list of the form {@code host:port,...}
+     * @param partitions all partitions of the workload's topics, grouped by topic; they must exist
+     * @param brokers the brokers whose local logs are read during the run and in full at the end
+     * @param firstOffsets the end offset of each partition before the run
      */
     public record ClusterAddresses(
             String bootstrapServers,
             List<TopicPartition> partitions,
             List<BrokerAddress> brokers,
             Map<String, Long> firstOffsets) {
-        /** With partitions that are new. */
+        /** Creates addresses for empty partitions. */
         public ClusterAddresses(String bootstrapServers, List<TopicPartition> partitions, List<BrokerAddress> brokers) {
             this(bootstrapServers, partitions, brokers, Map.of());
         }
@@ -84,14 +82,10 @@ public final class RunningWorkload implements AutoCloseable {
         }
     }
 
-    /**
-     * Where one broker listens.
-     *
-     * @param rack its rack; empty for none
-     */
+    /** The direct address of a broker. {@code rack} is an empty string if it has none. */
     public record BrokerAddress(int id, BrokerEndpoint address, String rack) {}
 
-    /** Opens no client before {@link #start()}. */
+    /** Creates the workload. No client is opened before {@link #start()}. */
     public RunningWorkload(
             WorkloadSettings settings,
             ClusterAddresses cluster,
@@ -117,7 +111,7 @@ public final class RunningWorkload implements AutoCloseable {
                 records,
                 cluster.brokers().stream().map(BrokerAddress::rack).toList(),
                 new Pacer(settings.get(Workload.RATE), clock),
-                new AtomicLong(clock.chance(seed, VALUE_STREAM).nextInt(FIRST_VALUE_BELOW)),
+                new AtomicLong(clock.random(seed, VALUE_STREAM).nextInt(FIRST_VALUE_BELOW)),
                 clock,
                 seed);
         for (int i = 0; i < settings.get(Workload.PRODUCERS); i++) {
@@ -130,20 +124,20 @@ public final class RunningWorkload implements AutoCloseable {
         for (int i = 0; i < settings.get(Workload.END_OFFSET_READERS); i++) {
             readers.add(new ReaderWorker<>(
                     () -> clients.consumer("end-offsets", Optional.empty(), records),
-                    new LogWorkload.AskingForEnds(),
+                    new LogWorkload.EndOffsetPolling(),
                     clock));
         }
         for (BrokerAddress broker : cluster.brokers()) {
             replicaReaders.add(new ReplicaReader(
                     broker.id(),
-                    new ReplicaConnection(broker.address(), broker.rack(), REPLICA_PATIENCE),
+                    new ReplicaConnection(broker.address(), broker.rack(), REPLICA_FETCH_TIMEOUT),
                     recording,
                     workload.replicaInterval(),
                     clock));
         }
     }
 
-    /** Starts the client threads, once. Clients connect on their own; a cluster that is not there yet is no error. */
+    /** Starts the client threads; call it once. Clients connect lazily, so the cluster need not be available yet. */
     public void start() {
         start(sending, "sender", senders);
         start(reading, "reader", readers);
@@ -165,46 +159,46 @@ public final class RunningWorkload implements AutoCloseable {
         try {
             work.run();
         } catch (Throwable e) {
-            recording.failed(
-                    new IllegalStateException("thread " + name + " of the workload ended: " + ClientErrors.text(e), e));
+            recording.failed(new IllegalStateException(
+                    "thread " + name + " of the workload failed: " + ClientErrors.text(e), e));
         }
     }
 
-    /** Counts so far; cheap. */
+    /** Returns the current counts; cheap. */
     public WorkloadStats stats() {
         return recording.stats();
     }
 
     /**
-     * Why the workload no longer does what it should, where that is so: a client could not be opened, or the history
-     * could not be written. A cluster that fails or hangs is no such reason.
+     * Returns the workload's own failure, if any: a client could not be opened, or the history could not be written. A
+     * failing or hanging cluster is not such a failure.
      */
     public Optional<Throwable> failure() {
         return recording.failure();
     }
 
     /**
-     * Tells, whenever it is asked, whether the group still waits to be served: it has received nothing since this call, though it has
-     * members and has not come to all that is acknowledged. Never true for a workload without a group.
+     * Returns a condition that is true while the group is stalled: it has members, is behind the acknowledged offsets,
+     * and has received nothing since this call. Always false for a workload without a group.
      */
-    public BooleanSupplier groupWaits() {
+    public BooleanSupplier groupStalled() {
         GroupDeliveries group = recording.group();
         long before = group.count();
-        // Transactors are the members of their group, and end with the sending.
+        // Transactors are the members of their group, and exit when sending stops.
         return () -> group.count() == before
                 && group.isBehind(stats().lastAcknowledged())
                 && (!transactional || sending.stream().anyMatch(Thread::isAlive));
     }
 
     /**
-     * Sends no more and waits for what is in flight; after {@code limit} the rest completes as of unknown outcome. When
-     * this returns true every send is completed in the history.
+     * Stops sending and waits for sends in flight. After the timeout, the rest complete with an unknown outcome.
      *
-     * @return whether the producers' threads ended (they do, up to two seconds after the limit, unless a client hangs)
-     * @throws InterruptedException if interrupted while waiting; the producers stop all the same
+     * @return whether the producer threads have exited, in which case every send is completed in the history; this
+     *     takes up to two seconds beyond the timeout, unless a client hangs
+     * @throws InterruptedException if interrupted while waiting; the producers still stop
      */
-    public boolean stopProducing(Duration limit) throws InterruptedException {
-        long deadline = sendNoMore(limit);
+    public boolean stopProducing(Duration timeout) throws InterruptedException {
+        long deadline = stopSending(timeout);
         if (await(sending, deadline + Duration.ofSeconds(1).toNanos())) {
             return true;
         }
@@ -212,14 +206,14 @@ public final class RunningWorkload implements AutoCloseable {
         return await(sending, clock.nanoTime() + Duration.ofSeconds(1).toNanos());
     }
 
-    /** The same without waiting; returns when the limit will have passed, by the workload's clock. */
-    public long sendNoMore(Duration limit) {
-        long deadline = clock.nanoTime() + limit.toNanos();
+    /** Stops sending without waiting. Returns the deadline for sends in flight, by the workload's clock. */
+    public long stopSending(Duration timeout) {
+        long deadline = clock.nanoTime() + timeout.toNanos();
         senders.forEach(sender -> sender.stop(deadline));
         return deadline;
     }
 
-    /** Waits for threads to end; whether they did until {@code deadline}. */
+    /** Waits for threads to exit, and returns whether all did by {@code deadline}. */
     private boolean await(List<Thread> threads, long deadline) throws InterruptedException {
         for (Thread thread : threads) {
             thread.join(
@@ -229,15 +223,14 @@ public final class RunningWorkload implements AutoCloseable {
     }
 
     /**
-     * The final complete read, in the caller's thread: end offsets asked anew, then all keys from the beginning up to
-     * them with a fresh consumer, all of it recorded. To be called after healing and {@link #stopProducing}. Ends early,
-     * incomplete, when the workload is closed or the thread interrupted (its flag stays set). Replicas' logs are read whole
-     * after it.
+     * Performs and records the final read on the calling thread, then reads the replicas' logs in full. Call it after
+     * healing and {@link #stopProducing}. The result is incomplete if the workload is closed or the thread is
+     * interrupted; the interrupt flag stays set.
      *
-     * @param limit longest time to spend, retries included
-     * @param gone keys that the cluster no longer has: a consumer that is asked for one of them tells nothing of the others
+     * @param timeout the maximum duration, including retries
+     * @param gone partitions that no longer exist; including one would fail the consumer's requests for all partitions
      */
-    public FinalReader.Extent finalRead(Duration limit, Set<String> gone) {
+    public FinalReader.Extent finalRead(Duration timeout, Set<String> gone) {
         FinalReader reader = new FinalReader(
                 clients::finalReader,
                 recording.records().without(gone),
@@ -245,44 +238,44 @@ public final class RunningWorkload implements AutoCloseable {
                 clock,
                 () -> closing);
         finalReader = Optional.of(reader);
-        FinalReader.Extent read = reader.read(limit);
+        FinalReader.Extent read = reader.read(timeout);
         if (!closing) {
-            replicaReaders.forEach(ReplicaReader::readWhole);
+            replicaReaders.forEach(ReplicaReader::readFully);
         }
         return read;
     }
 
     @Override
     public void close() {
-        close(CLOSE_LIMIT);
+        close(CLOSE_TIMEOUT);
     }
 
     /**
-     * Stops everything within a limit, whatever the brokers do: first by asking, then by waking readers, at
-     * last by interrupting threads. Sends without an answer complete as of unknown outcome. Idempotent.
+     * Stops all clients within the timeout, even if the brokers hang: it signals them, then wakes readers, then
+     * interrupts threads. Sends without a response complete with an unknown outcome. Idempotent.
      */
-    void close(Duration longest) {
+    void close(Duration timeout) {
         closing = true;
         finalReader.ifPresent(FinalReader::wakeup);
         readers.forEach(ReaderWorker::stop);
         replicaReaders.forEach(ReplicaReader::stop);
         long start = clock.nanoTime();
-        long limit = longest.toNanos();
-        senders.forEach(sender -> sender.stop(start + limit / 2));
+        long nanos = timeout.toNanos();
+        senders.forEach(sender -> sender.stop(start + nanos / 2));
         boolean interrupted = Thread.interrupted();
-        interrupted |=
-                !awaitUninterrupted(start + Math.min(limit / 2, 2 * ReaderWorker.Polling.POLL.toNanos()), reading);
+        interrupted |= !awaitUninterrupted(
+                start + Math.min(nanos / 2, 2 * ReaderWorker.Polling.POLL_TIMEOUT.toNanos()), reading);
         readers.forEach(ReaderWorker::wakeup);
-        interrupted |= !awaitUninterrupted(start + limit * 4 / 5, reading, sending);
+        interrupted |= !awaitUninterrupted(start + nanos * 4 / 5, reading, sending);
         sending.forEach(Thread::interrupt);
         reading.forEach(Thread::interrupt);
-        interrupted |= !awaitUninterrupted(start + limit, reading, sending);
+        interrupted |= !awaitUninterrupted(start + nanos, reading, sending);
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Waits for threads to end, no longer than until {@code deadline}; false if interrupted meanwhile. */
+    /** Waits until {@code deadline} for threads to exit. Returns false if interrupted. */
     @SafeVarargs
     private boolean awaitUninterrupted(long deadline, List<Thread>... groups) {
         try {

@@ -8,71 +8,71 @@ import java.util.random.RandomGenerator;
 import org.apache.kafka.common.errors.InterruptException;
 
 /**
- * A client that writes, in a thread of its own: at a rate that all of them share, values that no other one sends, until it is told to
- * stop; then it has some time to finish.
+ * A thread that sends unique values at a rate shared by all senders. When stopped, it has until a deadline to finish.
  */
 abstract class SendingWorker implements Runnable {
-    static final Duration REOPEN_PAUSE = Duration.ofMillis(250);
+    static final Duration REOPEN_BACKOFF = Duration.ofMillis(250);
 
-    /** Longest that it waits without looking whether it should stop. */
-    static final Duration ATTENTION = Duration.ofMillis(50);
+    static final Duration STOP_CHECK_INTERVAL = Duration.ofMillis(50);
 
     /**
-     * Grants turns at a steady rate to any number of threads. Turns that nobody took while the cluster hung are made up for
-     * only within {@link #CATCH_UP}; the rest are gone, so that a recovering cluster meets the wanted rate and no burst.
+     * A thread-safe rate limiter. Unused permits accumulate only for {@link #CATCH_UP}, so that a recovering cluster
+     * sees the configured rate rather than a burst.
      */
     static final class Pacer {
 
-        /** Longest time whose missed turns are granted at once; also evens out the coarseness of sleeping. */
+        /** The maximum period for which unused permits accumulate. It also compensates for coarse sleep times. */
         static final Duration CATCH_UP = Duration.ofMillis(100);
 
         private final Clock clock;
         private final long intervalNanos;
-        private final AtomicLong nextTurn;
+        private final AtomicLong nextPermitNanos;
 
-        /** @param rate turns a second; 0 = no limit */
+        /** {@code rate} is in permits per second; 0 means unlimited. */
         Pacer(int rate, Clock clock) {
             this.clock = clock;
             this.intervalNanos = rate == 0 ? 0 : Math.max(1, 1_000_000_000L / rate);
-            this.nextTurn = new AtomicLong(clock.nanoTime());
+            this.nextPermitNanos = new AtomicLong(clock.nanoTime());
         }
 
-        /** Takes a turn if one is due and returns 0; otherwise takes none and returns the nanoseconds until the next one. */
+        /** Takes a permit and returns 0 if one is available. Otherwise returns the nanoseconds until the next one. */
         long tryTake() {
             if (intervalNanos == 0) {
                 return 0;
             }
             while (true) {
                 long now = clock.nanoTime();
-                long due = nextTurn.get();
+                long due = nextPermitNanos.get();
                 if (due - now > 0) {
                     return due - now;
                 }
                 long oldest = now - CATCH_UP.toNanos();
                 long granted = due - oldest < 0 ? oldest : due;
-                if (nextTurn.compareAndSet(due, granted + intervalNanos)) {
+                if (nextPermitNanos.compareAndSet(due, granted + intervalNanos)) {
                     return 0;
                 }
             }
         }
     }
 
-    final RandomGenerator chance;
+    final RandomGenerator random;
     final Clock clock;
     private final Pacer pacer;
     private final AtomicLong nextValue;
     private volatile boolean stopping;
     private volatile long stopDeadline;
 
-    /** @param stream where its chance comes from */
+    /** {@code stream} identifies the worker's random stream. */
     SendingWorker(Workload.Context run, int stream) {
-        this.chance = run.clock().chance(run.seed(), stream);
+        this.random = run.clock().random(run.seed(), stream);
         this.clock = run.clock();
         this.pacer = run.pacer();
         this.nextValue = run.nextValue();
     }
 
-    /** Begins nothing more; what is in flight gets until {@code deadline} (by the clock's nanoseconds) to complete. */
+    /**
+     * Starts no further sends. Those in flight have until {@code deadline}, in the clock's nanoseconds, to complete.
+     */
     final void stop(long deadline) {
         stopDeadline = deadline;
         stopping = true;
@@ -82,12 +82,12 @@ abstract class SendingWorker implements Runnable {
         return stopping;
     }
 
-    /** What is left of the time to finish; only to be asked when stopping. */
+    /** Returns the time until the stop deadline. Valid only while stopping. */
     final Duration untilDeadline() {
         return Duration.ofNanos(Math.max(0, stopDeadline - clock.nanoTime()));
     }
 
-    /** Whether something that takes time may still be tried. */
+    /** Returns whether the worker is still running or its stop deadline has not passed. */
     final boolean timeLeft() {
         return !stopping || !untilDeadline().isZero();
     }
@@ -101,26 +101,26 @@ abstract class SendingWorker implements Runnable {
         }
     }
 
-    /** Writes until it should stop. */
+    /** Sends until the worker is stopped. */
     abstract void work() throws InterruptedException;
 
-    /** Takes the next values, and returns the first of them. */
+    /** Reserves {@code count} consecutive values, and returns the first. */
     final long nextValues(int count) {
         return nextValue.getAndAdd(count);
     }
 
-    /** Waits for as many turns to send; false if the worker should stop, or can't send any more, before it has them. */
-    final boolean awaitTurns(int turns, BooleanSupplier broken) throws InterruptedException {
+    /** Waits for permits to send. Returns false if the worker is stopped or the session breaks first. */
+    final boolean awaitPermits(int permits, BooleanSupplier broken) throws InterruptedException {
         int taken = 0;
         while (!stopping && !broken.getAsBoolean()) {
-            if (taken == turns) {
+            if (taken == permits) {
                 return true;
             }
             long wait = pacer.tryTake();
             if (wait == 0) {
                 taken++;
             } else {
-                clock.sleep(Math.min(wait, ATTENTION.toNanos()));
+                clock.sleep(Math.min(wait, STOP_CHECK_INTERVAL.toNanos()));
             }
         }
         return false;

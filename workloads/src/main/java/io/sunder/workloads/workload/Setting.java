@@ -9,146 +9,154 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * One setting of a workload: its key in a scenario, its default, what it is, and how it is read and written.
+ * A workload setting: its key in a scenario, default value, description, parser and formatter.
  *
- * @param <T> its values
+ * @param <T> the type of the value
  */
 public final class Setting<T> {
     private final String key;
-    private final T standard;
-    private final String about;
-    private final Function<Source, T> reading;
-    private final Function<T, Optional<Object>> writing;
+    private final T defaultValue;
+    private final String description;
+    private final Function<Source, T> parser;
+    private final Function<T, Optional<Object>> formatter;
 
-    /** What a scenario's file says of one setting. Each method refuses whatever else stands there, and says where. */
+    /**
+     * The value of a setting in a scenario file. Each method rejects a value of another type, and reports its location.
+     */
     public interface Source {
-        /** A whole number from {@code least} to {@code most}. */
-        int number(int least, int most);
+        /** Returns an integer within the given inclusive bounds. */
+        int number(int min, int max);
 
-        /** Any text that is not empty. */
+        /** Returns a non-empty string. */
         String text();
 
-        /** A time such as {@code 5s}. */
+        /** Returns a duration such as {@code 5s}. */
         Duration duration();
 
-        /** One of the known words, which are all of one {@code kind}. */
-        String word(String kind, List<String> known);
+        /** Returns one of the known keywords. {@code kind} names them in error messages. */
+        String keyword(String kind, List<String> known);
 
-        /** At least one of the known words; {@code example} has some. */
-        List<String> words(String kind, List<String> known, String example);
+        /** Returns a non-empty list of known keywords. {@code example} is shown in error messages. */
+        List<String> keywords(String kind, List<String> known, String example);
 
-        /** Properties of Kafka's producers. */
+        /** Returns Kafka producer properties. */
         Map<String, String> producerProperties();
 
-        /** Properties of Kafka's consumers. */
+        /** Returns Kafka consumer properties. */
         Map<String, String> consumerProperties();
     }
 
     private Setting(
-            String key, T standard, String about, Function<Source, T> reading, Function<T, Optional<Object>> writing) {
+            String key,
+            T defaultValue,
+            String description,
+            Function<Source, T> parser,
+            Function<T, Optional<Object>> formatter) {
         this.key = key;
-        this.standard = standard;
-        this.about = about;
-        this.reading = reading;
-        this.writing = writing;
+        this.defaultValue = defaultValue;
+        this.description = description;
+        this.parser = parser;
+        this.formatter = formatter;
     }
 
-    static Setting<Integer> number(String key, int standard, int least, int most, String about) {
-        return new Setting<>(key, standard, about, source -> source.number(least, most), Optional::of);
+    static Setting<Integer> number(String key, int defaultValue, int min, int max, String description) {
+        return new Setting<>(key, defaultValue, description, source -> source.number(min, max), Optional::of);
     }
 
-    /** A number that few scenarios have: 0 is not written. */
-    static Setting<Integer> numberOrNone(String key, int most, String about) {
+    /** Returns an optional integer setting, which is omitted from scenario files when it is 0. */
+    static Setting<Integer> numberOrNone(String key, int max, String description) {
         return new Setting<>(
                 key,
                 0,
-                about,
-                source -> source.number(0, most),
+                description,
+                source -> source.number(0, max),
                 number -> number == 0 ? Optional.empty() : Optional.of(number));
     }
 
-    /** A text that few scenarios have: the default is not written. */
-    static Setting<String> text(String key, String standard, String about) {
+    /** Returns a string setting, which is omitted from scenario files when it has its default. */
+    static Setting<String> text(String key, String defaultValue, String description) {
         return new Setting<>(
                 key,
-                standard,
-                about,
+                defaultValue,
+                description,
                 Source::text,
-                text -> text.equals(standard) ? Optional.empty() : Optional.of(text));
+                text -> text.equals(defaultValue) ? Optional.empty() : Optional.of(text));
     }
 
-    static Setting<Duration> duration(String key, Duration standard, String about) {
-        return new Setting<>(key, standard, about, Source::duration, Optional::of);
+    static Setting<Duration> duration(String key, Duration defaultValue, String description) {
+        return new Setting<>(key, defaultValue, description, Source::duration, Optional::of);
     }
 
-    /** One word of some, or none. */
-    static <W> Setting<Optional<W>> word(
-            String key, String kind, List<W> known, Function<W, String> named, String about) {
-        Map<String, W> words = words(known, named);
+    /** Returns an optional keyword setting. */
+    static <W> Setting<Optional<W>> keyword(
+            String key, String kind, List<W> known, Function<W, String> named, String description) {
+        Map<String, W> byName = byName(known, named);
         return new Setting<>(
                 key,
                 Optional.empty(),
-                about,
-                source -> Optional.of(words.get(source.word(kind, List.copyOf(words.keySet())))),
-                word -> word.map(named));
+                description,
+                source -> Optional.of(byName.get(source.keyword(kind, List.copyOf(byName.keySet())))),
+                keyword -> keyword.map(named));
     }
 
-    /** Several words of some, or none. */
-    static <W> Setting<List<W>> words(
-            String key, String kind, List<W> known, Function<W, String> named, String example, String about) {
-        Map<String, W> words = words(known, named);
+    /** Returns a setting that is a list of keywords, empty by default. */
+    static <W> Setting<List<W>> keywords(
+            String key, String kind, List<W> known, Function<W, String> named, String example, String description) {
+        Map<String, W> byName = byName(known, named);
         return new Setting<>(
                 key,
                 List.of(),
-                about,
-                source -> source.words(kind, List.copyOf(words.keySet()), example).stream()
-                        .map(words::get)
+                description,
+                source -> source.keywords(kind, List.copyOf(byName.keySet()), example).stream()
+                        .map(byName::get)
                         .toList(),
                 chosen -> chosen.isEmpty()
                         ? Optional.empty()
                         : Optional.of(chosen.stream().map(named).toList()));
     }
 
-    private static <W> Map<String, W> words(List<W> known, Function<W, String> named) {
-        Map<String, W> words = new LinkedHashMap<>();
-        known.forEach(word -> words.put(named.apply(word), word));
-        return words;
+    private static <W> Map<String, W> byName(List<W> known, Function<W, String> named) {
+        Map<String, W> byName = new LinkedHashMap<>();
+        known.forEach(keyword -> byName.put(named.apply(keyword), keyword));
+        return byName;
     }
 
-    /** Properties by Kafka's names; sorted when written, so that equal settings have equal texts. */
+    /**
+     * Returns a setting of Kafka properties. They are written in sorted order, so that equal settings give equal text.
+     */
     static Setting<Map<String, String>> properties(
-            String key, Function<Source, Map<String, String>> reading, String about) {
+            String key, Function<Source, Map<String, String>> parser, String description) {
         return new Setting<>(
                 key,
                 Map.of(),
-                about,
-                reading,
-                given -> given.isEmpty() ? Optional.empty() : Optional.of(new TreeMap<>(given)));
+                description,
+                parser,
+                configured -> configured.isEmpty() ? Optional.empty() : Optional.of(new TreeMap<>(configured)));
     }
 
-    /** As scenarios write it. */
+    /** Returns the key used in scenarios. */
     public String key() {
         return key;
     }
 
-    /** What it is where a scenario does not say. */
-    public T standard() {
-        return standard;
+    /** Returns the default value. */
+    public T defaultValue() {
+        return defaultValue;
     }
 
-    /** What it is, in a few words. */
-    public String about() {
-        return about;
+    /** Returns a short description. */
+    public String description() {
+        return description;
     }
 
-    /** The value that stands in a scenario. */
+    /** Parses the value from a scenario. */
     public T read(Source source) {
-        return reading.apply(source);
+        return parser.apply(source);
     }
 
-    /** A value as it stands in a scenario; see {@link WorkloadSettings#entries}. */
+    /** Returns a value in its scenario form; see {@link WorkloadSettings#entries}. */
     Optional<Object> written(T value) {
-        return writing.apply(value);
+        return formatter.apply(value);
     }
 
     @Override

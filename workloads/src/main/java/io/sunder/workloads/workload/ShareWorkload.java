@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Consumers are members of one share group (KIP-932), whose records go to one of them each, in any order, and again where a member
- * released or never acknowledged them. A member acknowledges what it got, but for a few records that it releases, and leaves after
- * a time that chance decides, half of the time with records that it never acknowledged.
+ * A workload whose consumers form one share group (KIP-932). Each record goes to one member, in any order, and is
+ * redelivered if it is released or never acknowledged. Members accept most records and release a few. Each leaves after
+ * a random time, in half of the cases with unacknowledged records.
  */
 final class ShareWorkload extends Workload {
     ShareWorkload() {
@@ -37,7 +37,7 @@ final class ShareWorkload extends Workload {
         return List.of("__consumer_offsets", "__share_group_state");
     }
 
-    /** A share group starts at the end of a log unless told. */
+    /** By default, a share group starts at the end of the log. */
     @Override
     public Map<String, String> groupSettings() {
         return Map.of("share.auto.offset.reset", "earliest");
@@ -51,17 +51,17 @@ final class ShareWorkload extends Workload {
     @Override
     ReaderWorker<?> consumer(Context run, int n) {
         return new ReaderWorker<>(
-                () -> run.clients().sharer(),
-                new Sharer(run.get(GroupWorkload.STAY), GroupWorkload.chance(run, n), run.clock()),
+                () -> run.clients().shareConsumer(),
+                new ShareMember(run.get(GroupWorkload.STAY), GroupWorkload.random(run, n), run.clock()),
                 run.clock());
     }
 
-    private static final class Sharer extends GroupWorkload.Visitor<RecordedShareConsumer> {
-        /** One in so many records is released, to be handed out again. */
-        private static final int RELEASED = 50;
+    private static final class ShareMember extends GroupWorkload.TransientMember<RecordedShareConsumer> {
+        /** One in this many records is released for redelivery. */
+        private static final int RELEASE_ONE_IN = 50;
 
-        Sharer(Duration stay, RandomGenerator chance, Clock clock) {
-            super(stay, chance, clock);
+        ShareMember(Duration stay, RandomGenerator random, Clock clock) {
+            super(stay, random, clock);
         }
 
         @Override
@@ -72,8 +72,8 @@ final class ShareWorkload extends Workload {
 
         @Override
         void polled(RecordedShareConsumer consumer, int records) {
-            if (records > 0 && (!over() || chance.nextBoolean())) {
-                consumer.acknowledge(offset -> chance.nextInt(RELEASED) > 0);
+            if (records > 0 && (!shouldReplace() || random.nextBoolean())) {
+                consumer.acknowledge(offset -> random.nextInt(RELEASE_ONE_IN) > 0);
             }
         }
     }

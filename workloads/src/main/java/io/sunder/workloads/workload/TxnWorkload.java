@@ -10,8 +10,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Transactors poll the first topic as members of a group, write to the other topics (to the first where it is the only one), commit
- * the group's offsets with it, and commit or abort. Producers without transactions feed the first topic.
+ * A consume-transform-produce workload. Transactors poll the first topic as a group, write to the other topics (or to
+ * the first, if it is the only one), add the group's offsets to the transaction, and commit or abort. Non-transactional
+ * producers write to the first topic.
  */
 public final class TxnWorkload extends LogWorkload {
     public static final Setting<Integer> TRANSACTORS =
@@ -20,8 +21,8 @@ public final class TxnWorkload extends LogWorkload {
     public static final Setting<Integer> SENDS =
             Setting.number("sends", 2, 1, 100, "records that a transaction writes");
 
-    static final Setting<Integer> ABORT_PERCENT =
-            Setting.number("abort-percent", 10, 0, 100, "how many of 100 transactions are aborted by choice");
+    public static final Setting<Integer> ABORT_PERCENT =
+            Setting.number("abort-percent", 10, 0, 100, "percentage of transactions that are aborted deliberately");
 
     static final Setting<Optional<Mistake>> MISBEHAVE =
             GroupWorkload.mistakes("transactors", Mistake.PROCESS_TWICE, Mistake.SKIP_PROCESSING);
@@ -49,8 +50,8 @@ public final class TxnWorkload extends LogWorkload {
     }
 
     @Override
-    public Optional<Mistake> mistake(WorkloadSettings given) {
-        return given.get(MISBEHAVE);
+    public Optional<Mistake> mistake(WorkloadSettings configured) {
+        return configured.get(MISBEHAVE);
     }
 
     @Override
@@ -71,23 +72,23 @@ public final class TxnWorkload extends LogWorkload {
     }
 
     /**
-     * Performs transactions over one session after another: which keys are written and whether it is committed is up to
-     * chance. A session that broke may leave a transaction open, which nobody can read past; the next one of the same
-     * transactional id ends it, even when the transactor stops.
+     * Performs transactions with random partitions and a random choice of commit or abort. A broken session may leave a
+     * transaction open, which blocks read_committed consumers. A new session with the same transactional id is
+     * therefore started to complete it, even while the transactor is stopping.
      */
     private static final class Transactor extends SendingWorker {
         private final Supplier<TransactionSession> sessions;
-        private final List<Integer> keys;
+        private final List<Integer> partitions;
         private final int sends;
         private final int abortPercent;
-        private boolean unsettled;
+        private boolean mayHaveOpenTransaction;
 
         Transactor(Context run, int n) {
             super(run, FIRST_TRANSACTOR_STREAM + n);
             WorkloadRecords input = run.records().ofFirstTopic();
             int all = run.records().count();
             this.sessions = () -> run.clients().transactor(n, input, run.get(MISBEHAVE));
-            this.keys = IntStream.range(input.count() == all ? 0 : input.count(), all)
+            this.partitions = IntStream.range(input.count() == all ? 0 : input.count(), all)
                     .boxed()
                     .toList();
             this.sends = run.get(SENDS);
@@ -96,15 +97,15 @@ public final class TxnWorkload extends LogWorkload {
 
         @Override
         void work() throws InterruptedException {
-            while (!stopping() || (unsettled && timeLeft())) {
+            while (!stopping() || (mayHaveOpenTransaction && timeLeft())) {
                 TransactionSession session = sessions.get();
                 try {
                     perform(session);
                 } finally {
                     session.close();
                 }
-                if (!stopping() || unsettled) {
-                    clock.sleep(REOPEN_PAUSE.toNanos());
+                if (!stopping() || mayHaveOpenTransaction) {
+                    clock.sleep(REOPEN_BACKOFF.toNanos());
                 }
             }
         }
@@ -113,14 +114,16 @@ public final class TxnWorkload extends LogWorkload {
             if (!session.begin()) {
                 return;
             }
-            unsettled = false;
-            while (awaitTurns(sends, () -> false)) {
+            mayHaveOpenTransaction = false;
+            while (awaitPermits(sends, () -> false)) {
                 TransactionSession.Plan plan = new TransactionSession.Plan(
-                        chance.ints(sends, 0, keys.size()).mapToObj(keys::get).toList(),
+                        random.ints(sends, 0, partitions.size())
+                                .mapToObj(partitions::get)
+                                .toList(),
                         nextValues(sends),
-                        chance.nextInt(100) >= abortPercent);
+                        random.nextInt(100) >= abortPercent);
                 if (!session.transact(plan, this::timeLeft)) {
-                    unsettled = true;
+                    mayHaveOpenTransaction = true;
                     return;
                 }
             }

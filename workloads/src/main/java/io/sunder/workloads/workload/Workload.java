@@ -15,11 +15,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * What the clients of a run do. All workloads have producers that append unique values to partitions, clients that ask for end
- * offsets, readers of each broker's own logs, and a complete read at the end. Each says what it has besides: its settings, its
- * consumers, what it needs of the cluster and what it changes in the contract.
+ * Defines what the clients of a run do. Every workload has producers that append unique values, end-offset readers,
+ * readers of each broker's local logs, and a final read. A subclass adds its settings, its consumers, its requirements
+ * on the cluster and its effect on the contract.
  *
- * <p>A new workload is one class and its line in {@link #all()}, from which {@code docs/reference/workloads.md} is generated.
+ * <p>To add a workload, write a subclass and list it in {@link #all()}, from which {@code docs/reference/workloads.md}
+ * is generated.
  */
 public abstract class Workload {
     public static final Setting<Integer> PRODUCERS = Setting.number("producers", 4, 0, 1_000, "number of producers");
@@ -31,32 +32,30 @@ public abstract class Workload {
             Setting.number("consumers", 3, 0, 1_000, "consumers that read during the faults");
 
     public static final Setting<Integer> END_OFFSET_READERS =
-            Setting.number("end-offset-readers", 1, 0, 1_000, "clients that ask for end offsets");
+            Setting.number("end-offset-readers", 1, 0, 1_000, "clients that request end offsets");
 
     public static final Setting<Integer> RATE = Setting.number(
-            "rate", 500, 0, 10_000_000, "sends per second of all producers together, at most; 0 means no limit");
+            "rate", 500, 0, 10_000_000, "maximum sends per second of all producers together; 0 means no limit");
 
-    static final Setting<Integer> RECORD_SIZE =
-            Setting.number("record-size", 100, Long.BYTES, 16 * 1024 * 1024, "bytes of a record's value");
+    public static final Setting<Integer> RECORD_SIZE =
+            Setting.number("record-size", 100, Long.BYTES, 16 * 1024 * 1024, "size of a record's value in bytes");
 
-    public static final Setting<Map<String, String>> PRODUCER = Setting.properties(
-            "producer", Setting.Source::producerProperties, "client properties of producers, by Kafka's names");
+    public static final Setting<Map<String, String>> PRODUCER =
+            Setting.properties("producer", Setting.Source::producerProperties, "Kafka producer properties");
 
-    public static final Setting<Map<String, String>> CONSUMER = Setting.properties(
-            "consumer", Setting.Source::consumerProperties, "client properties of consumers, by Kafka's names");
+    public static final Setting<Map<String, String>> CONSUMER =
+            Setting.properties("consumer", Setting.Source::consumerProperties, "Kafka consumer properties");
 
-    public static final Setting<List<Acks>> PRODUCER_ACKS = Setting.words(
+    public static final Setting<List<Acks>> PRODUCER_ACKS = Setting.keywords(
             "producer-acks",
             "acks",
             List.of(Acks.values()),
             Acks::json,
-            "as in [all, 1]; producers get their acks from it in turn",
-            "a list of `acks`, which the producers get in turn");
+            "as in [all, 1]; the values are assigned to producers round-robin",
+            "a list of `acks` values, assigned to producers round-robin");
 
     public static final Setting<Integer> RECORD_KEYS = Setting.numberOrNone(
-            "record-keys",
-            1_000_000,
-            "how many different keys records have; without it none, or 50 where a topic is compacted");
+            "record-keys", 1_000_000, "number of distinct record keys; default: none, or 50 if a topic is compacted");
 
     public static final Setting<String> CLIENT = Setting.text(
             "client",
@@ -77,10 +76,10 @@ public abstract class Workload {
             RECORD_KEYS);
 
     private final String name;
-    private final String about;
+    private final String description;
     private final List<Setting<?>> settings;
 
-    /** What the generators of a run share. */
+    /** The state shared by the workers of a run. */
     record Context(
             WorkloadSettings settings,
             RecordedClients clients,
@@ -95,7 +94,7 @@ public abstract class Workload {
         }
     }
 
-    /** Holds them apart from this class, which they extend. */
+    /** Holds the instances. Creating subclasses in this class's static initializer could deadlock class loading. */
     private static final class Registered {
         private static final List<Workload> WORKLOADS = List.of(
                 new LogWorkload(),
@@ -106,91 +105,91 @@ public abstract class Workload {
     }
 
     /**
-     * A workload.
+     * Creates a workload.
      *
-     * @param about what its clients do, in one line
-     * @param own the settings that only some workloads have
+     * @param description a one-line description
+     * @param own the settings in addition to the common ones
      */
-    Workload(String name, String about, Setting<?>... own) {
+    Workload(String name, String description, Setting<?>... own) {
         this.name = name;
-        this.about = about;
+        this.description = description;
         this.settings = Stream.concat(COMMON.stream(), Stream.of(own)).toList();
     }
 
-    /** All that there are; a scenario that names none has the first. */
+    /** Returns all workloads. The first is the default. */
     public static List<Workload> all() {
         return Registered.WORKLOADS;
     }
 
-    /** As scenarios write it. */
+    /** Returns the name used in scenarios. */
     public final String name() {
         return name;
     }
 
-    /** What its clients do, in one line. */
-    public final String about() {
-        return about;
+    /** Returns a one-line description. */
+    public final String description() {
+        return description;
     }
 
-    /** All its settings, in the order in which they are written. */
+    /** Returns all settings in the order in which they are written. */
     public final List<Setting<?>> settings() {
         return settings;
     }
 
-    /** What it needs brokers to have besides logs and groups, such as {@code transactions}, if anything. */
+    /** Returns the broker feature required besides logs and groups, such as {@code transactions}, if any. */
     public Optional<String> feature() {
         return Optional.empty();
     }
 
-    /** Whether it asks for more than the protocol of client programs has. */
+    /** Returns whether the workload needs operations that the protocol of client programs lacks. */
     public boolean needsBuiltInClient() {
         return false;
     }
 
-    /** Topics of the coordinators that it has to do with; they come into being when it first asks for one. */
+    /** Returns the internal topics of the coordinators that the workload uses. Brokers create them on first use. */
     public List<String> coordinatorTopics() {
         return List.of();
     }
 
-    /** Settings of its group that clients can't bring along. */
+    /** Returns group configuration that must be set on the cluster, because clients cannot set it. */
     public Map<String, String> groupSettings() {
         return Map.of();
     }
 
-    /** The mistake that its clients make on purpose, if they do. */
-    public Optional<Mistake> mistake(WorkloadSettings given) {
+    /** Returns the deliberate mistake that the clients make, if any. */
+    public Optional<Mistake> mistake(WorkloadSettings configured) {
         return Optional.empty();
     }
 
-    /** How its clients get the partitions that they read. */
+    /** Returns how consumers get their partitions. */
     Assignment assignment() {
         return Assignment.ASSIGN;
     }
 
     /**
-     * The rack that a consumer says it stands in.
+     * Returns the {@code client.rack} of a consumer.
      *
-     * @param racks the rack of each broker, empty for none
-     * @param consumer its number, from 0
+     * @param racks the rack of each broker, or an empty string if it has none
+     * @param consumer the consumer's index, counted from 0
      */
     Optional<String> rack(List<String> racks, int consumer) {
         return Optional.empty();
     }
 
-    /** What its producers write; the first ones of all records. */
+    /** Returns the partitions that the producers write, which are a prefix of {@code all}. */
     WorkloadRecords written(WorkloadRecords all) {
         return all;
     }
 
-    /** How long a reader of a broker's own logs rests at least. */
+    /** Returns the minimum pause between reads of a broker's local logs. */
     Duration replicaInterval() {
         return Duration.ofSeconds(2);
     }
 
-    /** The n-th of its consumers, counted from 0. */
+    /** Creates the consumer with index {@code n}, counted from 0. */
     abstract ReaderWorker<?> consumer(Context run, int n);
 
-    /** Clients that write, besides the producers. */
+    /** Creates the senders other than the plain producers. */
     List<SendingWorker> transactors(Context run) {
         return List.of();
     }

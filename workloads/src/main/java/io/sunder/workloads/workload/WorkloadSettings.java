@@ -4,7 +4,7 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.EffectiveContract;
-import io.sunder.workloads.client.EffectiveContract.TopicPromise;
+import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,46 +14,46 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A workload with the value of each of its settings. To be made by {@link #of} and {@link #with}.
+ * A workload and the values of its settings. Create instances with {@link #of} and {@link #with}.
  *
- * @param kind what the clients do
- * @param values those that differ from their defaults, each of its setting's type
+ * @param kind the workload
+ * @param values the values that differ from their defaults, each of its setting's type
  */
 public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
     public WorkloadSettings {
         values = Map.copyOf(values);
     }
 
-    /** The workload as it is without any setting. */
+    /** Returns a workload's default settings. */
     public static WorkloadSettings of(Workload workload) {
         return new WorkloadSettings(workload, Map.of());
     }
 
-    /** Whether the workload has a setting. */
+    /** Returns whether the workload has a setting. */
     public boolean has(Setting<?> setting) {
         return kind.settings().contains(setting);
     }
 
-    /** The value of a setting; its default also where the workload doesn't have it. */
+    /** Returns the value of a setting, or its default if it is unset or the workload does not have it. */
     @SuppressWarnings("unchecked")
     public <T> T get(Setting<T> setting) {
-        return (T) values.getOrDefault(setting, setting.standard());
+        return (T) values.getOrDefault(setting, setting.defaultValue());
     }
 
-    /** The same with another value of one setting. */
+    /** Returns a copy with one setting changed. */
     public <T> WorkloadSettings with(Setting<T> setting, T value) {
         if (!has(setting)) {
             throw new IllegalArgumentException("the workload " + kind.name() + " has no setting " + setting);
         }
         Map<Setting<?>, Object> changed = new HashMap<>(values);
         changed.put(setting, value);
-        changed.remove(setting, setting.standard());
+        changed.remove(setting, setting.defaultValue());
         return new WorkloadSettings(kind, changed);
     }
 
     /**
-     * The values as a scenario has them, by their keys: whole numbers, {@link java.time.Duration}s, words, or lists or maps of words.
-     * What says nothing, such as an empty list, is left out.
+     * Returns the values by key in their scenario form: integers, {@link java.time.Duration}s, strings, or lists or
+     * maps of strings. Empty values are omitted.
      */
     public Map<String, Object> entries() {
         Map<String, Object> entries = new LinkedHashMap<>();
@@ -65,26 +65,26 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
         return setting.written(get(setting));
     }
 
-    /** What the n-th producer, counted from 0, waits for, if producers differ in that. */
+    /** Returns the acks setting of the producer with an index, if producers have different ones. */
     Optional<Acks> acksOf(int producer) {
-        List<Acks> inTurn = get(Workload.PRODUCER_ACKS);
-        return inTurn.isEmpty() ? Optional.empty() : Optional.of(inTurn.get(producer % inTurn.size()));
+        List<Acks> configured = get(Workload.PRODUCER_ACKS);
+        return configured.isEmpty() ? Optional.empty() : Optional.of(configured.get(producer % configured.size()));
     }
 
     /**
-     * The contract that these settings give in effect on a topic. Where producers differ it is the weakest one's, and each
-     * send's row tells its own.
+     * Returns the effective contract on a topic. If producers differ in acks, it is that of the weakest, and each send
+     * event records its own acks.
      *
-     * @param racks the rack of each broker, empty for none
-     * @throws org.apache.kafka.common.config.ConfigException where kafka-clients refuses the client properties
+     * @param racks the rack of each broker, or an empty string if it has none
+     * @throws org.apache.kafka.common.config.ConfigException if kafka-clients rejects the client properties
      */
-    public Contract contract(List<String> racks, TopicPromise topic) {
+    public Contract contract(List<String> racks, TopicGuarantees topic) {
         Optional<Acks> weakest = IntStream.range(0, get(Workload.PRODUCERS))
                 .mapToObj(this::acksOf)
                 .flatMap(Optional::stream)
                 .min(Comparator.naturalOrder())
                 .or(() -> acksOf(0));
-        // Bootstrap servers promise nothing, but without any the properties are refused.
+        // The bootstrap servers do not affect the contract, but the properties are invalid without them.
         String none = "none:1";
         return EffectiveContract.of(
                 ClientDefaults.producer(none, "contract", get(Workload.PRODUCER), weakest),

@@ -12,7 +12,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** A producer whose sends the test completes one by one; what happens inside {@code send()} is a hook of the test. */
+/** A mock producer whose sends the test completes one by one. A hook can run inside {@code send()}. */
 public final class CapturingProducer extends MockProducer<byte[], byte[]> {
 
     private final Deque<Callback> callbacks = new ArrayDeque<>();
@@ -23,7 +23,7 @@ public final class CapturingProducer extends MockProducer<byte[], byte[]> {
         super(false, null, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    /** Does {@code hook} inside each {@code send()}, on the thread that called it. */
+    /** Runs {@code hook} inside each {@code send()}, on the calling thread. */
     public CapturingProducer insideSend(BiConsumer<ProducerRecord<byte[], byte[]>, Callback> hook) {
         insideSend = hook;
         return this;
@@ -50,7 +50,7 @@ public final class CapturingProducer extends MockProducer<byte[], byte[]> {
         callbacks.remove().onCompletion(null, error);
     }
 
-    /** Fails the oldest send, on another thread than the sending one, as the producer's own thread does. */
+    /** Fails the oldest send on another thread, as the producer's I/O thread does. */
     void failLater(Exception error) throws InterruptedException {
         messages.remove();
         Callback callback = callbacks.remove();

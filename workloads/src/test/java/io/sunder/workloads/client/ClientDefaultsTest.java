@@ -14,11 +14,11 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.junit.jupiter.api.Test;
 
 class ClientDefaultsTest {
-    /** Kafka's share consumer refuses settings that its broker decides. */
+    /** Kafka's share consumer rejects properties that the broker controls. */
     @Test
-    void aMemberOfAShareGroupCanBeOpenedWhateverOtherConsumersAreTold() {
+    void aShareConsumerOpensDespiteOverridesForOtherConsumers() {
         Map<String, Object> properties =
-                ClientDefaults.sharing("127.0.0.1:1", "sharer", Map.of("isolation.level", "read_committed"));
+                ClientDefaults.shareConsumer("127.0.0.1:1", "sharer", Map.of("isolation.level", "read_committed"));
         try (ShareConsumer<byte[], byte[]> consumer = KafkaClients.network().shareConsumer(properties)) {
             assertTrue(consumer.subscription().isEmpty());
         }

@@ -64,7 +64,7 @@ class ClientErrorsTest {
 
     private static final String MESSAGE = "text that must not matter";
 
-    /** error, certainty before queueing, after at most one attempt, after retries; D = definite, I = indefinite. */
+    /** Each error with its outcome before queueing, after one attempt and after retries: D definite, I indefinite. */
     static Stream<Arguments> table() {
         return Stream.of(
                 row(new TopicAuthorizationException(MESSAGE), "DDD"),
@@ -128,7 +128,7 @@ class ClientErrorsTest {
     @EnumSource(Errors.class)
     void everyRetriableErrorOfTheProtocolIsIndefiniteForAProducerThatRetries(Errors code) {
         if (code.exception() instanceof RetriableException retriable) {
-            assertEquals(EventType.INFO, ClientErrors.endOfSend(retriable, Attempts.SEVERAL), code.name());
+            assertEquals(EventType.INFO, ClientErrors.sendOutcome(retriable, Attempts.SEVERAL), code.name());
         }
     }
 
@@ -136,7 +136,7 @@ class ClientErrorsTest {
     void onlyTheListedErrorsOfTheProtocolAreDefiniteForAProducerThatRetries() {
         Set<String> definite = Arrays.stream(Errors.values())
                 .filter(code -> code.exception() != null)
-                .filter(code -> ClientErrors.endOfSend(code.exception(), Attempts.SEVERAL) == EventType.FAIL)
+                .filter(code -> ClientErrors.sendOutcome(code.exception(), Attempts.SEVERAL) == EventType.FAIL)
                 .map(Enum::name)
                 .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(
@@ -193,8 +193,8 @@ class ClientErrorsTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("producerErrors")
-    void knowsWhichErrorsEndAProducer(Throwable error, boolean fatal) {
-        assertEquals(fatal, ClientErrors.endsProducer(error));
+    void classifiesFatalProducerErrors(Throwable error, boolean fatal) {
+        assertEquals(fatal, ClientErrors.isFatalForProducer(error));
     }
 
     static Stream<Arguments> consumerErrors() {
@@ -211,13 +211,13 @@ class ClientErrorsTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("consumerErrors")
-    void knowsWhichErrorsEndAConsumer(Throwable error, boolean fatal) {
-        assertEquals(fatal, ClientErrors.endsConsumer(error));
+    void classifiesFatalConsumerErrors(Throwable error, boolean fatal) {
+        assertEquals(fatal, ClientErrors.isFatalForConsumer(error));
     }
 
     private static String classifications(Throwable error) {
         return Arrays.stream(Attempts.values())
-                .map(attempts -> ClientErrors.endOfSend(error, attempts))
+                .map(attempts -> ClientErrors.sendOutcome(error, attempts))
                 .map(end -> end == EventType.FAIL ? "D" : "I")
                 .collect(Collectors.joining());
     }

@@ -11,7 +11,7 @@ import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
-import io.sunder.workloads.client.EffectiveContract.TopicPromise;
+import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class EffectiveContractTest {
 
-    private static final TopicPromise STRICT = TopicPromise.of(3, Map.of("min.insync.replicas", "2"));
+    private static final TopicGuarantees STRICT = TopicGuarantees.of(3, Map.of("min.insync.replicas", "2"));
 
     @Test
     void theDefaultsGiveTheStrictestContract() {
@@ -39,7 +39,7 @@ class EffectiveContractTest {
         "max.in.flight.requests.per.connection, 5, ALL, true",
         "enable.idempotence, false, ALL, false"
     })
-    void knowsWhenTheProducerSilentlyLosesIdempotence(String property, String value, Acks acks, boolean idempotence) {
+    void detectsSilentlyDisabledIdempotence(String property, String value, Acks acks, boolean idempotence) {
         Contract contract = contract(Map.of(property, value), Map.of(), STRICT);
         assertEquals(acks, contract.acks());
         assertEquals(idempotence, contract.idempotence());
@@ -93,14 +93,14 @@ class EffectiveContractTest {
                 "cleanup.policy=compact retention.ms=60000; COMPACT; UNLIMITED",
                 "cleanup.policy=compact,delete retention.ms=60000; COMPACT; LIMITED"
             })
-    void knowsHowTopicsForget(String config, CleanupPolicy policy, RecordRetention retention) {
+    void derivesCleanupPolicyAndRetention(String config, CleanupPolicy policy, RecordRetention retention) {
         Contract contract = contract(Map.of(), Map.of(), topic(3, config));
         assertEquals(policy, contract.cleanupPolicy());
         assertEquals(retention, contract.retention());
     }
 
     @Test
-    void saysInWhatTwoTopicsDiffer() {
+    void describesHowTwoTopicsDiffer() {
         assertEquals(Optional.empty(), STRICT.differenceFrom(topic(3, "min.insync.replicas=2 retention.ms=-1")));
         assertEquals(
                 Optional.of("min-insync-replicas 2 and 1"), STRICT.differenceFrom(topic(3, "cleanup.policy=compact")));
@@ -110,7 +110,7 @@ class EffectiveContractTest {
     }
 
     @Test
-    void namesThePropertyThatIsNoNumber() {
+    void namesAMalformedNumericProperty() {
         IllegalArgumentException error = assertThrows(
                 IllegalArgumentException.class,
                 () -> contract(Map.of(), Map.of(), topic(3, "min.insync.replicas=two")));
@@ -118,7 +118,8 @@ class EffectiveContractTest {
         assertTrue(error.getMessage().contains("two"), error.getMessage());
     }
 
-    private static Contract contract(Map<String, String> producer, Map<String, String> consumer, TopicPromise topic) {
+    private static Contract contract(
+            Map<String, String> producer, Map<String, String> consumer, TopicGuarantees topic) {
         return EffectiveContract.of(
                 ClientDefaults.producer("127.0.0.1:9094", "p", producer, Optional.empty()),
                 ClientDefaults.consumer("127.0.0.1:9094", "c", consumer, Optional.empty()),
@@ -126,13 +127,13 @@ class EffectiveContractTest {
                 topic);
     }
 
-    /** A topic from {@code name=value name=value}. */
-    private static TopicPromise topic(int replicationFactor, String config) {
+    /** Parses a topic configuration of the form {@code name=value name=value}. */
+    private static TopicGuarantees topic(int replicationFactor, String config) {
         Map<String, String> properties = new HashMap<>();
         for (String property : config.split(" ", -1)) {
             String[] nameAndValue = property.split("=", 2);
             properties.put(nameAndValue[0], nameAndValue[1]);
         }
-        return TopicPromise.of(replicationFactor, properties);
+        return TopicGuarantees.of(replicationFactor, properties);
     }
 }

@@ -15,11 +15,11 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
-/** A port on loopback that speaks Kafka's protocol; the test says what is answered. */
+/** A loopback server for Kafka's protocol, whose responses the test supplies. */
 final class FakeBroker implements Closeable {
-    /** One request, which may be answered later, or never. */
+    /** One request. The test may respond later or never. */
     record Call(Socket socket, RequestHeader header, AbstractRequest request) {
-        void answer(AbstractResponse response) throws IOException {
+        void respond(AbstractResponse response) throws IOException {
             ByteBuffer bytes = RequestUtils.serialize(
                     header.toResponseHeader().data(),
                     header.toResponseHeader().headerVersion(),
@@ -38,10 +38,10 @@ final class FakeBroker implements Closeable {
     private final ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
 
     FakeBroker(Handler handler) throws IOException {
-        beside(() -> {
+        inBackground(() -> {
             while (!server.isClosed()) {
                 Socket socket = server.accept();
-                beside(() -> serve(socket, handler));
+                inBackground(() -> serve(socket, handler));
             }
         });
     }
@@ -70,13 +70,13 @@ final class FakeBroker implements Closeable {
         void run() throws IOException;
     }
 
-    private static void beside(Work work) {
+    private static void inBackground(Work work) {
         Thread thread = new Thread(
                 () -> {
                     try {
                         work.run();
                     } catch (IOException e) {
-                        // The client or the test has hung up.
+                        // The client or the test closed the connection.
                     }
                 },
                 "fake-broker");

@@ -1,21 +1,20 @@
 package io.sunder.workloads.client;
 
-import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
-/** Time that passes only by sleeping, and by a fixed step each time somebody looks. */
+/** A clock that advances only on sleep, and by a fixed step on each read. */
 public final class FakeClock implements Clock {
 
     private final AtomicLong now = new AtomicLong();
-    private final long nanosPerLook;
+    private final long nanosPerRead;
 
     public FakeClock() {
         this(0);
     }
 
-    public FakeClock(long nanosPerLook) {
-        this.nanosPerLook = nanosPerLook;
+    public FakeClock(long nanosPerRead) {
+        this.nanosPerRead = nanosPerRead;
     }
 
     public void advance(long nanos) {
@@ -24,7 +23,7 @@ public final class FakeClock implements Clock {
 
     @Override
     public long nanoTime() {
-        return now.addAndGet(nanosPerLook);
+        return now.addAndGet(nanosPerRead);
     }
 
     @Override
@@ -33,7 +32,7 @@ public final class FakeClock implements Clock {
     }
 
     @Override
-    public RandomGenerator chance(long seed, int stream) {
-        return new SplittableRandom(31 * seed + stream);
+    public RandomGenerator random(long seed, int stream) {
+        return Clock.system().random(seed, stream);
     }
 }

@@ -59,7 +59,7 @@ class ProducerSessionTest {
     }
 
     @Test
-    void sendsTheValueToThePartitionOfTheKey() throws InterruptedException {
+    void sendsTheValueToTheGivenPartition() throws InterruptedException {
         send(session(1, Attempts.SEVERAL), 1, 5);
         assertEquals("orders", producer.history().get(0).topic());
         assertEquals(1, producer.history().get(0).partition());
@@ -67,7 +67,7 @@ class ProducerSessionTest {
     }
 
     @Test
-    void saysWhichProducerASendWentThroughAndTellsThemInTheOrderOfTheirSends() throws InterruptedException {
+    void recordsTheProducerOfEachSendInSendOrder() throws InterruptedException {
         ProducerSession first = session(3, Attempts.SEVERAL);
         ProducerSession second = session(3, Attempts.SEVERAL);
         for (int i = 0; i < 3; i++) {
@@ -129,7 +129,7 @@ class ProducerSessionTest {
     }
 
     @Test
-    void aProcessWhoseSendCertainlyFailedGoesOn() throws InterruptedException {
+    void aProcessContinuesAfterADefiniteFailure() throws InterruptedException {
         ProducerSession session = session(1, Attempts.SEVERAL);
         send(session, 0, 5);
         producer.failLater(new RecordTooLargeException("16 bytes"));
@@ -196,7 +196,7 @@ class ProducerSessionTest {
     }
 
     @Test
-    void aPassingRefusalIsDefiniteOnlyIfTheProducerDoesNotRetry() throws InterruptedException {
+    void aTransientErrorIsDefiniteOnlyIfTheProducerDoesNotRetry() throws InterruptedException {
         send(session(1, Attempts.SEVERAL), 0, 5);
         producer.failLater(new UnknownTopicOrPartitionException("restarting"));
         send(session(1, Attempts.ONE), 0, 6);
@@ -206,7 +206,7 @@ class ProducerSessionTest {
     }
 
     @Test
-    void tellsWhetherTheProducerRefusedTheRecordAtOnce() throws InterruptedException {
+    void returnsWhetherTheRecordWasRejectedImmediately() throws InterruptedException {
         ProducerSession session = session(2, Attempts.SEVERAL);
         assertTrue(session.send(takeIdle(session), 0, 5));
         producer.insideSend((message, callback) -> callback.onCompletion(null, new RecordTooLargeException("16")));
@@ -255,7 +255,7 @@ class ProducerSessionTest {
     }
 
     @Test
-    void closingCompletesWhatIsInFlightAsOfUnknownOutcomeAndIgnoresLateAnswers() throws InterruptedException {
+    void closingMarksSendsInFlightAsUnknownAndIgnoresLateResponses() throws InterruptedException {
         ProducerSession session = session(2, Attempts.SEVERAL);
         send(session, 0, 5);
         send(session, 1, 6);
@@ -264,7 +264,7 @@ class ProducerSessionTest {
         assertTrue(producer.closed());
         assertEquals(4, run.lines().size());
         assertEquals(
-                "1 info send [[\"send\",\"orders-1\",6]] producer closed before an answer came",
+                "1 info send [[\"send\",\"orders-1\",6]] producer closed before a response arrived",
                 run.lines().get(3));
         producer.acknowledge(18);
         assertEquals(4, run.lines().size());
@@ -272,17 +272,17 @@ class ProducerSessionTest {
     }
 
     @Test
-    void aHangingKeyLeavesProcessesToTheOthers() throws InterruptedException {
+    void anUnavailablePartitionDoesNotOccupyAllProcesses() throws InterruptedException {
         ProducerSession session = session(4, Attempts.SEVERAL);
         send(session, 0, 1);
         send(session, 0, 2);
-        assertEquals(OptionalInt.of(1), session.keyWithShare(0));
+        assertEquals(OptionalInt.of(1), session.partitionWithCapacity(0));
         send(session, 1, 3);
         send(session, 1, 4);
-        assertEquals(OptionalInt.empty(), session.keyWithShare(0));
+        assertEquals(OptionalInt.empty(), session.partitionWithCapacity(0));
         assertEquals(OptionalInt.empty(), session.takeIdle(Duration.ZERO));
         producer.acknowledge(1);
-        assertEquals(OptionalInt.of(0), session.keyWithShare(1));
+        assertEquals(OptionalInt.of(0), session.partitionWithCapacity(1));
     }
 
     @Test
@@ -292,7 +292,7 @@ class ProducerSessionTest {
         for (int i = 0; i < 3; i++) {
             int process = takeIdle(session);
             assertTrue(numbers.add(process));
-            session.send(process, session.keyWithShare(0).orElseThrow(), i);
+            session.send(process, session.partitionWithCapacity(0).orElseThrow(), i);
         }
         assertEquals(3, producer.waiting());
         assertEquals(OptionalInt.empty(), session.takeIdle(Duration.ZERO));
@@ -323,7 +323,7 @@ class ProducerSessionTest {
     }
 
     @Test
-    void whereProducersDifferEachSendTellsItsAcks() throws InterruptedException {
+    void eachSendRecordsItsAcksIfProducersDiffer() throws InterruptedException {
         ProducerSession session = new ProducerSession(
                 ProducerClient.of(producer), recording, records, 1, Attempts.SEVERAL, Optional.of(Acks.LEADER));
         send(session, 0, 5);
@@ -331,7 +331,7 @@ class ProducerSessionTest {
     }
 
     @Test
-    void aProducerThatComplainsAboutClosingLeavesNothingInFlight() throws InterruptedException {
+    void aFailedCloseLeavesNothingInFlight() throws InterruptedException {
         producer.closeException = new KafkaException("failed to close");
         ProducerSession session = session(1, Attempts.SEVERAL);
         send(session, 0, 5);

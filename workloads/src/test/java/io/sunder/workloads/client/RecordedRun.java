@@ -15,8 +15,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A history in a temporary folder, readable at any time as short lines: {@code process type f value [error]}, for
- * instance {@code 3 ok send [["send","orders-0",[17,5]]]}.
+ * A history in a temporary directory that can be read at any time as lines of the form {@code process type f value
+ * [error]}, such as {@code 3 ok send [["send","orders-0",[17,5]]]}.
  */
 public final class RecordedRun implements AutoCloseable {
 
@@ -36,7 +36,7 @@ public final class RecordedRun implements AutoCloseable {
         return recorder;
     }
 
-    /** The events so far, without the header. */
+    /** Returns the events so far, without the header. */
     public List<JsonNode> events() {
         recorder.flush();
         try {
@@ -49,7 +49,7 @@ public final class RecordedRun implements AutoCloseable {
         }
     }
 
-    /** The n-th event of one kind, from 0; a negative number counts from the end. */
+    /** Returns the n-th event of one kind, counted from 0, or from the end if n is negative. */
     public JsonNode event(String f, int n) {
         List<JsonNode> all = events().stream()
                 .filter(event -> event.get("f").asString().equals(f))
@@ -57,12 +57,12 @@ public final class RecordedRun implements AutoCloseable {
         return all.get(n < 0 ? all.size() + n : n);
     }
 
-    /** The events so far as short lines; of an error only the class is shown. */
+    /** Returns the events as short lines. Errors are shortened to their class name. */
     public List<String> lines() {
         return events().stream().map(RecordedRun::line).toList();
     }
 
-    /** As {@link #lines()}, only those of one kind. */
+    /** Returns the {@link #lines()} of one kind of event. */
     public List<String> lines(String f) {
         return events().stream()
                 .filter(event -> event.get("f").asString().equals(f))

@@ -35,7 +35,7 @@ class RecordedShareConsumerTest {
     private RecordedRun run;
     private RecordedShareConsumer consumer;
 
-    /** A member whose acknowledgements are answered as told. */
+    /** A share consumer whose acknowledgement results the test sets. */
     private static final class Member extends MockShareConsumer<byte[], byte[]> {
         private final Map<Long, AcknowledgeType> acknowledged = new HashMap<>();
         private final Map<TopicIdPartition, Optional<KafkaException>> answers = new HashMap<>();
@@ -78,7 +78,7 @@ class RecordedShareConsumerTest {
     }
 
     @Test
-    void tellsWhatItWasGivenAndWhatOfThatItHasProcessed() {
+    void recordsAcquiredAndAcceptedRecords() {
         member.answers(0, Optional.empty());
         consumer.acknowledge(offset -> offset != 1);
         assertEquals(
@@ -92,7 +92,7 @@ class RecordedShareConsumerTest {
     }
 
     @Test
-    void leavesOutOfTheAnswerWhatTheBrokerDidNotTakeForCertain() {
+    void omitsUnconfirmedAcknowledgementsFromTheCompletion() {
         member.answers(0, Optional.empty());
         member.answers(1, Optional.of(new InvalidRecordStateException("the lock lapsed")));
         consumer.acknowledge(offset -> true);
@@ -102,7 +102,7 @@ class RecordedShareConsumerTest {
     }
 
     @Test
-    void whereNobodyKnowsWhatWasTakenTheProcessIsOver() {
+    void anUnknownOutcomeEndsTheProcess() {
         member.error = Optional.of(new TimeoutException("no leader"));
         TimeoutException thrown = assertThrows(TimeoutException.class, () -> consumer.acknowledge(offset -> true));
         consumer.crashed(thrown);

@@ -3,7 +3,7 @@ package io.sunder.workloads.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.histories.history.EventType;
-import io.sunder.histories.history.HistoryRecorder.ProducerNote;
+import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
 import io.sunder.workloads.client.Recording.Totals;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,7 +19,7 @@ class RecordingTest {
     void countsEachOutcomeAndWhatIsStillInFlight() {
         try (RecordedRun run = new RecordedRun(folder)) {
             Recording recording = new Recording(run.recorder(), ScriptedConsumer.records(2));
-            ProducerNote producer = new ProducerNote(0, Optional.empty());
+            ProducerInfo producer = new ProducerInfo(0, Optional.empty());
             for (int process = 0; process < 10; process++) {
                 recording.invokeSend(process, 0, process, producer);
             }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.ReplicaConnection.BatchEpoch;
-import io.sunder.workloads.client.ReplicaConnection.LogPart;
+import io.sunder.workloads.client.ReplicaConnection.FetchResult;
 import io.sunder.workloads.client.ReplicaConnection.Message;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -40,7 +40,7 @@ class ReplicaConnectionTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
     private final BlockingQueue<FetchRequest> asked = new LinkedBlockingQueue<>();
-    private volatile Optional<FetchResponseData.PartitionData> answer = Optional.empty();
+    private volatile Optional<FetchResponseData.PartitionData> response = Optional.empty();
     private volatile short newestFetch = 17;
     private FakeBroker server;
 
@@ -55,14 +55,14 @@ class ReplicaConnectionTest {
     }
 
     @Test
-    void asksAsAConsumerOfTheBrokersRackAndReadsRecordsAndEpochs() throws IOException {
-        answer = Optional.of(data(Errors.NONE)
+    void fetchesWithTheBrokersRackAndReadsRecordsAndEpochs() throws IOException {
+        response = Optional.of(data(Errors.NONE)
                 .setHighWatermark(9)
                 .setLogStartOffset(3)
                 .setRecords(MemoryRecords.withRecords(
                         4L, Compression.NONE, 7, new SimpleRecord(new byte[] {1}), new SimpleRecord(new byte[] {2}))));
         try (ReplicaConnection connection = connection()) {
-            LogPart part = connection.fetch(ORDERS, 5);
+            FetchResult part = connection.fetch(ORDERS, 5);
             assertEquals(Optional.empty(), part.refusal());
             assertEquals(9, part.highWatermark());
             assertEquals(3, part.start());
@@ -83,9 +83,9 @@ class ReplicaConnectionTest {
     }
 
     @Test
-    void speaksAVersionThatTheBrokerKnows() throws IOException {
+    void usesAVersionThatTheBrokerSupports() throws IOException {
         newestFetch = 6;
-        answer = Optional.of(data(Errors.NONE));
+        response = Optional.of(data(Errors.NONE));
         try (ReplicaConnection connection = connection()) {
             connection.fetch(ORDERS, 0);
         }
@@ -96,7 +96,7 @@ class ReplicaConnectionTest {
     void batchesThatGoBackFailTheReadAndNotTheRun() {
         ByteBuffer batch = MemoryRecords.withRecords(4L, Compression.NONE, new SimpleRecord(new byte[] {1}))
                 .buffer();
-        answer = Optional.of(data(Errors.NONE)
+        response = Optional.of(data(Errors.NONE)
                 .setRecords(MemoryRecords.readableRecords(ByteBuffer.allocate(1000)
                         .put(batch.duplicate())
                         .put(batch)
@@ -107,22 +107,22 @@ class ReplicaConnectionTest {
     }
 
     @Test
-    void aRefusalSaysWhetherTheOffsetIsOutOfRange() throws IOException {
+    void anErrorIndicatesWhetherTheOffsetIsOutOfRange() throws IOException {
         try (ReplicaConnection connection = connection()) {
-            answer = Optional.of(data(Errors.OFFSET_OUT_OF_RANGE));
+            response = Optional.of(data(Errors.OFFSET_OUT_OF_RANGE));
             assertTrue(connection.fetch(ORDERS, 5).outOfRange());
-            answer = Optional.of(data(Errors.NOT_LEADER_OR_FOLLOWER));
-            LogPart part = connection.fetch(ORDERS, 5);
+            response = Optional.of(data(Errors.NOT_LEADER_OR_FOLLOWER));
+            FetchResult part = connection.fetch(ORDERS, 5);
             assertEquals(Optional.of("NOT_LEADER_OR_FOLLOWER"), part.refusal());
             assertTrue(!part.outOfRange());
         }
     }
 
     @Test
-    void connectsAnewAfterAnAnswerThatDidNotCome() throws IOException {
+    void reconnectsAfterAMissingResponse() throws IOException {
         try (ReplicaConnection connection = connection()) {
             assertThrows(IOException.class, () -> connection.fetch(ORDERS, 0));
-            answer = Optional.of(data(Errors.NONE).setHighWatermark(0).setRecords(MemoryRecords.EMPTY));
+            response = Optional.of(data(Errors.NONE).setHighWatermark(0).setRecords(MemoryRecords.EMPTY));
             assertEquals(0, connection.fetch(ORDERS, 0).next());
         }
     }
@@ -139,22 +139,22 @@ class ReplicaConnectionTest {
                 .setRecords(MemoryRecords.EMPTY);
     }
 
-    /** Answers each fetch with {@link #answer}; hangs up where there is none. */
+    /** Responds to each fetch with {@link #response}, or disconnects if there is none. */
     private void serve(FakeBroker.Call call) throws IOException {
         if (!(call.request() instanceof FetchRequest fetch)) {
             var versions = new ApiVersionsResponseData();
             versions.apiKeys()
                     .add(ApiVersionsResponse.toApiVersion(ApiKeys.FETCH).setMaxVersion(newestFetch));
-            call.answer(new ApiVersionsResponse(versions));
+            call.respond(new ApiVersionsResponse(versions));
             return;
         }
         asked.add(fetch);
-        if (answer.isEmpty()) {
+        if (response.isEmpty()) {
             call.socket().close();
             return;
         }
         LinkedHashMap<TopicIdPartition, FetchResponseData.PartitionData> partitions = new LinkedHashMap<>();
-        partitions.put(new TopicIdPartition(Uuid.ZERO_UUID, ORDERS), answer.get());
-        call.answer(FetchResponse.of(Errors.NONE, 0, 0, partitions, List.of()));
+        partitions.put(new TopicIdPartition(Uuid.ZERO_UUID, ORDERS), response.get());
+        call.respond(FetchResponse.of(Errors.NONE, 0, 0, partitions, List.of()));
     }
 }

@@ -14,10 +14,7 @@ import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/**
- * A consumer over logs that the test fills beforehand. It reads whole logs at once, asks end offsets from a script, and
- * throws what it is told to.
- */
+/** A mock consumer with predefined logs, end offsets and errors. Each poll returns entire logs. */
 public final class ScriptedConsumer extends MockConsumer<byte[], byte[]> {
 
     private final Map<TopicPartition, Map<Long, Long>> logs = new HashMap<>();
@@ -39,13 +36,13 @@ public final class ScriptedConsumer extends MockConsumer<byte[], byte[]> {
         return this;
     }
 
-    /** The next question for end offsets gets this answer; the last one given stays. */
+    /** Queues the result of an end-offset request. The last result is repeated. */
     public ScriptedConsumer ending(Map<TopicPartition, Long> answer) {
         endOffsets.add(answer);
         return this;
     }
 
-    /** The next question for end offsets throws. */
+    /** Makes the next end-offset request throw. */
     public ScriptedConsumer endOffsetsThrow(KafkaException error) {
         endOffsetErrors.add(error);
         return this;
@@ -81,7 +78,7 @@ public final class ScriptedConsumer extends MockConsumer<byte[], byte[]> {
         return ends;
     }
 
-    /** Records of 16 bytes without keys, for so many partitions of {@code orders}. */
+    /** Returns a mapping for partitions of {@code orders}, with 16-byte records without keys. */
     public static WorkloadRecords records(int partitions) {
         return new WorkloadRecords(partitions("orders", partitions), 0, 16);
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** On a real producer. Should a new release of Kafka spin no more, the first test fails, and the brake can go. */
+/** Uses a real producer. If a new Kafka release no longer spins, the first test fails and the brake can be removed. */
 @Timeout(60)
 class SenderBrakeTest {
     private final BlockingQueue<FakeBroker.Call> produces = new LinkedBlockingQueue<>();
@@ -39,7 +39,7 @@ class SenderBrakeTest {
     @BeforeEach
     void open() throws IOException {
         broker = new FakeBroker(this::serve);
-        producer = SenderBrake.fitted(new KafkaProducer<>(
+        producer = SenderBrake.install(new KafkaProducer<>(
                 Map.of("bootstrap.servers", "localhost:" + broker.address().getPort()),
                 new ByteArraySerializer(),
                 new ByteArraySerializer()));
@@ -57,27 +57,27 @@ class SenderBrakeTest {
         FakeBroker.Call one = produces.take();
         Future<RecordMetadata> second = send();
         FakeBroker.Call two = produces.take();
-        answer(one, Errors.NOT_ENOUGH_REPLICAS);
-        answer(two, Errors.NOT_ENOUGH_REPLICAS);
+        respond(one, Errors.NOT_ENOUGH_REPLICAS);
+        respond(two, Errors.NOT_ENOUGH_REPLICAS);
 
         FakeBroker.Call retry = produces.take();
         await().atMost(Duration.ofSeconds(20)).until(() -> pauses() > 100);
 
-        answer(retry, Errors.NONE);
-        answer(produces.take(), Errors.NONE);
+        respond(retry, Errors.NONE);
+        respond(produces.take(), Errors.NONE);
         first.get();
         second.get();
     }
 
     @Test
-    void leavesAProducerAloneThatIsAnswered() throws Exception {
+    void doesNotPauseAProducerThatGetsResponses() throws Exception {
         Future<RecordMetadata> connecting = send();
-        answer(produces.take(), Errors.NONE);
+        respond(produces.take(), Errors.NONE);
         connecting.get();
         double before = pauses();
         for (int i = 0; i < 2 * SenderBrake.IDLE_POLLS; i++) {
             Future<RecordMetadata> sent = send();
-            answer(produces.take(), Errors.NONE);
+            respond(produces.take(), Errors.NONE);
             sent.get();
         }
         assertEquals(before, pauses());
@@ -95,14 +95,14 @@ class SenderBrakeTest {
                 .orElseThrow();
     }
 
-    private static void answer(FakeBroker.Call produce, Errors error) throws IOException {
+    private static void respond(FakeBroker.Call produce, Errors error) throws IOException {
         var response = new ProduceResponseData();
         response.responses()
                 .add(new ProduceResponseData.TopicProduceResponse()
                         .setName("orders")
                         .setPartitionResponses(List.of(
                                 new ProduceResponseData.PartitionProduceResponse().setErrorCode(error.code()))));
-        produce.answer(new ProduceResponse(response));
+        produce.respond(new ProduceResponse(response));
     }
 
     private void serve(FakeBroker.Call call) throws IOException {
@@ -114,7 +114,7 @@ class SenderBrakeTest {
                         .add(ApiVersionsResponse.toApiVersion(ApiKeys.PRODUCE).setMaxVersion((short) 9));
                 versions.apiKeys().add(ApiVersionsResponse.toApiVersion(ApiKeys.METADATA));
                 versions.apiKeys().add(ApiVersionsResponse.toApiVersion(ApiKeys.INIT_PRODUCER_ID));
-                call.answer(new ApiVersionsResponse(versions));
+                call.respond(new ApiVersionsResponse(versions));
             }
             case METADATA -> {
                 var cluster = new MetadataResponseData();
@@ -126,10 +126,10 @@ class SenderBrakeTest {
                         .add(new MetadataResponseData.MetadataResponseTopic()
                                 .setName("orders")
                                 .setPartitions(List.of(new MetadataResponseData.MetadataResponsePartition())));
-                call.answer(new MetadataResponse(cluster, call.header().apiVersion()));
+                call.respond(new MetadataResponse(cluster, call.header().apiVersion()));
             }
             case INIT_PRODUCER_ID ->
-                call.answer(new InitProducerIdResponse(new InitProducerIdResponseData().setProducerId(1)));
+                call.respond(new InitProducerIdResponse(new InitProducerIdResponseData().setProducerId(1)));
             default -> produces.add(call);
         }
     }

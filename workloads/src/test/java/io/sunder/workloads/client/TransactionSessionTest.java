@@ -32,7 +32,7 @@ class TransactionSessionTest {
     private static final String DONE =
             "0 ok txn [[\"poll\",{\"in-0\":[[0,5]]}],[\"send\",\"out-0\",[0,7]],[\"send\",\"out-1\",[1,8]]]";
     private static final TransactionSession.Plan COMMIT_NEXT = new TransactionSession.Plan(List.of(1), 9, true);
-    /** As the mock says. */
+    /** The group id that the mock consumer reports. */
     private static final String GROUP = "dummy.group.id";
 
     private static final TransactionSession.Plan COMMIT = new TransactionSession.Plan(List.of(1, 2), 7, true);
@@ -82,7 +82,7 @@ class TransactionSessionTest {
     }
 
     @Test
-    void aCommittedTransactionTellsWhatItReadAndWroteAndWhenCommitWasCalled() {
+    void aCommittedTransactionRecordsItsReadsWritesAndCommitInvocation() {
         assertTrue(session.transact(COMMIT, () -> true));
         assertEquals(List.of(INVOKED, DONE), run.lines("txn"));
         JsonNode committed = run.event("txn", 1);
@@ -95,10 +95,10 @@ class TransactionSessionTest {
     }
 
     @Test
-    void anAbortedTransactionGoesBackToWhatItPolled() {
+    void anAbortRewindsTheConsumer() {
         assertTrue(session.transact(new TransactionSession.Plan(List.of(1, 2), 7, false), () -> true));
         assertTrue(producer.transactionAborted());
-        assertEquals(List.of(INVOKED, DONE.replace("ok", "fail") + " aborted by choice"), run.lines("txn"));
+        assertEquals(List.of(INVOKED, DONE.replace("ok", "fail") + " aborted deliberately"), run.lines("txn"));
         assertEquals(0, consumer.position(INPUT));
         consumer.addRecord(new ConsumerRecord<>(
                 "in", 0, 0, new byte[0], ScriptedConsumer.records(1).encode(5)));
@@ -126,7 +126,7 @@ class TransactionSessionTest {
     }
 
     @Test
-    void tellsWhereTheGroupLetItStart() {
+    void recordsTheStartOffsetsOfAnAssignment() {
         assertEquals(
                 List.of("0 info rebalance {\"group\":\"" + GROUP
                         + "\",\"assigned\":{\"in-0\":0},\"revoked\":[],\"lost\":[]}"),
@@ -134,7 +134,7 @@ class TransactionSessionTest {
     }
 
     @Test
-    void aTransactorThatSkipsProcessingGoesOnBehindWhatItAborted() {
+    void aTransactorThatSkipsProcessingDoesNotRewindAfterAnAbort() {
         reopen(Mistake.SKIP_PROCESSING);
         assertTrue(session.transact(new TransactionSession.Plan(List.of(1), 7, false), () -> true));
         consumer.addRecord(new ConsumerRecord<>(
@@ -158,7 +158,7 @@ class TransactionSessionTest {
     }
 
     @Test
-    void recordsWithKeysOfTheirOwnSaySo() {
+    void recordKeysAreRecorded() {
         run.close();
         run = new RecordedRun(folder);
         open(4, Optional.empty());
@@ -171,7 +171,7 @@ class TransactionSessionTest {
     }
 
     @Test
-    void aFailureBeforeCommitIsCertainlyNoCommit() {
+    void aFailureBeforeCommitIsDefinite() {
         producer.sendOffsetsToTransactionException = new KafkaException("the group moved on");
         assertTrue(session.transact(COMMIT, () -> true));
         assertTrue(producer.transactionAborted());
@@ -181,7 +181,7 @@ class TransactionSessionTest {
     }
 
     @Test
-    void aFencedProducerIsGivenUpWithoutAnAbort() {
+    void aFencedProducerIsReplacedWithoutAnAbort() {
         producer.sendException = new ProducerFencedException("another one has the id");
         assertFalse(session.transact(COMMIT, () -> true));
         assertFalse(producer.transactionAborted());
@@ -189,14 +189,14 @@ class TransactionSessionTest {
     }
 
     @Test
-    void anAbortWithoutAnswerIsLeftToTheNextSession() {
+    void aTimedOutAbortIsLeftToTheNextSession() {
         producer.abortTransactionException = new TimeoutException("no coordinator");
         assertFalse(session.transact(new TransactionSession.Plan(List.of(1), 7, false), () -> true));
         assertTrue(run.lines("txn").get(1).startsWith("0 fail txn"));
     }
 
     @Test
-    void aCommitWithoutAnswerIsTriedAgainAndThenUnknown() {
+    void aTimedOutCommitIsRetriedAndThenUnknown() {
         producer.commitTransactionException = new TimeoutException("no coordinator");
         int[] tries = {3};
         assertFalse(session.transact(COMMIT, () -> --tries[0] > 0));

@@ -31,19 +31,19 @@ class WorkloadRecordsTest {
     }
 
     @Test
-    void whereThereAreFewerKeysThanPartitionsEachPartitionHasOneAllTheSame() {
+    void eachPartitionHasAKeyEvenWithFewerKeysThanPartitions() {
         WorkloadRecords keys = new WorkloadRecords(TOPICS, 2, 16);
         assertEquals(Set.of("user-2"), recordKeys(keys, 3));
         assertEquals(Set.of("user-1"), recordKeys(keys, 4));
     }
 
     @Test
-    void withoutAnyNoRecordHasOne() {
+    void recordsHaveNoKeysByDefault() {
         assertNull(new WorkloadRecords(TOPICS, 0, 16).recordKey(1, 17));
     }
 
     @Test
-    void keysAreNumberedAnewWhereSomeAreLeftOut() {
+    void partitionsAreReindexedWhenSomeAreRemoved() {
         WorkloadRecords all = new WorkloadRecords(TOPICS, 0, 16);
 
         assertEquals(List.of("orders-0", "orders-1"), all.ofFirstTopic().names());
@@ -54,7 +54,7 @@ class WorkloadRecordsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {8, 9, 15, 16, 17, 100, 1000, 1 << 20})
-    void givesBackTheValueFromARecordOfTheWantedSize(int size) {
+    void decodesAnEncodedValueOfAnySize(int size) {
         WorkloadRecords records = ofSize(size);
         for (long value : new long[] {0, 1, 255, 256, 704_939, 1L << 40, Long.MAX_VALUE}) {
             byte[] bytes = records.encode(value);
@@ -64,7 +64,7 @@ class WorkloadRecordsTest {
     }
 
     @Test
-    void anySingleFlippedBitGivesAValueThatNobodySends() {
+    void anySingleFlippedBitDecodesToANegativeValue() {
         WorkloadRecords records = ofSize(20);
         byte[] bytes = records.encode(704_939);
         for (int bit = 0; bit < 8 * bytes.length; bit++) {
@@ -75,7 +75,7 @@ class WorkloadRecordsTest {
     }
 
     @Test
-    void aTornOrForeignOrMissingRecordGivesAValueThatNobodySends() {
+    void aTornOrForeignOrMissingRecordDecodesToANegativeValue() {
         WorkloadRecords records = ofSize(20);
         assertTrue(records.decode(Arrays.copyOf(records.encode(5), 19)) < 0);
         assertTrue(records.decode(ofSize(24).encode(5)) < 0);

@@ -14,7 +14,7 @@ import io.sunder.workloads.client.Recording;
 import io.sunder.workloads.client.ScriptedConsumer;
 import io.sunder.workloads.client.WorkloadRecords;
 import io.sunder.workloads.workload.FinalReader.Extent;
-import io.sunder.workloads.workload.FinalReader.KeyExtent;
+import io.sunder.workloads.workload.FinalReader.PartitionExtent;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -55,11 +55,13 @@ class FinalReaderTest {
     }
 
     @Test
-    void asksTheEndOffsetsThenReadsEveryKeyFromTheBeginningUpToThem() {
+    void requestsEndOffsetsThenReadsEveryPartitionUpToThem() {
         consumers.add(new ScriptedConsumer(records).holding(orders(0), 5, 6).ending(ends(2, 0)));
         Extent read = reader().read(LIMIT);
         assertTrue(read.complete());
-        assertEquals(Map.of("orders-0", new KeyExtent(2, 2), "orders-1", new KeyExtent(0, 0)), read.keys());
+        assertEquals(
+                Map.of("orders-0", new PartitionExtent(2, 2), "orders-1", new PartitionExtent(0, 0)),
+                read.partitions());
         assertEquals(
                 List.of(
                         "0 invoke end-offsets [\"orders-0\",\"orders-1\"]",
@@ -72,15 +74,15 @@ class FinalReaderTest {
     }
 
     @Test
-    void isIncompleteWhenAKeyDoesNotReachItsEndWithinTheLimit() {
+    void isIncompleteWhenAPartitionIsNotReadToItsEndInTime() {
         consumers.add(new ScriptedConsumer(records)
                 .holding(orders(0), 5, 6)
                 .holding(orders(1), 7)
                 .ending(ends(2, 4)));
         Extent read = reader().read(LIMIT);
         assertFalse(read.complete());
-        assertEquals(new KeyExtent(2, 2), read.keys().get("orders-0"));
-        assertEquals(new KeyExtent(1, 4), read.keys().get("orders-1"));
+        assertEquals(new PartitionExtent(2, 2), read.partitions().get("orders-0"));
+        assertEquals(new PartitionExtent(1, 4), read.partitions().get("orders-1"));
         assertEquals(Optional.empty(), read.lastError());
     }
 
@@ -101,38 +103,38 @@ class FinalReaderTest {
                 .ending(ends(1, 1)));
         Extent read = reader().read(LIMIT);
         assertTrue(read.complete());
-        assertEquals(2, read.tries());
+        assertEquals(2, read.attempts());
         assertEquals(Optional.empty(), read.lastError());
         assertEquals(List.of("0 info crash null KafkaException"), run.lines("crash"));
-        assertTrue(run.lines("end-offsets").get(3).startsWith("1 ok"), "asked anew by the fresh process");
+        assertTrue(run.lines("end-offsets").get(3).startsWith("1 ok"), "requested again by the new process");
         assertTrue(broken.closed());
     }
 
     @Test
-    void aPassingPollErrorDoesNotStartOver() {
+    void aRetriablePollErrorDoesNotRestartTheRead() {
         ScriptedConsumer consumer =
                 new ScriptedConsumer(records).holding(orders(0), 5).ending(ends(1, 0));
         consumer.setPollException(new DisconnectException("gone"));
         consumers.add(consumer);
         Extent read = reader().read(LIMIT);
         assertTrue(read.complete());
-        assertEquals(1, read.tries());
+        assertEquals(1, read.attempts());
     }
 
     @Test
-    void triesUntilTheLimitAndTellsTheLastError() {
+    void retriesUntilTheTimeoutAndReturnsTheLastError() {
         for (int i = 0; i < 200; i++) {
             consumers.add(new ScriptedConsumer(records).endOffsetsThrow(new TimeoutException("no leader")));
         }
         Extent read = reader().read(LIMIT);
         assertFalse(read.complete());
-        assertTrue(read.keys().isEmpty());
+        assertTrue(read.partitions().isEmpty());
         assertEquals(Optional.of("TimeoutException: no leader"), read.lastError());
-        assertTrue(read.tries() > 50 && read.tries() < 150, () -> read.tries() + " tries");
+        assertTrue(read.attempts() > 50 && read.attempts() < 150, () -> read.attempts() + " tries");
     }
 
     @Test
-    void asksAgainWhileAnEndOffsetIsBehindAnAcknowledgedSend() {
+    void retriesWhileAnEndOffsetIsBehindAnAcknowledgedSend() {
         acknowledged = Map.of("orders-0", 1L);
         consumers.add(new ScriptedConsumer(records)
                 .holding(orders(0), 5, 6)
@@ -141,18 +143,18 @@ class FinalReaderTest {
                 .ending(ends(2, 0)));
         Extent read = reader().read(LIMIT);
         assertTrue(read.complete());
-        assertEquals(2, read.keys().get("orders-0").wanted());
+        assertEquals(2, read.partitions().get("orders-0").endOffset());
         assertEquals(6, run.lines("end-offsets").size());
     }
 
     @Test
-    void believesEndOffsetsThatStayBehindAcknowledgedSends() {
+    void acceptsEndOffsetsThatStayBehindAcknowledgedSends() {
         acknowledged = Map.of("orders-0", 1L);
         consumers.add(new ScriptedConsumer(records).holding(orders(0), 5).ending(ends(1, 0)));
         long begin = clock.nanoTime();
         Extent read = reader().read(LIMIT);
         assertTrue(read.complete(), "a real loss must be seen by a complete read");
-        assertEquals(1, read.keys().get("orders-0").wanted());
+        assertEquals(1, read.partitions().get("orders-0").endOffset());
         assertTrue(Duration.ofNanos(clock.nanoTime() - begin).toMillis() >= 5000);
     }
 
@@ -161,7 +163,7 @@ class FinalReaderTest {
         stopping = true;
         Extent read = reader().read(LIMIT);
         assertFalse(read.complete());
-        assertEquals(0, read.tries());
+        assertEquals(0, read.attempts());
         assertTrue(run.lines().isEmpty());
     }
 

@@ -47,7 +47,7 @@ class GroupWorkloadTest {
     private RecordedRun run;
     private Recording recording;
 
-    /** A member whose commits end as told. */
+    /** A group member whose commit results the test sets. */
     private static final class Member extends MockConsumer<byte[], byte[]> {
         private final List<RuntimeException> refusals = new ArrayList<>();
         private long next;
@@ -93,7 +93,7 @@ class GroupWorkloadTest {
     }
 
     @Test
-    void commitsWhatItHasPolledAfterEveryThirdPollThatBroughtRecords() {
+    void commitsAfterEveryThirdNonEmptyPoll() {
         Member member = new Member();
         reads(member, Duration.ZERO, 4);
         assertEquals(List.of("0 invoke commit {\"orders-0\":3}", "0 ok commit {\"orders-0\":3}"), run.lines("commit"));
@@ -104,7 +104,7 @@ class GroupWorkloadTest {
     }
 
     @Test
-    void tellsWhichPartitionsTheGroupGaveItFromWhereAndWhichItTook() {
+    void recordsAssignedAndRevokedPartitions() {
         Member member = new Member();
         reads(member, Duration.ZERO, 4);
         member.rebalance(List.of());
@@ -117,16 +117,16 @@ class GroupWorkloadTest {
     }
 
     @Test
-    void aPositionThatNobodyTellsIsUnknown() {
+    void anUnavailablePositionIsRecordedAsUnknown() {
         Member member = new Member();
         member.positionsUnknown = true;
         reads(member, Duration.ZERO, 0);
         assertTrue(run.lines("rebalance").get(0).contains("\"assigned\":{\"orders-0\":null}"));
     }
 
-    /** Somebody else may have committed more meanwhile, and has handed out what lies between. */
+    /** Another member may have consumed and committed further in the meantime. */
     @Test
-    void whatWasHandedOutBeforeAPartitionWentIsNotCommittedWhenItComesBack() {
+    void progressBeforeARevocationIsNotCommittedAfterReassignment() {
         Member member = new Member();
         reads(member, Duration.ZERO, 2);
         member.rebalance(List.of());
@@ -137,7 +137,7 @@ class GroupWorkloadTest {
     }
 
     @Test
-    void aMemberThatCommitsAheadSaysMoreThanItWasGiven() {
+    void aMemberThatCommitsAheadCommitsBeyondItsPosition() {
         mistake = Optional.of(Mistake.COMMIT_AHEAD);
         reads(new Member(), Duration.ZERO, 3);
         assertEquals("0 ok commit {\"orders-0\":8}", run.lines("commit").get(1));
@@ -155,7 +155,7 @@ class GroupWorkloadTest {
     }
 
     @Test
-    void aCommitThatTheGroupRefusedHadNoEffectAndTheMemberGoesOn() {
+    void aRejectedCommitIsDefiniteAndTheMemberContinues() {
         Member member = new Member();
         member.refusals.add(new CommitFailedException("rebalanced"));
         reads(member, Duration.ZERO, 6);
@@ -169,7 +169,7 @@ class GroupWorkloadTest {
     }
 
     @Test
-    void afterACommitOfUnknownOutcomeAnotherProcessComes() {
+    void aCommitWithUnknownOutcomeStartsANewProcess() {
         Member member = new Member();
         member.refusals.add(new TimeoutException("no coordinator"));
         RecordedConsumer consumer = consumer(member);
@@ -194,34 +194,34 @@ class GroupWorkloadTest {
     }
 
     @Test
-    void aMemberLeavesWhenItsTimeIsUpAndOneWithoutSuchATimeNever() {
+    void aMemberLeavesAfterItsStayUnlessThatIsZero() {
         GroupWorkload.Member leaving = reads(new Member(), Duration.ofSeconds(8), 1);
-        assertFalse(leaving.over());
+        assertFalse(leaving.shouldReplace());
         clock.advance(Duration.ofSeconds(3).toNanos());
-        assertFalse(leaving.over(), "it stays for half the time at least");
+        assertFalse(leaving.shouldReplace(), "it stays for half the time at least");
         clock.advance(Duration.ofSeconds(10).toNanos());
-        assertTrue(leaving.over());
+        assertTrue(leaving.shouldReplace());
         GroupWorkload.Member staying = reads(new Member(), Duration.ZERO, 1);
         clock.advance(Duration.ofHours(1).toNanos());
-        assertFalse(staying.over());
+        assertFalse(staying.shouldReplace());
     }
 
     @Test
-    void theTimeThatAMemberWaitsForItsGroupIsNoPartOfItsStay() {
+    void joiningDoesNotCountTowardsTheStay() {
         Member member = new Member();
         RecordedConsumer consumer = consumer(member);
         GroupWorkload.Member waiting = reading(Duration.ofSeconds(2));
         waiting.begin(consumer);
         clock.advance(Duration.ofSeconds(10).toNanos());
         waiting.read(consumer);
-        assertFalse(waiting.over());
+        assertFalse(waiting.shouldReplace());
         member.rebalance(List.of());
         clock.advance(Duration.ofSeconds(3).toNanos());
         waiting.read(consumer);
-        assertTrue(waiting.over());
+        assertTrue(waiting.shouldReplace());
     }
 
-    /** Gives the partition to a member that has subscribed, and a record to each of its polls. */
+    /** Assigns the partition to a subscribed member, and supplies one record for each poll. */
     private final class Joining implements ReaderWorker.Reading<RecordedConsumer> {
         private final ReaderWorker.Reading<RecordedConsumer> reading;
         private final Member member;
@@ -261,7 +261,7 @@ class GroupWorkloadTest {
     }
 
     private GroupWorkload.Member reading(Duration stay) {
-        return new GroupWorkload.Member(stay, mistake, clock.chance(1, 1), clock);
+        return new GroupWorkload.Member(stay, mistake, clock.random(1, 1), clock);
     }
 
     private RecordedConsumer consumer(Member member) {

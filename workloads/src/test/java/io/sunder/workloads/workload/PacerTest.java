@@ -53,12 +53,12 @@ class PacerTest {
         while (pacer.tryTake() == 0) {
             burst++;
         }
-        // 100 ms of turns, and the one that is due now
+        // 100 ms of accumulated permits, plus the one that is due now
         assertEquals(51, burst);
     }
 
     @Test
-    void aTurnThatIsNotDueIsNotTaken() {
+    void aPermitThatIsNotDueIsNotTaken() {
         Pacer pacer = new Pacer(10, clock);
         assertEquals(0, pacer.tryTake());
         assertEquals(SECOND / 10, pacer.tryTake());

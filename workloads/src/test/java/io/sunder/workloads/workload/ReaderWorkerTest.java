@@ -91,7 +91,7 @@ class ReaderWorkerTest {
     }
 
     @Test
-    void aPassingErrorFailsThePollAndTheProcessGoesOn() {
+    void aRetriableErrorFailsThePollButNotTheProcess() {
         ScriptedConsumer consumer = new ScriptedConsumer(records).holding(orders(0), 5);
         consumer.setPollException(new DisconnectException("gone"));
         consumers.add(consumer);
@@ -140,7 +140,7 @@ class ReaderWorkerTest {
     }
 
     @Test
-    void consumersThatBreakAgainAndAgainAreReopenedMoreAndMoreSlowly() {
+    void repeatedlyFailingConsumersAreReopenedWithBackoff() {
         for (int i = 0; i < 8; i++) {
             ScriptedConsumer broken = new ScriptedConsumer(records);
             broken.setPollException(new KafkaException("corrupt"));
@@ -158,7 +158,7 @@ class ReaderWorkerTest {
         consumers.add(new ScriptedConsumer(records)
                 .endOffsetsThrow(new TimeoutException("no leader"))
                 .ending(ends(7)));
-        readTimes(new LogWorkload.AskingForEnds(), 2);
+        readTimes(new LogWorkload.EndOffsetPolling(), 2);
         assertEquals(
                 List.of(
                         "0 invoke end-offsets [\"orders-0\"]",

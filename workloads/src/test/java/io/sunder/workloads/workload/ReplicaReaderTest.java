@@ -9,7 +9,7 @@ import io.sunder.workloads.client.RecordedRun;
 import io.sunder.workloads.client.Recording;
 import io.sunder.workloads.client.ReplicaConnection;
 import io.sunder.workloads.client.ReplicaConnection.BatchEpoch;
-import io.sunder.workloads.client.ReplicaConnection.LogPart;
+import io.sunder.workloads.client.ReplicaConnection.FetchResult;
 import io.sunder.workloads.client.ReplicaConnection.Message;
 import io.sunder.workloads.client.ScriptedConsumer;
 import io.sunder.workloads.client.WorkloadRecords;
@@ -50,19 +50,19 @@ class ReplicaReaderTest {
         }
 
         @Override
-        public LogPart fetch(TopicPartition partition, long offset) throws IOException {
+        public FetchResult fetch(TopicPartition partition, long offset) throws IOException {
             if (!reachable || lostConnections-- > 0) {
                 throw new IOException("refused");
             }
             asked.add(offset);
             if (!serving || partition.partition() == 1) {
-                return LogPart.refused("NOT_LEADER_OR_FOLLOWER", false, offset);
+                return FetchResult.refused("NOT_LEADER_OR_FOLLOWER", false, offset);
             }
             if (offset > end || offset < start) {
-                return LogPart.refused("OFFSET_OUT_OF_RANGE", true, offset);
+                return FetchResult.refused("OFFSET_OUT_OF_RANGE", true, offset);
             }
             boolean more = offset < Math.min(end, highWatermark);
-            return new LogPart(
+            return new FetchResult(
                     Optional.empty(),
                     false,
                     start,
@@ -91,9 +91,9 @@ class ReplicaReaderTest {
     }
 
     @Test
-    void tellsTheWholeLogWithItsEpochsAndLeavesOutWhatTheBrokerDoesNotServe() {
+    void recordsTheLogWithItsEpochsAndOmitsUnservedPartitions() {
         Log log = new Log();
-        reader(log, 2).readNews();
+        reader(log, 2).readIncrement();
         assertEquals(
                 List.of(
                         "0 invoke replica-read {\"replica\":2,\"keys\":[\"orders-0\",\"orders-1\"]}",
@@ -103,16 +103,16 @@ class ReplicaReaderTest {
     }
 
     @Test
-    void readsAgainSomeOfWhatItHadReadAndTellsNoEpochWhoseBeginningItDidNotSee() {
+    void overlapsThePreviousReadAndOmitsEpochsWithAnUnknownStart() {
         Log log = new Log();
         log.end = 1000;
         log.highWatermark = 1000;
         ReplicaReader reader = reader(log, 1);
-        reader.readNews();
+        reader.readIncrement();
         log.asked.clear();
         log.end = 1001;
         log.highWatermark = 1001;
-        reader.readNews();
+        reader.readIncrement();
         assertEquals(800, log.asked.get(0));
         String line = run.lines().get(3);
         assertTrue(line.contains("\"start\":800,\"hw\":1001") && line.contains("[[800,900],"), line);
@@ -125,10 +125,10 @@ class ReplicaReaderTest {
         log.end = 1000;
         log.highWatermark = 1000;
         ReplicaReader reader = reader(log, 2);
-        reader.readNews();
-        reader.readWhole();
+        reader.readIncrement();
+        reader.readFully();
         log.reachable = true;
-        reader.readNews();
+        reader.readIncrement();
         reader.run();
         List<String> lines = run.lines();
         assertEquals(6, lines.size());
@@ -139,13 +139,13 @@ class ReplicaReaderTest {
     }
 
     @Test
-    void leavesToTheEndWhatWouldKeepItBusy() {
+    void defersALargeBacklogToTheFinalRead() {
         Log log = new Log();
-        log.end = ReplicaReader.MOST_BETWEEN + 1000;
+        log.end = ReplicaReader.MAX_PERIODIC_OFFSETS + 1000;
         log.highWatermark = log.end;
         ReplicaReader reader = reader(log, 1);
-        reader.readNews();
-        reader.readWhole();
+        reader.readIncrement();
+        reader.readFully();
         assertTrue(
                 run.lines().get(1).contains("\"start\":1000,"),
                 run.lines().get(1).substring(0, 80));
@@ -159,11 +159,11 @@ class ReplicaReaderTest {
         log.end = 1000;
         log.highWatermark = 1000;
         ReplicaReader reader = reader(log, 1);
-        reader.readNews();
+        reader.readIncrement();
         log.start = 990;
-        reader.readNews();
+        reader.readIncrement();
         log.start = 995;
-        reader.readWhole();
+        reader.readFully();
         assertTrue(
                 run.lines().get(3).contains("\"start\":990,\"hw\":1000,"),
                 run.lines().get(3));
@@ -173,16 +173,16 @@ class ReplicaReaderTest {
     }
 
     @Test
-    void theLastReadSurvivesALostConnectionAndGivesABrokerUpThatDoesNotAnswerTwice() {
+    void theFinalReadRetriesOnceAfterALostConnection() {
         Log log = new Log();
         log.lostConnections = 1;
-        reader(log, 1).readWhole();
+        reader(log, 1).readFully();
         assertTrue(
                 run.lines().get(3).startsWith("0 ok replica-read"), run.lines().get(3));
         Log dead = new Log();
         dead.reachable = false;
-        reader(dead, 2).readWhole();
-        assertEquals(8, run.lines().size(), "two tries of the first log, none of the second");
+        reader(dead, 2).readFully();
+        assertEquals(8, run.lines().size(), "two attempts on the first log, none on the second");
     }
 
     @Test
@@ -191,23 +191,23 @@ class ReplicaReaderTest {
         log.end = 1000;
         log.highWatermark = 1000;
         ReplicaReader reader = reader(log, 1);
-        reader.readNews();
+        reader.readIncrement();
         log.highWatermark = 10;
-        reader.readNews();
+        reader.readIncrement();
         String line = run.lines().get(3);
         assertTrue(line.contains("\"start\":0,\"hw\":10,"), line);
     }
 
     @Test
-    void startsOverWhereTheLogDoesNotReachAnyMore() {
+    void restartsWhenTheReadPositionIsOutOfRange() {
         Log log = new Log();
         log.end = 1000;
         log.highWatermark = 1000;
         ReplicaReader reader = reader(log, 1);
-        reader.readNews();
+        reader.readIncrement();
         log.end = 5;
         log.highWatermark = 5;
-        reader.readNews();
+        reader.readIncrement();
         assertTrue(
                 run.lines().get(3).contains("\"start\":0,\"hw\":5,"),
                 run.lines().get(3));
@@ -218,9 +218,9 @@ class ReplicaReaderTest {
         Log log = new Log();
         ReplicaReader reader = reader(log, 1);
         log.serving = false;
-        reader.readNews();
+        reader.readIncrement();
         log.reachable = false;
-        reader.readNews();
+        reader.readIncrement();
         assertEquals(
                 "0 fail replica-read {\"replica\":2,\"keys\":[\"orders-0\"]} orders-0 NOT_LEADER_OR_FOLLOWER",
                 run.lines().get(1));
@@ -230,10 +230,10 @@ class ReplicaReaderTest {
     }
 
     @Test
-    void aLogThatEndsBelowTheHighWatermarkItShowedIsNoAnswer() {
+    void aLogThatEndsBelowItsHighWatermarkFailsTheRead() {
         Log log = new Log();
         log.highWatermark = 9;
-        reader(log, 1).readNews();
+        reader(log, 1).readIncrement();
         assertTrue(
                 run.lines().get(1).startsWith("0 fail replica-read"),
                 run.lines().get(1));

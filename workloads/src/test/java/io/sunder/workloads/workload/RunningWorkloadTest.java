@@ -39,6 +39,7 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,7 +90,7 @@ class RunningWorkloadTest {
     }
 
     @Test
-    void aGroupWaitsUntilItIsHandedARecord() throws InterruptedException {
+    void aGroupIsStalledUntilItReceivesARecord() throws InterruptedException {
         MockConsumer<byte[], byte[]> member = new MockConsumer<>("earliest");
         consumers = () -> member;
         try (RunningWorkload workload = workload(WorkloadSettings.of(new GroupWorkload())
@@ -97,7 +98,7 @@ class RunningWorkloadTest {
                 .with(Workload.CONSUMERS, 1)
                 .with(Workload.END_OFFSET_READERS, 0)
                 .with(GroupWorkload.STAY, Duration.ZERO))) {
-            BooleanSupplier waits = workload.groupWaits();
+            BooleanSupplier waits = workload.groupStalled();
             assertFalse(waits.getAsBoolean(), "nothing is written yet");
             workload.start();
             await().until(waits::getAsBoolean);
@@ -110,17 +111,17 @@ class RunningWorkloadTest {
                 member.addRecord(new ConsumerRecord<>("orders", 0, 0, new byte[0], RECORDS.encode(1)));
             });
             await().until(() -> !waits.getAsBoolean());
-            assertTrue(workload.groupWaits().getAsBoolean(), "for the others");
+            assertTrue(workload.groupStalled().getAsBoolean(), "for the others");
         }
     }
 
     @Test
-    void consumersThatAssignAreNoGroup() {
+    void consumersWithManualAssignmentAreNotAGroup() {
         try (RunningWorkload workload = workload(settings())) {
             workload.start();
             await().until(() -> workload.stats().acknowledged() > 10
                     && workload.stats().poll().ok() > 0);
-            assertFalse(workload.groupWaits().getAsBoolean());
+            assertFalse(workload.groupStalled().getAsBoolean());
         }
     }
 
@@ -140,7 +141,7 @@ class RunningWorkloadTest {
             await().until(() -> workload.stats().acknowledged() >= before + 100);
             double seconds = (System.nanoTime() - begin) / 1e9;
             long sent = workload.stats().acknowledged() - before;
-            // 20 turns may be made up for at once.
+            // Up to 20 accumulated permits may be granted at once.
             assertTrue(sent <= 200 * seconds + 21, () -> sent + " sends in " + seconds + " s");
         }
     }
@@ -168,6 +169,7 @@ class RunningWorkloadTest {
     }
 
     @Test
+    @Tag("timing")
     void closesWithinItsLimitThoughAProducerHangs() {
         CountDownLatch never = new CountDownLatch(1);
         producers = () -> new CapturingProducer().insideSend((message, callback) -> {
@@ -223,7 +225,7 @@ class RunningWorkloadTest {
             workload.start();
             FinalReader.Extent read = workload.finalRead(Duration.ofSeconds(5), Set.of());
             assertTrue(read.complete());
-            assertEquals(Set.of("orders-0", "orders-1"), read.keys().keySet());
+            assertEquals(Set.of("orders-0", "orders-1"), read.partitions().keySet());
         }
         assertEquals(
                 List.of(),
@@ -235,7 +237,7 @@ class RunningWorkloadTest {
         try (RunningWorkload workload = workload(settings())) {
             FinalReader.Extent read = workload.finalRead(Duration.ofSeconds(5), Set.of("orders-1"));
             assertTrue(read.complete());
-            assertEquals(Set.of("orders-0"), read.keys().keySet());
+            assertEquals(Set.of("orders-0"), read.partitions().keySet());
         }
         assertEquals(List.of("0 invoke assign [\"orders-0\"]", "0 ok assign [\"orders-0\"]"), run.lines("assign"));
         assertEquals(
