@@ -2,7 +2,7 @@ package io.sunder.harness.fault;
 
 import io.sunder.histories.history.SunderException;
 
-/** The cluster refused what an administrator asked, or did not answer in time; the message says what and why. */
+/** Thrown when the cluster rejects an Admin API request or does not respond in time. */
 public final class AdminException extends SunderException {
     private static final long serialVersionUID = 1L;
 

@@ -4,79 +4,78 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Acts on a cluster through its Admin API. Partitions are named by their key, {@code topic-number}. Thread-safe. */
+/** The Admin API operations that faults use. Partitions are named {@code topic-number}. Thread-safe. */
 public interface Administrator {
     /**
-     * The brokers that a partition is on, or will be on when a move that is under way is over; the preferred leader first.
+     * Returns a partition's replicas, preferred leader first. During a reassignment, returns the target replicas.
      *
-     * @throws AdminException if nobody tells in time
+     * @throws AdminException if the request fails or times out
      */
-    List<Integer> replicas(String key);
+    List<Integer> replicas(String partition);
 
     /**
-     * Gives a partition these replicas; an earlier reassignment that is under way is given up. Returns when the controller has
-     * taken the order, not when the data has moved.
+     * Starts a reassignment, replacing any that is in progress. Returns when the controller has accepted the request,
+     * not when the data has moved.
      *
-     * @throws AdminException if the controller refuses, or does not answer in time: then it may have taken the order
+     * @throws AdminException if the request fails or times out; after a timeout it may still have been applied
      */
-    void reassign(String key, List<Integer> replicas);
+    void reassign(String partition, List<Integer> replicas);
 
     /**
-     * Whether a reassignment of the partition is under way.
+     * Returns whether a reassignment of the partition is in progress.
      *
-     * @throws AdminException if nobody tells in time
+     * @throws AdminException if the request fails or times out
      */
-    boolean isReassigning(String key);
+    boolean isReassigning(String partition);
 
     /**
-     * Has the preferred replica elected.
+     * Triggers a preferred leader election.
      *
-     * @throws AdminException if it was not, also when it leads already
+     * @throws AdminException if no election took place, including when the preferred replica is already the leader
      */
-    void electPreferred(String key);
+    void electPreferred(String partition);
 
     /**
-     * Gives partitions their replicas in another order, and has the first of each elected; all at once, and within a few seconds. One that
-     * is being moved is left alone.
+     * Reorders the replicas of several partitions and elects the first replica of each, in one batch that takes at most
+     * a few seconds. Partitions that are being reassigned are skipped.
      *
-     * @return how many the controller says it has elected; what it refuses, or doesn't answer in time, is not counted
+     * @return the number of elections that the controller confirmed in time
      */
     int electFirst(Map<String, List<Integer>> replicas);
 
     /**
-     * Has any living replica of a partition without leader elected, in the ISR or not.
+     * Triggers an unclean election, which may elect any live replica of a leaderless partition.
      *
-     * @throws AdminException if none was, also when somebody leads
+     * @throws AdminException if no election took place, including when the partition has a leader
      */
-    void electUnclean(String key);
+    void electUnclean(String partition);
 
     /**
-     * The settings that were given to exactly this owner while the cluster ran, by Kafka's names; what it has from files or
-     * inherits is not among them.
+     * Returns the dynamic configuration of exactly this resource, without static or inherited values.
      *
-     * @throws AdminException if nobody tells in time
+     * @throws AdminException if the request fails or times out
      */
     Map<String, String> settings(SettingsOwner owner);
 
     /**
-     * Changes settings: sets those with a value, deletes the others.
+     * Sets the configuration entries that have a value, and deletes the others.
      *
-     * @throws AdminException if they are refused, or no answer comes in time: then they may have been taken
+     * @throws AdminException if the request fails or times out; after a timeout it may still have been applied
      */
     void change(SettingsOwner owner, Map<String, Optional<String>> changes);
 
-    /** How large a partition's logs are on these brokers; those that don't answer within a second are left out. */
-    ReplicaSizes sizes(String key, List<Integer> brokers);
+    /** Returns the size of a partition's log on these brokers, omitting brokers that do not respond within a second. */
+    ReplicaSizes sizes(String partition, List<Integer> brokers);
 
     /**
-     * Raises the cluster's metadata version to the latest that all nodes support, after which none can go back.
+     * Irreversibly raises the cluster's metadata version to the latest that all nodes support.
      *
-     * @return from which level to which, in words
-     * @throws AdminException if the cluster refuses
+     * @return a description of the old and the new level
+     * @throws AdminException if the cluster rejects the request
      */
     String finalizeLatest();
 
-    /** Whose settings are asked for or changed. {@code toString} names it in messages. */
+    /** A configuration resource. {@code toString} returns its name for messages. */
     sealed interface SettingsOwner {
         /** A topic. */
         record Topic(String name) implements SettingsOwner {
@@ -86,7 +85,7 @@ public interface Administrator {
             }
         }
 
-        /** One broker; it has to be up, since only it takes its own settings. */
+        /** A single broker. It must be running, because only the broker itself accepts changes to its configuration. */
         record Broker(int id) implements SettingsOwner {
             @Override
             public String toString() {
@@ -94,7 +93,7 @@ public interface Administrator {
             }
         }
 
-        /** All brokers that have no setting of their own. */
+        /** The cluster-wide default for brokers. */
         record AllBrokers() implements SettingsOwner {
             @Override
             public String toString() {
@@ -104,10 +103,10 @@ public interface Administrator {
     }
 
     /**
-     * How large the logs of a partition were on those brokers that answered.
+     * The log sizes of a partition on the brokers that responded.
      *
-     * @param atNanos when they had answered, on a monotonic clock
-     * @param bytes by broker
+     * @param atNanos the time of the responses, on a monotonic clock
+     * @param bytes the size by broker id
      */
     record ReplicaSizes(long atNanos, Map<Integer, Long> bytes) {
         public ReplicaSizes {

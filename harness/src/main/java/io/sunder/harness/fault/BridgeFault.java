@@ -2,11 +2,10 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.target.Node.Role;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -14,10 +13,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * An effect on all links between two halves of the nodes; one node belongs to neither and sees both. Jepsen's bridge.
+ * Partitions the nodes into two halves, except for one node that reaches both. This is Jepsen's bridge.
  *
- * @param sides the halves; empty if they are drawn from the run's seed
- * @param links the links among which it chooses
+ * @param sides the halves; empty to draw them from the run's seed
+ * @param links the links that may be affected
  */
 public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effect, LinkGroup links) implements Fault {
     static final FaultKind KIND = FaultKind.of(
@@ -26,14 +25,14 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
             "{node: 1, sides: [[2], [3, 101]], effect: cut}",
             BridgeFault::read);
 
-    /** Two groups of nodes, by their ids, that don't see one another; who is in neither sees both. */
+    /** Two groups of node ids that cannot reach each other. A node in neither group reaches both. */
     public record Sides(List<Integer> one, List<Integer> other) {
         public Sides {
             one = List.copyOf(one);
             other = List.copyOf(other);
         }
 
-        boolean parts(String a, String b) {
+        boolean separates(String a, String b) {
             return (has(one, a) && has(other, b)) || (has(other, a) && has(one, b));
         }
 
@@ -41,16 +40,14 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
             return side.stream().anyMatch(id -> Integer.toString(id).equals(name));
         }
 
-        /** Half of the brokers and half of the controllers on either side, as near as it gets. */
+        /** Splits the brokers and the controllers randomly, each as evenly as possible. */
         static Sides drawn(List<String> brokers, List<String> controllers, RandomGenerator random) {
             List<String> first = FaultContext.shuffled(brokers, random);
             List<String> second = FaultContext.shuffled(controllers, random);
             int half = first.size() / 2;
-            // Where brokers can't be halved, the smaller half of them gets the larger one of the controllers; else
-            // chance
-            // decides.
-            boolean more = first.size() % 2 == 1 || random.nextBoolean();
-            int share = more ? second.size() - second.size() / 2 : second.size() / 2;
+            // With an odd number of brokers, the side with fewer brokers gets the larger share of the controllers.
+            boolean firstGetsMore = first.size() % 2 == 1 || random.nextBoolean();
+            int share = firstGetsMore ? second.size() - second.size() / 2 : second.size() / 2;
             return new Sides(
                     ids(first.subList(0, half), second.subList(0, share)),
                     ids(first.subList(half, first.size()), second.subList(share, second.size())));
@@ -68,14 +65,14 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
         Entries entries = value.entriesOr("node", "sides", "effect", "links");
         Optional<YamlValue> node = entries.find("node");
         node.filter(YamlValue::isList).ifPresent(list -> {
-            throw list.error("one node was expected: one belongs to neither half");
+            throw list.error("one node was expected: exactly one node bridges the two halves");
         });
         LinkGroup links = LinkGroup.of(entries);
         names.requireThree(value, links);
         return new BridgeFault(
                 node.map(names::nodes).orElse(new Selector.ByClusterRole(Selector.ClusterRole.ANY)),
                 entries.find("sides").map(sides -> sides(sides, names)),
-                LinkEffects.parting(entries),
+                LinkEffects.partitionEffect(entries),
                 links);
     }
 
@@ -98,23 +95,16 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
 
     @Override
     public Object yaml() {
-        Map<String, Object> value = new LinkedHashMap<>();
-        value.put("node", node.yaml());
-        sides.ifPresent(both -> value.put("sides", List.of(both.one(), both.other())));
-        value.put("effect", effect.kind());
-        links.putInto(value);
-        return value;
+        return YamlMapping.of(
+                "node", node.yaml(),
+                "sides", sides.map(both -> List.of(both.one(), both.other())),
+                "effect", effect.kind(),
+                "links", YamlMapping.unless(LinkGroup.NODES, links));
     }
 
     @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
         return new BridgeFault(replacement.apply(node), sides, effect, links);
-    }
-
-    /** The node in the middle is the one that everybody sees. */
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.empty();
     }
 
     @Override
@@ -123,7 +113,7 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
     }
 
     @Override
-    public Fault settled(FaultContext context, RandomGenerator random) {
+    public Fault resolve(FaultContext context, RandomGenerator random) {
         return sides.isPresent()
                 ? this
                 : new BridgeFault(
@@ -141,6 +131,6 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return LinkInjection.parting(context, sides.orElseThrow()::parts, links::holds, effect);
+        return LinkInjection.networkPartition(context, sides.orElseThrow()::separates, links::contains, effect);
     }
 }

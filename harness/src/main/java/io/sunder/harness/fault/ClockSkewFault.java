@@ -1,25 +1,23 @@
 package io.sunder.harness.fault;
 
-import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * Sets the clocks of nodes fast or slow; the heal sets them right. Its witness: the time that each node tells.
+ * Skews the clocks of nodes until the heal. The witness is the time that each node reports.
  *
- * @param by how much a clock is fast; negative for slow
+ * @param by the offset: positive for ahead, negative for behind
  */
 public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
     static final FaultKind KIND = FaultKind.of(
@@ -27,7 +25,7 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
                     "moves the clocks of nodes forward or back (5s, -10m); needs libfaketime: nodes, by",
                     "{nodes: [any, controller], by: -1.5s}",
                     ClockSkewFault::read)
-            .notAtRandom("it needs libfaketime, which not every machine has");
+            .excludedFromRandom("it needs libfaketime, which may not be installed");
 
     private static Fault read(YamlValue value, ClusterNames names) {
         Entries entries = value.entries("nodes", "by");
@@ -35,7 +33,7 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
         boolean slow = by.text().startsWith("-");
         Duration length = DurationText.parse(slow ? by.text().substring(1) : by.text())
                 .filter(one -> !one.isZero())
-                .orElseThrow(() -> by.error("'" + by.text() + "' is no skew; 5s or -10m was expected"));
+                .orElseThrow(() -> by.error("'" + by.text() + "' is not a clock offset; 5s or -10m was expected"));
         return new ClockSkewFault(names.nodes(entries.required("nodes")), slow ? length.negated() : length);
     }
 
@@ -46,89 +44,79 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
 
     @Override
     public Object yaml() {
-        Map<String, Object> value = new LinkedHashMap<>();
-        value.put("nodes", nodes.yaml());
-        value.put("by", (by.isNegative() ? "-" : "") + DurationText.format(by.abs()));
-        return value;
+        return YamlMapping.of(
+                "nodes", nodes.yaml(), "by", (by.isNegative() ? "-" : "") + DurationText.format(by.abs()));
     }
 
     @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
         return new ClockSkewFault(replacement.apply(nodes), by);
     }
 
-    /** Everybody hears them as before. */
     @Override
-    public Optional<Selector> takesAway() {
-        return Optional.empty();
-    }
-
-    @Override
-    public FaultSupport needs() {
+    public FaultSupport requiredSupport() {
         return new FaultSupport(List.of(), OptionalLong.empty(), true);
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new Skewing(context, nodes, by));
+        return Optional.of(new ClockSkewInjection(context, nodes, by));
     }
 
-    private static final class Skewing extends NodeInjection {
+    private static final class ClockSkewInjection extends NodeInjection {
         /**
-         * How near a clock must come to what it was set to: it is set within a second or so, and told a few times a second. A
-         * small skew has to be told by half at least, so that a clock that nobody touched proves nothing.
+         * Tolerance for the reported skew: setting a clock takes about a second, and it is reported a few times a
+         * second. The tolerance is at most half the skew, so that an unchanged clock is never a witness.
          */
-        private static final Duration NEAR = Duration.ofSeconds(1);
+        private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
         private final Duration by;
-        private Optional<String> seen = Optional.empty();
+        private Optional<String> witness = Optional.empty();
 
-        Skewing(FaultContext context, Selector nodes, Duration by) {
+        ClockSkewInjection(FaultContext context, Selector nodes, Duration by) {
             super(context, nodes);
             this.by = by;
         }
 
         @Override
-        public FaultEffects does() {
+        public FaultEffects effects() {
             return FaultEffects.NONE;
         }
 
         @Override
         public void begin() {
             for (int id : ids) {
-                if (cluster.state(id) != NodeState.RUNNING) {
-                    throw new FaultException("the clock of " + name(id) + " isn't set: it isn't running");
-                }
-                struck.add(id);
-                cluster.skewClock(id, by);
+                requireRunning(id, "skew the clock of");
+                injected.add(id);
+                cluster.node(id).skewClock(by);
             }
         }
 
         @Override
         public Optional<String> witness() {
-            if (seen.isEmpty() && struck.equals(ids)) {
+            if (witness.isEmpty() && injected.equals(ids)) {
                 List<String> proofs = new ArrayList<>();
                 for (int id : ids) {
-                    Duration shown = cluster.clockSkew(id);
-                    if (isNear(shown)) {
-                        proofs.add(name(id) + " told a time " + shown.abs().toMillis() + " ms "
-                                + (shown.isNegative() ? "behind" : "ahead"));
+                    Duration reported = cluster.node(id).clockSkew();
+                    if (isNear(reported)) {
+                        proofs.add(name(id) + " reported a time "
+                                + reported.abs().toMillis() + " ms " + (reported.isNegative() ? "behind" : "ahead"));
                     }
                 }
-                seen = fromAll(proofs);
+                witness = fromAll(proofs);
             }
-            return seen;
+            return witness;
         }
 
-        private boolean isNear(Duration shown) {
+        private boolean isNear(Duration reported) {
             Duration half = by.abs().dividedBy(2);
-            return shown.minus(by).abs().compareTo(half.compareTo(NEAR) < 0 ? half : NEAR) <= 0;
+            return reported.minus(by).abs().compareTo(half.compareTo(TOLERANCE) < 0 ? half : TOLERANCE) <= 0;
         }
 
         @Override
         public void heal() {
-            Injection.healEach(struck, id -> cluster.skewClock(id, Duration.ZERO));
-            struck.clear();
+            Injection.healEach(injected, id -> cluster.node(id).skewClock(Duration.ZERO));
+            injected.clear();
         }
     }
 }

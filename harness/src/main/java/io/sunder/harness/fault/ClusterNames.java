@@ -10,21 +10,27 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What a scenario has that its faults may name: nodes and partitions. Whatever else a fault names is an error, at its place. */
+/**
+ * The nodes and partitions of a scenario. Resolves the names in faults, and reports unknown ones with their position.
+ */
 public final class ClusterNames {
-    private static final int FEWEST = 3;
+    private static final int MIN_NODES = 3;
 
     private final Set<String> partitions;
     private final Set<String> internal;
     private final int brokers;
     private final int controllers;
 
-    /** @param partitions the keys of all partitions, {@code topic-number} */
+    /** Creates the names of a scenario without internal topics. Partitions are named {@code topic-number}. */
     public ClusterNames(Collection<String> partitions, int brokers, int controllers) {
         this(partitions, List.of(), brokers, controllers);
     }
 
-    /** @param coordinatorTopics the internal topics that the workload uses; partition 0 of each has roles and elections */
+    /**
+     * Creates the names of a scenario.
+     *
+     * @param coordinatorTopics the internal topics that the workload uses; faults may refer to partition 0 of each
+     */
     public ClusterNames(
             Collection<String> partitions, Collection<String> coordinatorTopics, int brokers, int controllers) {
         this.internal = coordinatorTopics.stream().map(topic -> topic + "-0").collect(Collectors.toUnmodifiableSet());
@@ -33,7 +39,7 @@ public final class ClusterNames {
         this.controllers = controllers;
     }
 
-    /** A partition's key. */
+    /** Reads the name of a partition of the scenario's topics. */
     public String partition(YamlValue value) {
         if (!partitions.contains(value.text())) {
             throw value.error("no topic of this scenario has a partition '" + value.text() + "'");
@@ -41,37 +47,40 @@ public final class ClusterNames {
         return value.text();
     }
 
-    /** The key of a partition whose leader and ISR are observed: one of the scenario's, or an internal one. */
+    /** Reads the name of a partition whose leader and ISR are observed, including internal partitions. */
     public String observedPartition(YamlValue value) {
         requireObserved(value.text(), value);
         return value.text();
     }
 
-    private void requireObserved(String key, YamlValue at) {
-        if (!partitions.contains(key) && !isInternal(key)) {
-            throw at.error("no topic of this scenario has a partition '" + key + "'"
-                    + (key.startsWith("__") ? "; the internal ones of its workload: " + new TreeSet<>(internal) : ""));
+    private void requireObserved(String partition, YamlValue at) {
+        if (!partitions.contains(partition) && !isInternal(partition)) {
+            throw at.error("no topic of this scenario has a partition '" + partition + "'"
+                    + (partition.startsWith("__")
+                            ? "; the workload's internal partitions are " + new TreeSet<>(internal)
+                            : ""));
         }
     }
 
-    boolean isInternal(String key) {
-        return internal.contains(key);
+    boolean isInternal(String partition) {
+        return internal.contains(partition);
     }
 
     String topic(YamlValue value) {
         if (partitions.stream()
-                .noneMatch(key -> key.substring(0, key.lastIndexOf('-')).equals(value.text()))) {
+                .noneMatch(partition ->
+                        partition.substring(0, partition.lastIndexOf('-')).equals(value.text()))) {
             throw value.error("there is no topic '" + value.text() + "' in this scenario");
         }
         return value.text();
     }
 
-    /** The id of a broker. */
+    /** Reads a broker id. */
     int broker(YamlValue value) {
         return value.integer(1, brokers);
     }
 
-    /** One node, or a list of them. */
+    /** Reads one node or a list of nodes. */
     Selector nodes(YamlValue value) {
         if (!value.isList()) {
             return node(value.text(), value);
@@ -84,17 +93,17 @@ public final class ClusterNames {
         return new Selector.All(parts);
     }
 
-    /** The node that this text names. */
+    /** Parses a selector, and reports errors at the position of {@code at}. */
     Selector node(String text, YamlValue at) {
         Selector selector = Selector.parse(text)
-                .orElseThrow(() -> at.error("'" + text.trim() + "' names no node; " + Selector.FORMS
+                .orElseThrow(() -> at.error("'" + text.trim() + "' is not a node; " + Selector.FORMS
                         + (at.path().endsWith(".from") ? ", or client," : "") + " was expected"));
         if (selector instanceof Selector.ById byId && !exists(byId.id())) {
             throw at.error("there is no node " + byId.id() + "; brokers are 1.." + brokers + ", controllers 101.."
                     + (100 + controllers));
         }
         if (selector instanceof Selector.ByPartitionRole role) {
-            requireObserved(role.key(), at);
+            requireObserved(role.partition(), at);
         }
         if (selector instanceof Selector.OtherThan other
                 && node(other.excluded().toString(), at).isController()) {
@@ -107,29 +116,29 @@ public final class ClusterNames {
         return switch (Node.Role.of(id)) {
             case BROKER -> id >= 1 && id <= brokers;
             case CONTROLLER -> id < Node.FIRST_CONTROLLER + controllers;
-            // Only the target knows, and is asked before the run.
-            case SERVICE -> id < Node.FIRST_SERVICE + TargetFile.MOST_SERVICES;
+            // Only the target defines its services. They are checked before the run.
+            case SERVICE -> id < Node.FIRST_SERVICE + TargetFile.MAX_SERVICES;
         };
     }
 
     /**
-     * Brokers alone.
+     * Reads a selector that may select only brokers.
      *
-     * @param only what only brokers can do, for the message
+     * @param capability completes the error message "only brokers ..."
      */
-    Selector brokers(YamlValue value, String only) {
+    Selector brokers(YamlValue value, String capability) {
         Selector selector = nodes(value);
         List<Selector> parts = selector instanceof Selector.All all ? all.parts() : List.of(selector);
         for (Selector part : parts) {
             if (part.isController() || part.isService()) {
                 throw value.error("'" + part + "' is a " + (part.isService() ? "service" : "controller")
-                        + "; only brokers " + only);
+                        + "; only brokers " + capability);
             }
         }
         return selector;
     }
 
-    /** Different nodes by their ids alone. */
+    /** Reads a list of node ids. Roles are not allowed. */
     List<Integer> ids(YamlValue value) {
         List<Integer> ids = new ArrayList<>();
         for (YamlValue each : value.list()) {
@@ -143,39 +152,39 @@ public final class ClusterNames {
 
     static void requireDistinct(YamlValue value, List<Integer> ids) {
         if (ids.stream().distinct().count() != ids.size()) {
-            throw value.error("a node stands in it twice: " + ids);
+            throw value.error("a node appears twice: " + ids);
         }
     }
 
-    /** Nodes in the order of their turns: {@code brokers}, {@code controllers}, {@code all}, or as listed. */
-    Selector inTurn(YamlValue value) {
+    /** Reads nodes in restart order: {@code brokers}, {@code controllers}, {@code all}, or a list. */
+    Selector restartOrder(YamlValue value) {
         return switch (value.isList() ? "" : value.text()) {
             case "brokers" -> Selector.All.ids(1, brokers);
             case "controllers" -> Selector.All.ids(Node.FIRST_CONTROLLER, controllers);
-            case "all" -> everybody();
+            case "all" -> allNodes();
             default -> nodes(value);
         };
     }
 
-    /** Controllers first, as it has to be in an upgrade: they must know what brokers of the new version tell them. */
-    Selector everybody() {
+    /** Returns all nodes, controllers first: in an upgrade, they must understand the requests of upgraded brokers. */
+    Selector allNodes() {
         List<Selector> all = new ArrayList<>(
                 Selector.All.ids(Node.FIRST_CONTROLLER, controllers).parts());
         all.addAll(Selector.All.ids(1, brokers).parts());
         return new Selector.All(all);
     }
 
-    /** Between fewer there is neither a node between halves nor a majority that leaves somebody out. */
+    /** Requires three nodes, the minimum for a bridge between halves or for a majority that excludes a node. */
     void requireThree(YamlValue value, LinkGroup links) {
         int members = switch (links) {
             case FETCH -> brokers;
             case QUORUM -> controllers;
             case NODES, CONTROLLER -> brokers + controllers;
-            case CLIENT -> throw value.error("parts nodes, and links of clients lead from no node");
+            case CLIENT -> throw value.error("this fault partitions nodes, so it cannot be limited to client links");
         };
-        if (members < FEWEST) {
-            throw value.error(
-                    "needs " + FEWEST + " nodes, and " + members + " have links of '" + YamlValue.word(links) + "'");
+        if (members < MIN_NODES) {
+            throw value.error("needs " + MIN_NODES + " nodes, and " + members + " have links of '"
+                    + YamlValue.keyword(links) + "'");
         }
     }
 }

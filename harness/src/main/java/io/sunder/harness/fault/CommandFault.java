@@ -1,16 +1,17 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.LegacyNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,43 +22,51 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Shell commands of the user's, for what Sunder can't do itself. Its witness: a command that failed before the strike succeeds.
+ * Runs the user's shell commands, for faults that Sunder cannot inject itself. The witness is a command that fails
+ * before the injection and succeeds after it.
  *
- * @param node whom the commands are told of; without it any broker may be affected
- * @param does what the checks may excuse for it
+ * @param node the brokers that are passed to the commands; if empty, any broker may be affected
+ * @param effects the effects that the checkers take into account
  */
-public record CommandFault(String command, String heal, String witness, Optional<Selector> node, List<Effect> does)
+public record CommandFault(String command, String heal, String witness, Optional<Selector> node, List<Effect> effects)
         implements Fault {
     static final FaultKind KIND = FaultKind.of(
                     "run",
-                    "runs your own commands: command, heal, witness, node, does",
+                    "runs your own commands: command, heal, witness, node, effects",
                     "{command: ./stop-broker, heal: ./start-broker, witness: ./is-down, node: 2}",
                     CommandFault::read)
-            .notAtRandom("only its author knows the commands");
+            .excludedFromRandom("the commands must be specified");
 
-    /** Those that stand beside {@code run: COMMAND} in the short form. */
-    public static final Set<String> KEYS = Set.of("heal", "witness", "node", "does");
+    /** The keys that accompany {@code run: COMMAND} in the short form. */
+    public static final Set<String> KEYS = Set.of("heal", "witness", "node", "effects");
 
-    private static final List<Effect> EFFECTS =
-            List.of(Effect.SHUTS_DOWN, Effect.ENDS, Effect.STILLS, Effect.DEAFENS, Effect.TAKES, Effect.DAMAGES);
+    private static final List<Effect> EFFECTS = List.of(
+            Effect.SHUTDOWN,
+            Effect.CRASH,
+            Effect.PAUSE,
+            Effect.CONTROLLER_PARTITION,
+            Effect.DATA_LOSS,
+            Effect.CORRUPTION);
 
-    /** A command may have restarted a broker or cut it off. Neither excuses the loss of what all replicas had. */
-    private static final List<Effect> UNTOLD = List.of(Effect.SHUTS_DOWN, Effect.DEAFENS);
+    /** By default, a command may restart or isolate a broker. Neither permits the loss of fully replicated records. */
+    private static final List<Effect> DEFAULT_EFFECTS = List.of(Effect.SHUTDOWN, Effect.CONTROLLER_PARTITION);
 
     private static Fault read(YamlValue value, ClusterNames names) {
         boolean isShort = value.map().containsKey("run");
-        Entries entries =
-                isShort ? new Entries(value, value.map()) : value.entries("command", "heal", "witness", "node", "does");
+        Entries entries = isShort
+                ? new Entries(value, value.mapWithCurrentKeys())
+                : value.entries("command", "heal", "witness", "node", "effects");
         return new CommandFault(
                 entries.required(isShort ? "run" : "command").text(),
                 entries.required("heal").text(),
                 entries.required("witness").text(),
                 entries.find("node").map(names::nodes),
-                entries.find("does")
+                entries.find("effects")
                         .map(all -> all.list().stream()
-                                .map(word -> word.oneOf(EFFECTS, "is nothing that is done to a broker"))
+                                .map(word ->
+                                        word.oneOf(EFFECTS, "is not an effect on a broker", LegacyNames.FAULT_EFFECT))
                                 .toList())
-                        .orElse(UNTOLD));
+                        .orElse(DEFAULT_EFFECTS));
     }
 
     @Override
@@ -67,44 +76,44 @@ public record CommandFault(String command, String heal, String witness, Optional
 
     @Override
     public Object yaml() {
-        Map<String, Object> value = new LinkedHashMap<>();
-        value.put("command", command);
-        value.put("heal", heal);
-        value.put("witness", witness);
-        node.ifPresent(whom -> value.put("node", whom.yaml()));
-        value.put("does", does.stream().map(YamlValue::word).toList());
-        return value;
+        return YamlMapping.of(
+                "command", command,
+                "heal", heal,
+                "witness", witness,
+                "node", node.map(Selector::yaml),
+                "effects", effects.stream().map(YamlValue::keyword).toList());
     }
 
     @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
-        return new CommandFault(command, heal, witness, node.map(replacement), does);
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
+        return new CommandFault(command, heal, witness, node.map(replacement), effects);
     }
 
     @Override
-    public Optional<Selector> takesAway() {
+    public Optional<Selector> unreachableNodes() {
         return node;
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         if (!context.roles().brokers().containsAll(node.map(Selector::ids).orElse(List.of()))) {
-            throw new FaultException("commands are told of brokers only, and " + node.orElseThrow() + " is none");
+            throw new FaultException(
+                    "commands can target only brokers, and " + node.orElseThrow() + " is not a broker");
         }
-        return Optional.of(new Commanding(context, this));
+        return Optional.of(new CommandInjection(context, this));
     }
 
-    private record CommandEnd(int status, String lastLine) {}
+    private record CommandResult(int status, String lastLine) {}
 
-    private static final class Commanding extends NodeInjection {
-        private static final Duration LIMIT = Duration.ofMinutes(5);
-        private static final Duration WITNESS_LIMIT = Duration.ofSeconds(30);
+    private static final class CommandInjection extends NodeInjection {
+        private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(5);
+        private static final Duration WITNESS_TIMEOUT = Duration.ofSeconds(30);
 
         private final CommandFault fault;
-        private boolean on;
+        private boolean active;
         private Optional<String> proof = Optional.empty();
 
-        Commanding(FaultContext context, CommandFault fault) {
+        CommandInjection(FaultContext context, CommandFault fault) {
             super(
                     context,
                     fault.node.orElseGet(() -> Selector.of(context.roles().brokers())));
@@ -112,57 +121,63 @@ public record CommandFault(String command, String heal, String witness, Optional
         }
 
         @Override
-        public FaultEffects does() {
-            return fault.does.stream().map(effect -> effect.on(affected)).reduce(FaultEffects.NONE, FaultEffects::and);
+        public FaultEffects effects() {
+            return fault.effects.stream()
+                    .map(effect -> effect.on(affected))
+                    .reduce(FaultEffects.NONE, FaultEffects::and);
         }
 
         @Override
         public void begin() {
-            if (run(fault.witness, WITNESS_LIMIT).status == 0) {
-                throw new FaultException(
-                        "its witness '" + fault.witness + "' succeeds without it, and so would prove nothing");
+            if (run(fault.witness, WITNESS_TIMEOUT).status == 0) {
+                throw new FaultException("the witness command '" + fault.witness
+                        + "' already succeeds before the injection, so it cannot show an effect");
             }
-            on = true;
+            active = true;
             require(fault.command);
         }
 
         @Override
         public Optional<String> witness() {
-            if (on && proof.isEmpty()) {
-                proof = Optional.of(run(fault.witness, WITNESS_LIMIT))
-                        .filter(end -> end.status == 0)
-                        .map(end -> "'" + fault.witness + "' failed before, and succeeded then" + end.lastLine);
+            if (active && proof.isEmpty()) {
+                proof = Optional.of(run(fault.witness, WITNESS_TIMEOUT))
+                        .filter(result -> result.status == 0)
+                        .map(result -> "'" + fault.witness + "' failed before the injection and succeeded after it"
+                                + result.lastLine);
             }
             return proof;
         }
 
         @Override
         public void heal() {
-            if (on) {
+            if (active) {
                 require(fault.heal);
-                on = false;
+                active = false;
             }
         }
 
         private void require(String command) {
-            CommandEnd end = run(command, LIMIT);
-            if (end.status != 0) {
-                throw new FaultException("'" + command + "' ended with status " + end.status + end.lastLine);
+            CommandResult result = run(command, COMMAND_TIMEOUT);
+            if (result.status != 0) {
+                throw new FaultException("'" + command + "' exited with status " + result.status + result.lastLine);
             }
         }
 
-        /** Its output goes to a file: a broker that a heal starts would keep a pipe open, and break when it is closed. */
-        private CommandEnd run(String command, Duration limit) {
+        /**
+         * Redirects the output to a file: a broker that the heal starts would keep a pipe open, and fail when it is
+         * closed.
+         */
+        private CommandResult run(String command, Duration timeout) {
             try {
                 Path output = Files.createTempFile("sunder-command", ".log");
                 try {
-                    // Ctrl-C must not end a heal.
+                    // Ctrl-C must not interrupt a heal.
                     ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-c", "trap '' INT; " + command)
                             .redirectErrorStream(true)
                             .redirectOutput(output.toFile());
-                    fault.node.ifPresent(whom -> tell(whom.ids(), shell.environment()));
-                    int status = await(shell.start(), command, limit);
-                    return new CommandEnd(
+                    fault.node.ifPresent(selector -> exportBrokers(selector.ids(), shell.environment()));
+                    int status = await(shell.start(), command, timeout);
+                    return new CommandResult(
                             status,
                             new String(Files.readAllBytes(output), StandardCharsets.UTF_8)
                                     .strip()
@@ -174,15 +189,15 @@ public record CommandFault(String command, String heal, String witness, Optional
                     Files.delete(output);
                 }
             } catch (IOException e) {
-                throw new FaultException("'" + command + "' can't be run: " + IoReason.of(e));
+                throw new FaultException("'" + command + "' cannot be run: " + IoReason.of(e));
             }
         }
 
-        private void tell(List<Integer> brokers, Map<String, String> environment) {
+        private void exportBrokers(List<Integer> brokers, Map<String, String> environment) {
             environment.put(
                     "SUNDER_BROKER_ID",
                     brokers.stream()
-                            .map(id -> cluster.ownIds().get(id - 1).toString())
+                            .map(id -> cluster.nativeIds().get(id - 1).toString())
                             .collect(Collectors.joining(" ")));
             environment.put(
                     "SUNDER_BROKER_HOST",
@@ -191,17 +206,17 @@ public record CommandFault(String command, String heal, String witness, Optional
                             .collect(Collectors.joining(" ")));
         }
 
-        /** Deaf to interrupts: a strike that went on beside its heal would leave the cluster struck. */
-        private static int await(Process shell, String command, Duration limit) throws IOException {
+        /** Ignores interrupts: if injection overlapped with healing, the fault would stay active. */
+        private static int await(Process shell, String command, Duration timeout) throws IOException {
             shell.getOutputStream().close();
             if (shell.onExit()
-                    .completeOnTimeout(shell, limit.toSeconds(), TimeUnit.SECONDS)
+                    .completeOnTimeout(shell, timeout.toSeconds(), TimeUnit.SECONDS)
                     .join()
                     .isAlive()) {
                 shell.descendants().forEach(ProcessHandle::destroyForcibly);
                 shell.destroyForcibly();
                 throw new FaultException(
-                        "'" + command + "' did not end within " + limit.toSeconds() + " s, and was killed");
+                        "'" + command + "' did not exit within " + timeout.toSeconds() + " s, and was killed");
             }
             return shell.exitValue();
         }

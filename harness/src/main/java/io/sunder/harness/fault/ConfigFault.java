@@ -2,11 +2,11 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.fault.Administrator.SettingsOwner;
 import io.sunder.harness.yaml.SecretSettings;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Settings changed while the cluster runs; the heal restores the old ones. Its witness: the cluster says that it has them.
+ * Changes dynamic configuration until the heal restores it. The witness is the cluster reporting the new values.
  *
- * @param topic whose settings are changed; empty if they are brokers'
- * @param brokers whose settings are changed where no topic is named; empty for all brokers at once
+ * @param topic the topic to reconfigure; empty to reconfigure brokers
+ * @param brokers the brokers to reconfigure; if both are empty, the cluster-wide default is changed
  */
 public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Map<String, String> settings)
         implements Fault {
@@ -30,10 +30,10 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
                     "changes settings of a topic or of brokers, then restores them: topic or brokers, set",
                     "{topic: orders, set: {flush.messages: 1}}",
                     ConfigFault::read)
-            .notAtRandom("somebody has to say which settings");
+            .excludedFromRandom("the settings must be specified");
 
-    /** Settings of brokers that topics inherit, and that a run is judged by: of these the topics are asked. */
-    private static final Set<String> PROMISES = Set.of(
+    /** Broker settings that topics inherit and that determine the contract. The contract is read from the topics. */
+    private static final Set<String> CONTRACT_SETTINGS = Set.of(
             "min.insync.replicas",
             "unclean.leader.election.enable",
             "log.cleanup.policy",
@@ -50,7 +50,7 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
         return new ConfigFault(Optional.of(topic), Optional.empty(), settings);
     }
 
-    /** Of brokers, or of all at once where none are named. */
+    /** Returns a fault that reconfigures the given brokers, or the cluster-wide default if there are none. */
     public static ConfigFault ofBrokers(Optional<Selector> brokers, Map<String, String> settings) {
         return new ConfigFault(Optional.empty(), brokers, settings);
     }
@@ -59,7 +59,7 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
         Entries entries = value.entries("topic", "brokers", "set");
         YamlValue set = entries.required("set");
         if (entries.has("topic") == entries.has("brokers")) {
-            throw value.error("one of the keys 'topic' and 'brokers' was expected: whose settings");
+            throw value.error("exactly one of the keys 'topic' and 'brokers' was expected");
         }
         if (set.map().isEmpty()) {
             throw set.error("at least one setting was expected, as in {flush.messages: 1}");
@@ -71,9 +71,9 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
 
     private static Fault ofBrokers(YamlValue brokers, YamlValue set, ClusterNames names) {
         set.map().forEach((name, value) -> {
-            if (PROMISES.contains(name)) {
+            if (CONTRACT_SETTINGS.contains(name)) {
                 throw value.error("topics inherit " + name
-                        + " from brokers, and a run is judged by it: set it for a topic instead");
+                        + " from brokers, and it determines the contract: set it for a topic instead");
             }
         });
         boolean all = !brokers.isList() && brokers.text().equals("all");
@@ -89,22 +89,14 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
 
     @Override
     public Object yaml() {
-        Map<String, Object> value = new LinkedHashMap<>();
-        topic.ifPresentOrElse(
-                name -> value.put("topic", name),
-                () -> value.put("brokers", brokers.map(Selector::yaml).orElse("all")));
-        value.put("set", new TreeMap<>(settings));
-        return value;
+        Object owner =
+                topic.isPresent() ? topic.get() : brokers.map(Selector::yaml).orElse("all");
+        return YamlMapping.of(topic.isPresent() ? "topic" : "brokers", owner, "set", new TreeMap<>(settings));
     }
 
     @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
         return new ConfigFault(topic, brokers.map(replacement), settings);
-    }
-
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.empty();
     }
 
     @Override
@@ -124,21 +116,21 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
                         .<SettingsOwner>map(SettingsOwner.Broker::new)
                         .toList()))
                 .orElse(List.of(new SettingsOwner.AllBrokers()));
-        return Optional.of(new Changing(context, owners, settings));
+        return Optional.of(new ConfigInjection(context, owners, settings));
     }
 
-    private static final class Changing implements Injection {
+    private static final class ConfigInjection implements Injection {
         private final List<SettingsChange> changes = new ArrayList<>();
         private final List<FaultContext.Lock> locks = new ArrayList<>();
-        private final Map<String, String> shown;
-        private boolean inForce;
+        private final Map<String, String> maskedSettings;
+        private boolean applied;
 
-        Changing(FaultContext context, List<SettingsOwner> owners, Map<String, String> settings) {
+        ConfigInjection(FaultContext context, List<SettingsOwner> owners, Map<String, String> settings) {
             for (SettingsOwner owner : owners) {
                 changes.add(new SettingsChange(context.administrator(), owner, settings));
                 settings.keySet().stream().sorted().forEach(name -> locks.add(context.lock(name + " of " + owner)));
             }
-            this.shown = new TreeMap<>(SecretSettings.masked(settings));
+            this.maskedSettings = new TreeMap<>(SecretSettings.masked(settings));
         }
 
         @Override
@@ -147,22 +139,22 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
         }
 
         @Override
-        public FaultEffects does() {
+        public FaultEffects effects() {
             return FaultEffects.NONE;
         }
 
         @Override
         public void begin() {
-            locks.forEach(FaultContext.Lock::take);
-            changes.forEach(SettingsChange::make);
+            locks.forEach(FaultContext.Lock::acquire);
+            changes.forEach(SettingsChange::apply);
         }
 
         @Override
         public Optional<String> witness() {
-            inForce = inForce || changes.stream().allMatch(SettingsChange::isInForce);
-            return inForce
+            applied = applied || changes.stream().allMatch(SettingsChange::isApplied);
+            return applied
                     ? Optional.of(targets().stream()
-                            .map(owner -> owner + " told that it had " + shown)
+                            .map(owner -> owner + " reported the settings " + maskedSettings)
                             .collect(Collectors.joining("; ")))
                     : Optional.empty();
         }
@@ -170,7 +162,8 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
         @Override
         public void heal() {
             Injection.healEach(changes, SettingsChange::undo);
-            // Not before all is restored: the next fault would take what is left of this one for what was there before.
+            // Release only after everything is restored, or the next fault would save this fault's values as the
+            // originals.
             locks.forEach(FaultContext.Lock::release);
         }
     }

@@ -1,6 +1,7 @@
 package io.sunder.harness.fault;
 
 import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
@@ -20,37 +21,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * SIGKILL of brokers, then damage to bytes that they had written of one partition; the heal starts them again. Its witness:
- * which bytes differ, on those brokers that were reached, and, once it runs again, what the broker said of that.
+ * Kills brokers with SIGKILL and corrupts their log of one partition. The heal restarts them. The witness lists the
+ * changed bytes on each broker, and the warning that the broker logs after its restart.
  *
- * @param key the partition, {@code topic-number}
+ * @param partition the partition, {@code topic-number}
  */
-public record CorruptFault(Selector nodes, String key, How how, Where where) implements NodeFault {
+public record CorruptFault(Selector nodes, String partition, How how, Where where) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
                     "corrupt",
                     "kills a broker, damages a log file, then restarts it: node, partition, how, where",
                     "{node: 2, partition: orders-0, how: truncate, where: any}",
                     CorruptFault::read)
-            .endingNodes();
+            .terminatingNodes();
 
-    /** How the bytes of a file are damaged. */
+    /** The type of corruption. */
     public enum How {
-        /** One bit is turned over. */
+        /** One bit is flipped. */
         FLIP,
-        /** The file ends in the middle of a batch. */
+        /** The file is truncated in the middle of a batch. */
         TRUNCATE
     }
 
     /**
-     * Which bytes of a partition are damaged. A broker that was killed reads again, and checks, the segments from the one that
-     * holds the recovery point on; what lies in earlier ones it believes.
+     * The location of the corruption. After an unclean shutdown, a broker validates only the segment that contains the
+     * recovery point and later segments.
      */
     public enum Where {
         /** The last batch. */
         TAIL,
-        /** One of the batches that the broker will check. */
+        /** A random batch that the broker validates during recovery. */
         ANY,
-        /** One of the batches in segments that the broker won't check. */
+        /** A random batch in a segment that the broker does not validate. */
         FLUSHED,
         /** The last segment's offset index. */
         INDEX
@@ -62,21 +63,21 @@ public record CorruptFault(Selector nodes, String key, How how, Where where) imp
         Selector broker = names.brokers(node, "have logs to corrupt");
         return new CorruptFault(
                 broker,
-                entries.find("partition").map(names::partition).orElseGet(() -> keyOf(broker, node, names)),
+                entries.find("partition").map(names::partition).orElseGet(() -> partitionOf(broker, node, names)),
                 entries.find("how")
-                        .map(how -> how.oneOf(List.of(How.values()), "is no damage"))
+                        .map(how -> how.oneOf(List.of(How.values()), "is not a type of corruption"))
                         .orElse(How.FLIP),
                 entries.find("where")
-                        .map(where -> where.oneOf(List.of(Where.values()), "is no place"))
+                        .map(where -> where.oneOf(List.of(Where.values()), "is not a location"))
                         .orElse(Where.TAIL));
     }
 
-    /** Whose node is named by its role towards a partition has that partition damaged. */
-    private static String keyOf(Selector broker, YamlValue node, ClusterNames names) {
-        if (broker instanceof Selector.ByPartitionRole role && !names.isInternal(role.key())) {
-            return role.key();
+    /** Defaults to the partition that the node's role refers to. */
+    private static String partitionOf(Selector broker, YamlValue node, ClusterNames names) {
+        if (broker instanceof Selector.ByPartitionRole role && !names.isInternal(role.partition())) {
+            return role.partition();
         }
-        throw node.error("the key 'partition' is missing: '" + broker + "' doesn't tell which partition is meant");
+        throw node.error("the key 'partition' is missing: '" + broker + "' does not identify a partition");
     }
 
     @Override
@@ -86,46 +87,41 @@ public record CorruptFault(Selector nodes, String key, How how, Where where) imp
 
     @Override
     public Object yaml() {
-        Map<String, Object> value = new LinkedHashMap<>();
-        value.put("node", nodes.yaml());
-        value.put("partition", key);
-        value.put("how", YamlValue.word(how));
-        value.put("where", YamlValue.word(where));
-        return value;
+        return YamlMapping.of("node", nodes.yaml(), "partition", partition, "how", how, "where", where);
     }
 
     @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
-        return new CorruptFault(replacement.apply(nodes), key, how, where);
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
+        return new CorruptFault(replacement.apply(nodes), partition, how, where);
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new Corrupting(context, this, random));
+        return Optional.of(new CorruptInjection(context, this, random));
     }
 
-    private static final class Corrupting extends NodeInjection {
+    private static final class CorruptInjection extends NodeInjection {
         private static final Logger LOG = LoggerFactory.getLogger(CorruptFault.class);
 
-        /** How long a broker's recovery of its logs is watched; it is no condition of the heal. */
-        private static final Duration RECOVERY = Duration.ofSeconds(15);
+        /** Maximum time to wait for log recovery. The heal succeeds even if recovery takes longer. */
+        private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(15);
 
         private final CorruptFault fault;
         private final RandomGenerator random;
-        private final KillFault.Killing kill;
+        private final KillFault.KillInjection kill;
         private final Map<Integer, String> proofs = new LinkedHashMap<>();
         private final Map<Integer, NodeLog> logs = new ConcurrentHashMap<>();
 
-        Corrupting(FaultContext context, CorruptFault fault, RandomGenerator random) {
+        CorruptInjection(FaultContext context, CorruptFault fault, RandomGenerator random) {
             super(context, fault.nodes());
             this.fault = fault;
             this.random = random;
-            this.kill = new KillFault.Killing(context, fault.nodes());
+            this.kill = new KillFault.KillInjection(context, fault.nodes());
         }
 
         @Override
-        public FaultEffects does() {
-            return kill.does().and(Effect.DAMAGES.on(affected));
+        public FaultEffects effects() {
+            return kill.effects().and(Effect.CORRUPTION.on(affected));
         }
 
         @Override
@@ -133,17 +129,18 @@ public record CorruptFault(Selector nodes, String key, How how, Where where) imp
             kill.begin();
             for (int id : ids) {
                 try {
-                    DataDirectory.Corruption done = cluster.changeData(
-                                    id,
-                                    data -> new DataDirectory(data)
-                                            .corrupt(fault.key(), fault.how(), fault.where(), random))
-                            .orElseThrow(() -> new FaultException(name(id) + " has no such bytes of " + fault.key()
-                                    + " on its disk: nothing was damaged"));
-                    proofs.put(id, name(id) + " was killed, and of its " + fault.key() + " " + done.what());
+                    DataDirectory.Corruption done = cluster.node(id)
+                            .changeData(data -> new DataDirectory(data)
+                                    .corrupt(fault.partition(), fault.how(), fault.where(), random))
+                            .orElseThrow(() -> new FaultException(name(id) + " has no matching bytes of "
+                                    + fault.partition() + " on its disk: nothing was corrupted"));
+                    proofs.put(
+                            id, name(id) + " was killed, and in its " + fault.partition() + " " + done.description());
                 } catch (IOException e) {
-                    // Nobody may be blamed for what this disk lacks.
-                    proofs.put(id, name(id) + " was killed, and its " + fault.key() + " may be damaged");
-                    throw new FaultException("the disk of " + name(id) + " could not be damaged: " + IoReason.of(e));
+                    // The disk may be partly changed. Record a witness so that missing data is not attributed to the
+                    // broker.
+                    proofs.put(id, name(id) + " was killed, and its " + fault.partition() + " may be corrupted");
+                    throw new FaultException("the disk of " + name(id) + " could not be corrupted: " + IoReason.of(e));
                 }
             }
         }
@@ -153,38 +150,38 @@ public record CorruptFault(Selector nodes, String key, How how, Where where) imp
             if (proofs.isEmpty()) {
                 return Optional.empty();
             }
-            List<String> words = new ArrayList<>();
-            proofs.forEach((id, proof) -> words.add(proof + said(id)));
-            return Optional.of(String.join("; ", words));
+            List<String> descriptions = new ArrayList<>();
+            proofs.forEach((id, proof) -> descriptions.add(proof + loggedWarning(id)));
+            return Optional.of(String.join("; ", descriptions));
         }
 
         @Override
         public void heal() {
             List<Integer> unwatched =
                     proofs.keySet().stream().filter(id -> !logs.containsKey(id)).toList();
-            unwatched.forEach(id -> logs.put(id, NodeLog.ofNow(cluster, id)));
+            unwatched.forEach(id -> logs.put(id, NodeLog.fromNow(cluster, id)));
             kill.heal();
             unwatched.forEach(this::awaitRecovery);
         }
 
         private void awaitRecovery(int id) {
             try {
-                cluster.awaitBrokerReady(id, RECOVERY);
+                cluster.awaitBrokerReady(id, RECOVERY_TIMEOUT);
             } catch (ClusterException e) {
-                LOG.info("{} is not ready {} s after its log was damaged", name(id), RECOVERY.toSeconds());
+                LOG.info("{} is not ready {} s after its log was corrupted", name(id), RECOVERY_TIMEOUT.toSeconds());
             }
         }
 
-        /** Read when it is asked for: on a busy machine a broker gets to its logs long after the heal. */
-        private String said(int id) {
+        /** Reads the broker's log on each call, because on a busy machine recovery may start long after the heal. */
+        private String loggedWarning(int id) {
             NodeLog log = logs.get(id);
             if (log == null) {
                 return "";
             }
             return log.first(line ->
-                            line.contains(fault.key()) && (line.contains("] WARN ") || line.contains("] ERROR ")))
-                    .map(line -> "; it says: " + line)
-                    .orElse("; it says nothing of that");
+                            line.contains(fault.partition()) && (line.contains("] WARN ") || line.contains("] ERROR ")))
+                    .map(line -> "; it logged: " + line)
+                    .orElse("; it logged no warning");
         }
     }
 }

@@ -12,10 +12,12 @@ import java.util.random.RandomGenerator;
 import org.apache.kafka.common.record.internal.FileLogInputStream.FileChannelRecordBatch;
 import org.apache.kafka.common.record.internal.FileRecords;
 
-/** Damages the log of one partition. */
+/** Corrupts the log of one partition. */
 final class CorruptedLog {
-    /** What a batch has before its records; a bit of its length or magic would hide the batch instead of damaging it. */
-    private static final int BATCH_HEAD = 61;
+    /**
+     * Size of a batch header in bytes. It is left intact: a wrong length or magic would hide the batch, not corrupt it.
+     */
+    private static final int BATCH_HEADER_BYTES = 61;
 
     private static final int BITS = 8;
 
@@ -23,9 +25,9 @@ final class CorruptedLog {
     private final long recoveryPoint;
     private final RandomGenerator random;
 
-    /** A batch in a file: where it begins, how long it is, and which offsets it holds. */
+    /** A batch in a segment file: its position and size in bytes, and its first and last offset. */
     private record Batch(Path file, int position, int size, long first, long last) {
-        String words() {
+        String describe() {
             return "in the batch of offsets " + first + " to " + last;
         }
     }
@@ -36,9 +38,9 @@ final class CorruptedLog {
         this.random = random;
     }
 
-    /** Damages it; empty if there are no such bytes. */
+    /** Corrupts the log. Returns empty if the requested location does not exist. */
     Optional<DataDirectory.Corruption> corrupt(CorruptFault.How how, CorruptFault.Where where) throws IOException {
-        List<Long> bases = segments.bases();
+        List<Long> bases = segments.baseOffsets();
         if (bases.isEmpty()) {
             return Optional.empty();
         }
@@ -52,21 +54,22 @@ final class CorruptedLog {
     private DataDirectory.Corruption damage(Batch batch, CorruptFault.How how) throws IOException {
         return switch (how) {
             case FLIP -> {
-                int body = Math.min(BATCH_HEAD, batch.size() - 1);
+                int body = Math.min(BATCH_HEADER_BYTES, batch.size() - 1);
                 long at = (long) batch.position() + body + random.nextInt(batch.size() - body);
-                yield flip(batch.file(), at, ", " + batch.words());
+                yield flip(batch.file(), at, ", " + batch.describe());
             }
-            case TRUNCATE -> truncate(batch.file(), batch.position() + batch.size() / 2L, ", " + batch.words());
+            case TRUNCATE -> truncate(batch.file(), batch.position() + batch.size() / 2L, ", " + batch.describe());
         };
     }
 
     private Optional<Batch> batch(List<Long> bases, CorruptFault.Where where) throws IOException {
-        int checked = 0;
-        while (checked + 1 < bases.size() && bases.get(checked + 1) <= recoveryPoint) {
-            checked++;
+        int firstValidated = 0;
+        while (firstValidated + 1 < bases.size() && bases.get(firstValidated + 1) <= recoveryPoint) {
+            firstValidated++;
         }
-        List<Long> chosen =
-                where == CorruptFault.Where.FLUSHED ? bases.subList(0, checked) : bases.subList(checked, bases.size());
+        List<Long> chosen = where == CorruptFault.Where.FLUSHED
+                ? bases.subList(0, firstValidated)
+                : bases.subList(firstValidated, bases.size());
         List<Batch> batches = new ArrayList<>();
         for (long base : chosen) {
             batches.addAll(batches(segments.file(base, LogSegments.LOG)));
@@ -94,7 +97,7 @@ final class CorruptedLog {
         if (size == 0) {
             return Optional.empty();
         }
-        // The first entry is the one that is looked at in any case; a part of an entry at the end is none at all.
+        // The broker always reads the first entry, and a partial entry at the end is invalid.
         return Optional.of(
                 how == CorruptFault.How.FLIP
                         ? flip(index, random.nextInt((int) Math.min(size, BITS)), "")

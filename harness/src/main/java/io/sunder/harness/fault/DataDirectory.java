@@ -13,12 +13,12 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The log directory of a broker that doesn't run. Every method throws {@link IOException} if a file can't be changed. */
+/** The log directory of a stopped broker. Methods throw {@link IOException} if a file cannot be changed. */
 public final class DataDirectory {
     private static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
     private static final String START_OFFSETS = "log-start-offset-checkpoint";
     private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
-    private static final String FORMATTED = "meta.properties";
+    private static final String META_PROPERTIES = "meta.properties";
     private static final String METADATA = "__cluster_metadata-0";
     private static final Pattern PARTITION = Pattern.compile("[a-zA-Z0-9._-]+-\\d+");
 
@@ -29,16 +29,18 @@ public final class DataDirectory {
     }
 
     /**
-     * Deletes everything, the mark of formatting last: a directory that was only half emptied still belongs to its node.
+     * Deletes all files. {@code meta.properties} is deleted last, so that a partly wiped directory still belongs to its
+     * node.
      *
-     * @return what each partition lost; records are not counted. Of a directory that is not Kafka's, one loss without a key
+     * @return the loss of each partition, without record counts; for a directory that is not in Kafka's format, a
+     *     single loss with an empty partition name
      */
     public List<Loss> wipe() throws IOException {
         List<Loss> losses = new ArrayList<>();
         for (Path partition : partitions()) {
             losses.add(new Loss(name(partition), 0, 0, logBytes(partition)));
         }
-        if (losses.stream().allMatch(loss -> loss.bytes() == 0) && !Files.exists(path.resolve(FORMATTED))) {
+        if (losses.stream().allMatch(loss -> loss.bytes() == 0) && !Files.exists(path.resolve(META_PROPERTIES))) {
             try (Stream<Path> files = Files.walk(path)) {
                 losses = files.filter(Files::isRegularFile)
                         .map(file -> file.toFile().length())
@@ -48,7 +50,7 @@ public final class DataDirectory {
             }
         }
         List<Path> inside = new ArrayList<>(list(path));
-        inside.sort(Comparator.comparing(entry -> name(entry).equals(FORMATTED)));
+        inside.sort(Comparator.comparing(entry -> name(entry).equals(META_PROPERTIES)));
         for (Path entry : inside) {
             deleteTree(entry);
         }
@@ -56,11 +58,10 @@ public final class DataDirectory {
     }
 
     /**
-     * Cuts every partition's log back to what Kafka knows to have been fsynced: its recovery point, or its start offset
-     * where there is none. That is the most a power failure can take. The metadata log, which is fsynced record by record,
-     * stays.
+     * Truncates every partition to the data known to be fsynced: its recovery point, or else its log start offset. This
+     * is the worst case of a power failure. The metadata log is kept, because it is fsynced on every write.
      *
-     * @return what each partition that lost anything lost
+     * @return the loss of each partition that lost data
      */
     public List<Loss> loseUnflushed() throws IOException {
         Files.deleteIfExists(path.resolve(CLEAN_SHUTDOWN));
@@ -76,11 +77,11 @@ public final class DataDirectory {
     }
 
     /**
-     * Damages bytes of one partition.
+     * Corrupts one partition's log.
      *
-     * @param key {@code topic-number}
-     * @param random where the choice among several such bytes comes from
-     * @return what differs now; empty if there are no such bytes
+     * @param key the partition, {@code topic-number}
+     * @param random chooses among the matching bytes
+     * @return the change, or empty if no bytes match
      */
     public Optional<Corruption> corrupt(
             String key, CorruptFault.How how, CorruptFault.Where where, RandomGenerator random) throws IOException {
@@ -93,7 +94,7 @@ public final class DataDirectory {
         return new CorruptedLog(partition, recoveryPoint, random).corrupt(how, where);
     }
 
-    /** The directories of partitions, in the order of their names; those that Kafka is about to delete aren't among them. */
+    /** Returns the partition directories sorted by name, without those that are marked for deletion. */
     private List<Path> partitions() throws IOException {
         return list(path).stream()
                 .filter(Files::isDirectory)
@@ -131,11 +132,11 @@ public final class DataDirectory {
     }
 
     /**
-     * What one of Kafka's files of one offset for each partition tells (a version, a count, then {@code topic partition offset}
-     * lines), by {@code topic-number}; none if the file isn't there or is empty, as it is until the broker's first
-     * checkpoint.
+     * Reads an offset checkpoint file: a version, a count, then {@code topic partition offset} lines. The file is
+     * missing or empty until the broker's first checkpoint.
      *
-     * @throws IOException if the file isn't of this form
+     * @return the offsets by {@code topic-number}
+     * @throws IOException if the file is malformed
      */
     private static Map<String, Long> offsets(Path file) throws IOException {
         List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
@@ -143,7 +144,7 @@ public final class DataDirectory {
             return Map.of();
         }
         if (lines.size() < 2 || !lines.get(0).equals("0")) {
-            throw new IOException(file + " is no checkpoint of version 0");
+            throw new IOException(file + " is not a checkpoint of version 0");
         }
         Map<String, Long> offsets = new HashMap<>();
         for (String line : lines.subList(2, lines.size())) {
@@ -154,29 +155,29 @@ public final class DataDirectory {
             try {
                 offsets.put(fields[0] + "-" + fields[1], Long.parseLong(fields[2]));
             } catch (NumberFormatException e) {
-                throw new IOException(file + ": '" + line + "' has no offset at its end", e);
+                throw new IOException(file + ": '" + line + "' does not end with an offset", e);
             }
         }
         return offsets;
     }
 
     /**
-     * What one partition's log on a node lost.
+     * The data that one replica lost.
      *
      * @param key the partition, {@code topic-number}
-     * @param from the end of what is left: the first offset that is gone, or the log's start if nothing is left
-     * @param records how many records went, 0 where they were not counted
-     * @param bytes how many bytes of record batches went
+     * @param from the first lost offset, or the log start offset if nothing is left
+     * @param records the number of lost records, or 0 if they were not counted
+     * @param bytes the size of the lost record batches
      */
     public record Loss(String key, long from, long records, long bytes) {}
 
     /**
-     * A damage as it was done.
+     * A change that was made to a file.
      *
      * @param key the partition, {@code topic-number}
      * @param file the file's name
-     * @param position the first byte that isn't what it was
-     * @param what which bytes differ, in words
+     * @param position the first changed byte
+     * @param description a description of the change
      */
-    public record Corruption(String key, String file, long position, String what) {}
+    public record Corruption(String key, String file, long position, String description) {}
 }

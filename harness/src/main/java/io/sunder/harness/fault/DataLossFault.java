@@ -14,74 +14,78 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * SIGKILL of brokers, then damage to what they had on disk; the heal starts them again. Its witness: they were dead, and bytes
- * of records are gone from their disks. A disk that lost nothing is no fault; beside others that did, it is a problem.
+ * Kills brokers with SIGKILL and deletes data from their disks. The heal restarts them. The witness lists the lost
+ * bytes. If no broker lost data, there is no witness; if only some did, the others are reported as a problem.
  */
-public record DataLossFault(Loses loses, Selector nodes) implements NodeFault {
+public record DataLossFault(Scope scope, Selector nodes) implements NodeFault {
     private static final FaultKind WIPE = FaultKind.of(
                     "wipe",
                     "kills brokers, then restarts them with an empty disk",
                     "isr-follower(orders-0)",
-                    (value, names) -> read(Loses.EVERYTHING, value, names))
-            .endingNodes();
+                    (value, names) -> read(Scope.EVERYTHING, value, names))
+            .terminatingNodes();
 
     private static final FaultKind LOSE_UNFLUSHED = FaultKind.of(
                     "lose-unflushed",
                     "kills brokers, removes what was not fsynced, then restarts them",
                     "[1, 2]",
-                    (value, names) -> read(Loses.UNFLUSHED, value, names))
-            .endingNodes();
+                    (value, names) -> read(Scope.UNFLUSHED, value, names))
+            .terminatingNodes();
 
     static final List<FaultKind> KINDS = List.of(WIPE, LOSE_UNFLUSHED);
 
-    /** What a disk loses. */
-    public enum Loses {
-        /** Whatever is on it. */
+    /** The data that is lost. */
+    public enum Scope {
+        /** The entire log directory. */
         EVERYTHING,
-        /** What a power failure would take: all that was not fsynced. */
+        /** Everything that was not fsynced, as in a power failure. */
         UNFLUSHED
     }
 
-    /** A controller's data may not go: it is the metadata log, which Kafka fsyncs and can't do without. */
-    private static Fault read(Loses loses, YamlValue value, ClusterNames names) {
-        return new DataLossFault(loses, names.brokers(value, "can lose their data"));
+    /**
+     * Only brokers are allowed: a controller's data is the metadata log, which Kafka fsyncs and cannot recover without.
+     */
+    private static Fault read(Scope scope, YamlValue value, ClusterNames names) {
+        return new DataLossFault(scope, names.brokers(value, "can lose their data"));
     }
 
     @Override
     public FaultKind kind() {
-        return switch (loses) {
+        return switch (scope) {
             case EVERYTHING -> WIPE;
             case UNFLUSHED -> LOSE_UNFLUSHED;
         };
     }
 
     @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
-        return new DataLossFault(loses, replacement.apply(nodes));
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
+        return new DataLossFault(scope, replacement.apply(nodes));
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new Losing(context, nodes, loses));
+        return Optional.of(new DataLossInjection(context, nodes, scope));
     }
 
-    private static final class Losing extends NodeInjection {
-        private static final int MOST_NAMED = 4;
+    private static final class DataLossInjection extends NodeInjection {
+        private static final int MAX_LISTED_PARTITIONS = 4;
 
-        private final Loses loses;
-        private final KillFault.Killing kill;
+        private final Scope scope;
+        private final KillFault.KillInjection kill;
         private final List<String> proofs = new ArrayList<>();
-        private final List<String> whole = new ArrayList<>();
+        private final List<String> intact = new ArrayList<>();
 
-        Losing(FaultContext context, Selector nodes, Loses loses) {
+        DataLossInjection(FaultContext context, Selector nodes, Scope scope) {
             super(context, nodes);
-            this.loses = loses;
-            this.kill = new KillFault.Killing(context, nodes);
+            this.scope = scope;
+            this.kill = new KillFault.KillInjection(context, nodes);
         }
 
         @Override
-        public FaultEffects does() {
-            return cluster.target().isDiskless() ? kill.does() : kill.does().and(Effect.TAKES.on(affected));
+        public FaultEffects effects() {
+            return cluster.target().isDiskless()
+                    ? kill.effects()
+                    : kill.effects().and(Effect.DATA_LOSS.on(affected));
         }
 
         @Override
@@ -89,49 +93,53 @@ public record DataLossFault(Loses loses, Selector nodes) implements NodeFault {
             kill.begin();
             for (int id : ids) {
                 try {
-                    List<DataDirectory.Loss> losses = cluster.changeData(id, data -> lose(new DataDirectory(data)));
+                    List<DataDirectory.Loss> losses =
+                            cluster.node(id).changeData(data -> lose(new DataDirectory(data)));
                     if (losses.stream().anyMatch(loss -> loss.bytes() > 0)) {
-                        proofs.add(name(id) + " was killed, and " + account(losses));
+                        proofs.add(name(id) + " was killed, and " + summarize(losses));
                     } else {
-                        whole.add(name(id) + " lost nothing");
+                        intact.add(name(id) + " lost nothing");
                     }
                 } catch (IOException e) {
-                    // Nobody may be blamed for what this disk lacks.
+                    // The disk may be partly changed. Record a witness so that missing data is not attributed to the
+                    // broker.
                     proofs.add(name(id) + " was killed, and bytes of its disk may be gone");
                     throw new FaultException(
-                            "the disk of " + name(id) + " could not be changed wholly: " + IoReason.of(e));
+                            "the disk of " + name(id) + " could not be changed completely: " + IoReason.of(e));
                 }
             }
         }
 
         private List<DataDirectory.Loss> lose(DataDirectory disk) throws IOException {
-            return switch (loses) {
+            return switch (scope) {
                 case EVERYTHING -> disk.wipe();
                 case UNFLUSHED -> disk.loseUnflushed();
             };
         }
 
-        private String account(List<DataDirectory.Loss> losses) {
+        private String summarize(List<DataDirectory.Loss> losses) {
             if (losses.get(0).key().isEmpty()) {
                 return losses.get(0).bytes() + " bytes of its files were deleted";
             }
-            List<DataDirectory.Loss> gravestFirst = losses.stream()
+            List<DataDirectory.Loss> largestFirst = losses.stream()
                     .filter(loss -> loss.bytes() > 0)
                     .sorted(Comparator.comparingLong(DataDirectory.Loss::bytes).reversed())
                     .toList();
-            String how = switch (loses) {
+            String how = switch (scope) {
                 case EVERYTHING -> "were deleted";
                 case UNFLUSHED -> "had not been fsynced and are gone";
             };
-            String named =
-                    gravestFirst.stream().limit(MOST_NAMED).map(Losing::words).collect(Collectors.joining(", "));
-            int unnamed = gravestFirst.size() - MOST_NAMED;
-            return gravestFirst.stream().mapToLong(DataDirectory.Loss::bytes).sum() + " bytes of records of "
-                    + gravestFirst.size() + " partitions " + how + ": " + named
+            String named = largestFirst.stream()
+                    .limit(MAX_LISTED_PARTITIONS)
+                    .map(DataLossInjection::describe)
+                    .collect(Collectors.joining(", "));
+            int unnamed = largestFirst.size() - MAX_LISTED_PARTITIONS;
+            return largestFirst.stream().mapToLong(DataDirectory.Loss::bytes).sum() + " bytes of records of "
+                    + largestFirst.size() + " partitions " + how + ": " + named
                     + (unnamed > 0 ? " and " + unnamed + " more" : "");
         }
 
-        private static String words(DataDirectory.Loss loss) {
+        private static String describe(DataDirectory.Loss loss) {
             String records = loss.records() > 0 ? loss.records() + " records from offset " + loss.from() + ", " : "";
             return loss.key() + " (" + records + loss.bytes() + " bytes)";
         }
@@ -143,7 +151,7 @@ public record DataLossFault(Loses loses, Selector nodes) implements NodeFault {
 
         @Override
         public Optional<String> problem() {
-            return proofs.isEmpty() || whole.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", whole));
+            return proofs.isEmpty() || intact.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", intact));
         }
 
         @Override

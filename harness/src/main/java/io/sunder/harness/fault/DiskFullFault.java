@@ -3,6 +3,7 @@ package io.sunder.harness.fault;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.cluster.Deadline;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
@@ -18,10 +19,10 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * Fills the disks of brokers up to the last byte. The heal frees them, and starts those that have ended upon that. Its
- * witness: the disk was full, and the broker says that it had no space, or has ended.
+ * Fills the disks of brokers completely. The heal frees the space and restarts brokers that have exited. The witness is
+ * the broker logging that it has no space, or exiting.
  *
- * @param megabytes the size of the disk that each broker has from the beginning
+ * @param megabytes the size of the disk that each broker gets at startup
  */
 public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
@@ -29,21 +30,21 @@ public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault 
                     "fills the disks of brokers, then frees them: nodes, megabytes",
                     "{nodes: 2, megabytes: 32}",
                     DiskFullFault::read)
-            .notAtRandom("all brokers would get small disks, which other faults then fill, too");
+            .excludedFromRandom("all brokers would get small disks, which could also fill up during other faults");
 
-    /** A broker that holds next to nothing needs some megabytes. */
-    private static final int LEAST_MEGABYTES = 16;
+    /** Even an almost empty broker needs several megabytes. */
+    private static final int MIN_MEGABYTES = 16;
 
-    private static final int MEGABYTES = 64;
-    private static final int MOST_MEGABYTES = 4096;
+    private static final int DEFAULT_MEGABYTES = 64;
+    private static final int MAX_MEGABYTES = 4096;
 
     private static Fault read(YamlValue value, ClusterNames names) {
         Entries entries = value.entriesOr("nodes", "megabytes");
         return new DiskFullFault(
                 names.brokers(entries.required("nodes"), "have disks that can be filled"),
                 entries.find("megabytes")
-                        .map(size -> size.integer(LEAST_MEGABYTES, MOST_MEGABYTES))
-                        .orElse(MEGABYTES));
+                        .map(size -> size.integer(MIN_MEGABYTES, MAX_MEGABYTES))
+                        .orElse(DEFAULT_MEGABYTES));
     }
 
     @Override
@@ -53,77 +54,76 @@ public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault 
 
     @Override
     public Object yaml() {
-        Map<String, Object> value = new LinkedHashMap<>();
-        value.put("nodes", nodes.yaml());
-        value.put("megabytes", megabytes);
-        return value;
+        return YamlMapping.of("nodes", nodes.yaml(), "megabytes", megabytes);
     }
 
     @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
         return new DiskFullFault(replacement.apply(nodes), megabytes);
     }
 
     @Override
-    public FaultSupport needs() {
+    public FaultSupport requiredSupport() {
         return new FaultSupport(List.of(), OptionalLong.of((long) megabytes << 20), false);
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new Filling(context, nodes));
+        return Optional.of(new DiskFullInjection(context, nodes));
     }
 
-    private static final class Filling extends NodeInjection {
-        /** What the system's error says, which a broker prints with it. */
+    private static final class DiskFullInjection extends NodeInjection {
+        /** The text of ENOSPC, as it appears in a broker's log. */
         private static final String NO_SPACE = "No space left on device";
 
-        /** A broker that has met the error ends, or goes on; it must not end just after it was found alive. */
-        private static final Duration DYING = Duration.ofSeconds(5);
+        /**
+         * Time to wait for a broker to exit after the error, so that it does not exit just after the heal found it
+         * running.
+         */
+        private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
         private final Map<Integer, NodeLog> logs = new LinkedHashMap<>();
         private final List<Integer> full = new ArrayList<>();
-        private Optional<String> seen = Optional.empty();
+        private Optional<String> witness = Optional.empty();
 
-        Filling(FaultContext context, Selector nodes) {
+        DiskFullInjection(FaultContext context, Selector nodes) {
             super(context, nodes);
         }
 
         @Override
-        public FaultEffects does() {
-            return Effect.SHUTS_DOWN.on(affected);
+        public FaultEffects effects() {
+            return Effect.SHUTDOWN.on(affected);
         }
 
         @Override
         public void begin() {
             for (int id : ids) {
-                if (cluster.state(id) != NodeState.RUNNING) {
-                    throw new FaultException("the disk of " + name(id) + " isn't filled: the broker isn't running");
-                }
-                logs.put(id, NodeLog.ofNow(cluster, id));
-                cluster.fillDisk(id);
+                requireRunning(id, "fill the disk of");
+                logs.put(id, NodeLog.fromNow(cluster, id));
+                cluster.node(id).disk().fill();
                 full.add(id);
             }
         }
 
         @Override
         public Optional<String> witness() {
-            if (seen.isEmpty() && full.equals(ids)) {
+            if (witness.isEmpty() && full.equals(ids)) {
                 List<String> proofs = new ArrayList<>();
                 logs.forEach((id, log) -> proof(id, log).ifPresent(proofs::add));
-                seen = fromAll(proofs);
+                witness = fromAll(proofs);
             }
-            return seen;
+            return witness;
         }
 
         private Optional<String> proof(int id, NodeLog log) {
-            String filled = "the disk of " + name(id) + " was filled to its last byte, and ";
-            Optional<String> said = log.first(line -> line.contains(NO_SPACE));
-            if (said.isPresent()) {
-                return Optional.of(filled + "it says: " + said.get());
+            String filled = "the disk of " + name(id) + " was filled completely, and ";
+            Optional<String> logged = log.first(line -> line.contains(NO_SPACE));
+            if (logged.isPresent()) {
+                return Optional.of(filled + "it logged: " + logged.get());
             }
             return cluster.state(id) == NodeState.CRASHED
-                    ? Optional.of(filled + "its " + cluster.life(id).process() + " ended by itself")
+                    ? Optional.of(
+                            filled + "its " + cluster.node(id).incarnation().process() + " exited")
                     : Optional.empty();
         }
 
@@ -131,20 +131,20 @@ public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault 
         public void heal() {
             Injection.healEach(logs.entrySet(), entry -> {
                 int id = entry.getKey();
-                cluster.relieveDisk(id);
+                cluster.node(id).disk().free();
                 if (entry.getValue().first(line -> line.contains(NO_SPACE)).isPresent()) {
-                    awaitEnd(id);
+                    awaitExit(id);
                 }
-                startIfEnded(id);
+                startIfExited(id);
             });
-            // What a broker says in its next life is no matter of this fault.
+            // Output after the broker's restart is unrelated to this fault.
             logs.clear();
         }
 
-        private void awaitEnd(int id) {
+        private void awaitExit(int id) {
             try {
-                // Whether it ends or goes on is the broker's affair.
-                var unused = Deadline.after(DYING)
+                // The broker may exit or continue; both are acceptable.
+                var unused = Deadline.after(EXIT_TIMEOUT)
                         .await(() -> cluster.state(id) != NodeState.RUNNING, Duration.ofMillis(50));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

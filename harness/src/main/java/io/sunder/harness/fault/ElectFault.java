@@ -1,13 +1,12 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -15,11 +14,10 @@ import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * A clean election of a chosen leader, which becomes the preferred replica, the others following in their order. It must be in
- * the ISR: no record is given up. Its witness: the controller's answer. There is nothing to heal: whoever was elected is a leader
- * like any other.
+ * A clean election of a chosen ISR member, which becomes the preferred replica. The other replicas keep their order.
+ * The witness is the controller's response. The heal does not undo the election.
  */
-public record ElectFault(String key, Selector leader) implements Fault {
+public record ElectFault(String partition, Selector leader) implements Fault {
     static final FaultKind KIND = FaultKind.of(
             "elect",
             "elects a chosen broker of the ISR: partition, leader; or type: preferred, unclean",
@@ -28,30 +26,28 @@ public record ElectFault(String key, Selector leader) implements Fault {
 
     private static Fault read(YamlValue value, ClusterNames names) {
         Entries entries = value.entries("partition", "leader", "type");
-        String key = names.observedPartition(entries.required("partition"));
+        String partition = names.observedPartition(entries.required("partition"));
         Optional<YamlValue> type = entries.find("type");
         Optional<YamlValue> leader = entries.find("leader");
         if (type.isEmpty() && leader.isEmpty()) {
-            throw value.error("the key 'leader' or 'type' is missing: who is elected");
+            throw value.error("the key 'leader' or 'type' is missing");
         }
         if (type.isPresent() && leader.isPresent()) {
-            throw type.get()
-                    .error(
-                            "belongs to an election whose leader is not chosen; one of 'type' and 'leader' was expected");
+            throw type.get().error("cannot be combined with a chosen leader; one of 'type' and 'leader' was expected");
         }
         if (type.isPresent()) {
-            Type chosen = type.get().oneOf(List.of(Type.values()), "is no type of election");
-            if (chosen == Type.UNCLEAN && names.isInternal(key)) {
+            Type chosen = type.get().oneOf(List.of(Type.values()), "is not a type of election");
+            if (chosen == Type.UNCLEAN && names.isInternal(partition)) {
                 throw type.get()
                         .error(
-                                "an internal partition can't have an unclean election: no contract says what it may lose");
+                                "an internal partition cannot have an unclean election: no contract defines what it may lose");
             }
-            return new Ordered(key, chosen);
+            return new ByType(partition, chosen);
         }
         if (leader.get().isList()) {
             throw leader.get().error("one node was expected: a partition has one leader");
         }
-        return new ElectFault(key, names.nodes(leader.get()));
+        return new ElectFault(partition, names.nodes(leader.get()));
     }
 
     @Override
@@ -61,20 +57,12 @@ public record ElectFault(String key, Selector leader) implements Fault {
 
     @Override
     public Object yaml() {
-        Map<String, Object> value = new LinkedHashMap<>();
-        value.put("partition", key);
-        value.put("leader", leader.yaml());
-        return value;
+        return YamlMapping.of("partition", partition, "leader", leader.yaml());
     }
 
     @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
-        return new ElectFault(key, replacement.apply(leader));
-    }
-
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.empty();
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
+        return new ElectFault(partition, replacement.apply(leader));
     }
 
     @Override
@@ -84,102 +72,92 @@ public record ElectFault(String key, Selector leader) implements Fault {
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        if (key.startsWith("__") && context.roles().replicas(key).isEmpty()) {
-            // An internal topic appears when it is first needed.
+        if (partition.startsWith("__") && context.roles().replicas(partition).isEmpty()) {
+            // An internal topic is created on first use.
             return Optional.empty();
         }
         Administrator administrator = context.administrator();
-        FaultContext.Lock placement = ReassignFault.placement(context, key);
+        FaultContext.Lock placement = ReassignFault.assignmentLock(context, partition);
         int broker = leader.ids().get(0);
         String name = NodeInjection.name(broker);
-        return Optional.of(new Electing(
-                name, Effect.ELECTS.on(List.of(key)), "elected " + name + " leader of " + key, () -> {
-                    placement.take();
+        return Optional.of(new ElectInjection(
+                name, Effect.ELECTION.on(List.of(partition)), "elected " + name + " leader of " + partition, () -> {
+                    placement.acquire();
                     try {
-                        List<Integer> order = new ArrayList<>(administrator.replicas(key));
+                        List<Integer> order = new ArrayList<>(administrator.replicas(partition));
                         if (!order.remove(Integer.valueOf(broker))) {
-                            throw new FaultException(key + " has no replica on " + name);
+                            throw new FaultException(partition + " has no replica on " + name);
                         }
                         order.add(0, broker);
-                        administrator.reassign(key, order);
-                        administrator.electPreferred(key);
+                        administrator.reassign(partition, order);
+                        administrator.electPreferred(partition);
                     } finally {
                         placement.release();
                     }
                 }));
     }
 
-    /** What decides who is elected where nobody is chosen. */
+    /** The type of an election without a chosen leader. */
     public enum Type {
-        /** The preferred replica is. */
+        /** Elects the preferred replica. */
         PREFERRED,
-        /** Whoever lives is, in the ISR or not: records that only others have are given up. */
+        /** Elects any live replica, even outside the ISR. Records that it lacks are lost. */
         UNCLEAN
     }
 
-    /** An election that an administrator orders without choosing the leader. */
-    public record Ordered(String key, Type type) implements Fault {
+    /** An election that is triggered through the Admin API without choosing the leader. */
+    public record ByType(String partition, Type type) implements Fault {
         @Override
         public FaultKind kind() {
             return KIND;
         }
 
-        /** In a history an unclean one has a word of its own, since from then on the partition promises less. */
+        /** An unclean election has its own name in histories, because it weakens the partition's guarantees. */
         @Override
-        public String word() {
-            return type == Type.UNCLEAN ? "elect-unclean" : KIND.word();
+        public String name() {
+            return type == Type.UNCLEAN ? "elect-unclean" : KIND.name();
         }
 
         @Override
         public Object yaml() {
-            Map<String, Object> value = new LinkedHashMap<>();
-            value.put("partition", key);
-            value.put("type", YamlValue.word(type));
-            return value;
-        }
-
-        @Override
-        public Fault aimedAt(UnaryOperator<Selector> replacement) {
-            return this;
-        }
-
-        @Override
-        public Optional<Selector> takesAway() {
-            return Optional.empty();
+            return YamlMapping.of("partition", partition, "type", type);
         }
 
         @Override
         public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
             Administrator administrator = context.administrator();
-            String held = "held " + (type == Type.UNCLEAN ? "an unclean" : "a preferred") + " election of " + key;
+            String held = "held " + (type == Type.UNCLEAN ? "an unclean" : "a preferred") + " election of " + partition;
             return switch (type) {
                 case PREFERRED ->
-                    Optional.of(new Electing(
-                            key, Effect.ELECTS.on(List.of(key)), held, () -> administrator.electPreferred(key)));
-                // As long as somebody leads there is nobody to elect.
+                    Optional.of(new ElectInjection(
+                            partition,
+                            Effect.ELECTION.on(List.of(partition)),
+                            held,
+                            () -> administrator.electPreferred(partition)));
+                // An unclean election requires a partition without a leader.
                 case UNCLEAN ->
-                    context.roles().leader(key).isPresent()
+                    context.roles().leader(partition).isPresent()
                             ? Optional.empty()
-                            : Optional.of(new Electing(
-                                    key,
-                                    Effect.ELECTS_UNCLEAN.on(List.of(key)),
+                            : Optional.of(new ElectInjection(
+                                    partition,
+                                    Effect.UNCLEAN_ELECTION.on(List.of(partition)),
                                     held,
-                                    () -> administrator.electUnclean(key)));
+                                    () -> administrator.electUnclean(partition)));
             };
         }
     }
 
-    private static final class Electing implements Injection {
+    private static final class ElectInjection implements Injection {
         private final String target;
-        private final FaultEffects does;
+        private final FaultEffects effects;
         private final String proof;
         private final Runnable election;
         private boolean held;
 
-        /** @param proof what the controller has done if the election doesn't fail */
-        Electing(String target, FaultEffects does, String proof, Runnable election) {
+        /** Takes as {@code proof} the description of a successful election. */
+        ElectInjection(String target, FaultEffects effects, String proof, Runnable election) {
             this.target = target;
-            this.does = does;
+            this.effects = effects;
             this.proof = proof;
             this.election = election;
         }
@@ -190,8 +168,8 @@ public record ElectFault(String key, Selector leader) implements Fault {
         }
 
         @Override
-        public FaultEffects does() {
-            return does;
+        public FaultEffects effects() {
+            return effects;
         }
 
         @Override
@@ -207,7 +185,7 @@ public record ElectFault(String key, Selector leader) implements Fault {
 
         @Override
         public void heal() {
-            // Nothing lasts.
+            // An election is not undone.
         }
     }
 }

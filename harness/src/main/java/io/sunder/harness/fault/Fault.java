@@ -11,78 +11,85 @@ import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Something that is done to a cluster, as data: what, and to whom, where targets may still be roles. Each fault is one class,
- * which reads and writes its keys in YAML ({@link FaultKind}, {@link #yaml}) and strikes ({@link #inject}). {@link FaultKinds}
- * lists them all.
+ * An immutable description of a fault and its targets, which may still be roles. Each fault is one class that reads and
+ * writes its YAML ({@link FaultKind}, {@link #yaml}) and creates its {@link Injection}. {@link FaultKinds} lists all
+ * faults.
  */
 public interface Fault {
-    /** What it is called in a schedule, and how it is read there. */
+    /** Returns the kind, which defines the fault's name in schedules and its parser. */
     FaultKind kind();
 
-    /** Its name in histories and reports. */
-    default String word() {
-        return kind().word();
+    /** Returns the fault's name in histories and reports. */
+    default String name() {
+        return kind().name();
     }
 
-    /** What stands at its kind in a schedule; read there, it gives a fault that is equal. */
+    /** Returns the fault's value in a schedule. Parsing the value yields an equal fault. */
     Object yaml();
 
-    /** The same fault aimed at what each of its selectors is replaced with. Where links are meant, their {@code to} comes first. */
-    Fault aimedAt(UnaryOperator<Selector> replacement);
-
     /**
-     * Nodes that the others miss while it is on, as far as that can be told before it strikes; empty if there are none. Random
-     * schedules like to strike there again.
+     * Returns a copy with each selector replaced. For links, {@code to} is replaced before {@code from}. A fault that
+     * has selectors must override this method.
      */
-    Optional<Selector> takesAway();
-
-    /**
-     * The same with everything settled that chance, or the cluster as it is now, decides about it, so that a replay does it again.
-     * Its selectors are ids by then.
-     */
-    default Fault settled(FaultContext context, RandomGenerator random) {
+    default Fault mapSelectors(UnaryOperator<Selector> replacement) {
         return this;
     }
 
-    /** Makes it ready to strike, once it is {@link #settled}; empty while it can't strike yet. */
+    /**
+     * Returns the nodes that this fault is known to make unreachable, if any. Random schedules prefer to target them
+     * again.
+     */
+    default Optional<Selector> unreachableNodes() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns a copy with all random or state-dependent choices made, so that a replay repeats them. The selectors are
+     * already resolved to ids.
+     */
+    default Fault resolve(FaultContext context, RandomGenerator random) {
+        return this;
+    }
+
+    /** Prepares the injection of a {@link #resolve} fault. Returns empty if it cannot be injected yet. */
     Optional<Injection> inject(FaultContext context, RandomGenerator random);
 
-    /** The effect that it has on links, if it is one on links. */
+    /** Returns the effect on links, if this is a link fault. */
     default Optional<LinkEffect> linkEffect() {
         return Optional.empty();
     }
 
-    /** The nearest fault on clients' links, for a target whose nodes have none between them; itself if it is one. */
+    /** Returns the closest equivalent on client links, for targets without proxied links between nodes. */
     default Optional<Fault> onClientLinks() {
         return Optional.empty();
     }
 
-    /** The requests that a cluster has to take for it. */
+    /** Returns the APIs that the cluster must support. */
     default Set<ApiKeys> apis() {
         return Set.of();
     }
 
-    /** The word by which a target says whether it can be struck so. */
+    /** Returns the name under which a target declares support for this fault. */
     default String family() {
-        return linkEffect().isPresent() ? "links" : kind().word();
+        return linkEffect().isPresent() ? "links" : kind().name();
     }
 
-    /** Each node and role that it names. */
-    default List<Selector> named() {
-        List<Selector> named = new ArrayList<>();
-        aimedAt(selector -> {
-            named.addAll(selector instanceof Selector.All all ? all.parts() : List.of(selector));
+    /** Returns every node and role that the fault refers to. */
+    default List<Selector> selectors() {
+        List<Selector> selectors = new ArrayList<>();
+        mapSelectors(selector -> {
+            selectors.addAll(selector instanceof Selector.All all ? all.parts() : List.of(selector));
             return selector;
         });
-        return named;
+        return selectors;
     }
 
-    /** What nodes have to have from the beginning so that it can be done to them. */
-    default FaultSupport needs() {
+    /** Returns the support that nodes must be started with for this fault. */
+    default FaultSupport requiredSupport() {
         return FaultSupport.none();
     }
 
-    /** The same without secrets, for files. */
+    /** Returns a copy with secrets masked, for writing to files. */
     default Fault withoutSecrets() {
         return this;
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** The running cluster that faults strike, and what they hold of it so that they don't get in each other's way. Thread-safe. */
+/** The running cluster that faults are injected into, and the locks that keep faults from conflicting. Thread-safe. */
 public final class FaultContext {
     private final BrokerCluster cluster;
     private final LinkMesh mesh;
@@ -29,35 +29,36 @@ public final class FaultContext {
     }
 
     /**
-     * A fault that is ready to strike.
+     * A fault that is ready to be injected.
      *
-     * @param fault what it does, aimed at ids only, with all that chance decided about it
+     * @param fault the fault with its selectors resolved to ids and all random choices made
      */
     public record Prepared(Fault fault, Injection injection) {}
 
     /**
-     * Resolves the fault's targets on the cluster as it is now; empty while a role that it names is played by nobody, or it can't
-     * strike for another reason.
+     * Resolves a fault against the current cluster state. Returns empty if no node has a required role, or the fault
+     * cannot be injected yet for another reason.
      *
-     * @param random a fresh source, which gives the same each time: what one step draws must not depend on how much another did,
-     *     since a replay has less to settle
+     * @param random supplies a new generator with the same seed for each step. A replay skips some steps, so the
+     *     numbers of one step must not depend on how many another step drew.
      */
     public Optional<Prepared> prepare(Fault fault, Supplier<RandomGenerator> random) {
-        if (!cluster.target().takesFault(fault.family())) {
-            throw new FaultException(cluster.target() + " takes no fault of the kind '" + fault.family() + "'");
+        if (!cluster.target().supportsFault(fault.family())) {
+            throw new FaultException(
+                    cluster.target() + " does not support faults of the kind '" + fault.family() + "'");
         }
         RandomGenerator ofRoles = random.get();
-        AtomicBoolean nobody = new AtomicBoolean();
-        Fault resolved = fault.aimedAt(selector -> {
+        AtomicBoolean unresolved = new AtomicBoolean();
+        Fault resolved = fault.mapSelectors(selector -> {
             List<Integer> ids = selector.resolve(roles, ofRoles);
-            nobody.compareAndSet(false, ids.isEmpty());
+            unresolved.compareAndSet(false, ids.isEmpty());
             return Selector.of(ids);
         });
-        if (nobody.get()) {
+        if (unresolved.get()) {
             return Optional.empty();
         }
-        Fault settled = resolved.settled(this, random.get());
-        return settled.inject(this, random.get()).map(injection -> new Prepared(settled, injection));
+        Fault concrete = resolved.resolve(this, random.get());
+        return concrete.inject(this, random.get()).map(injection -> new Prepared(concrete, injection));
     }
 
     BrokerCluster cluster() {
@@ -76,7 +77,7 @@ public final class FaultContext {
         return administrator;
     }
 
-    /** The ids of all nodes of a role, as links name them. */
+    /** Returns the ids of all nodes with a role, as they appear in link names. */
     List<String> names(Role role) {
         return cluster.nodes().stream()
                 .filter(node -> node.role() == role)
@@ -84,44 +85,46 @@ public final class FaultContext {
                 .toList();
     }
 
-    /** A lock on something that only one fault may change at a time, so that each heal restores what it found. */
-    Lock lock(String what) {
-        return new Lock(what);
+    /**
+     * Returns a lock on a resource that only one fault may change at a time, so that each heal restores the original.
+     */
+    Lock lock(String resource) {
+        return new Lock(resource);
     }
 
-    /** One fault's lock. */
+    /** One fault's handle on a lock. */
     final class Lock {
-        private final String what;
-        private boolean mine;
+        private final String resource;
+        private boolean acquired;
 
-        private Lock(String what) {
-            this.what = what;
+        private Lock(String resource) {
+            this.resource = resource;
         }
 
         /**
-         * Takes it.
+         * Acquires the lock without waiting.
          *
-         * @throws FaultException if another fault has it
+         * @throws FaultException if another fault holds it
          */
-        void take() {
-            if (!held.add(what)) {
-                throw new FaultException(what + " is changed by another fault already");
+        void acquire() {
+            if (!held.add(resource)) {
+                throw new FaultException(resource + " is already being changed by another fault");
             }
-            mine = true;
+            acquired = true;
         }
 
-        /** Lets go, if it was taken. */
+        /** Releases the lock if this handle holds it. */
         void release() {
-            if (mine) {
-                mine = false;
-                held.remove(what);
+            if (acquired) {
+                acquired = false;
+                held.remove(resource);
             }
         }
     }
 
-    /** These in another order. */
-    static <T> List<T> shuffled(List<T> things, RandomGenerator random) {
-        List<T> order = new ArrayList<>(things);
+    /** Returns a shuffled copy. */
+    static <T> List<T> shuffled(List<T> items, RandomGenerator random) {
+        List<T> order = new ArrayList<>(items);
         for (int i = order.size() - 1; i > 0; i--) {
             Collections.swap(order, i, random.nextInt(i + 1));
         }

@@ -2,7 +2,7 @@ package io.sunder.harness.fault;
 
 import io.sunder.histories.history.SunderException;
 
-/** A fault that could not strike, with the reason; the run goes on, and the fault stays without a witness. */
+/** Thrown when a fault cannot be injected or healed. The run continues, and the reason is recorded. */
 public final class FaultException extends SunderException {
     private static final long serialVersionUID = 1L;
 

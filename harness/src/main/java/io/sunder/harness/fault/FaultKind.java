@@ -4,45 +4,50 @@ import io.sunder.harness.yaml.YamlValue;
 import java.util.Optional;
 
 /**
- * How a fault is called in a schedule, and how it is read there.
+ * The name, help text and parser of a type of fault.
  *
- * @param word its key in YAML
- * @param about what it does and which keys it has, in one line
- * @param example what may stand at its key, as a schedule has it
- * @param endsNodes whether its nodes are down until they are started again, so that {@code restart-after} is its length
- * @param notAtRandom why no random schedule has it; empty if some have
- * @param reader reads what stands at its key
+ * @param name the key in YAML
+ * @param description a one-line description, with the fault's keys
+ * @param example an example value for the key
+ * @param terminatesNodes whether the fault terminates nodes, so that {@code restart-after} may specify its duration
+ * @param excludedFromRandom why random schedules exclude the fault; empty if they include it
+ * @param reader parses the key's value
  */
 public record FaultKind(
-        String word, String about, String example, boolean endsNodes, Optional<String> notAtRandom, Reader reader) {
-    /** Reads a fault. */
+        String name,
+        String description,
+        String example,
+        boolean terminatesNodes,
+        Optional<String> excludedFromRandom,
+        Reader reader) {
+    /** Parses a fault. */
     @FunctionalInterface
     public interface Reader {
         /**
-         * What the value tells.
+         * Parses the value of the fault's key.
          *
-         * @param names what the scenario has that a fault may name
+         * @param names the nodes and partitions that the fault may refer to
          */
         Fault read(YamlValue value, ClusterNames names);
     }
 
-    /** A kind that random schedules have too, and whose nodes live on. */
-    static FaultKind of(String word, String about, String example, Reader reader) {
-        return new FaultKind(word, about, example, false, Optional.empty(), reader);
+    /** Returns a kind that random schedules include and that does not terminate nodes. */
+    static FaultKind of(String name, String description, String example, Reader reader) {
+        return new FaultKind(name, description, example, false, Optional.empty(), reader);
     }
 
-    /** The same, but it ends nodes. */
-    FaultKind endingNodes() {
-        return new FaultKind(word, about, example, true, notAtRandom, reader);
+    /** Returns a copy that terminates nodes. */
+    FaultKind terminatingNodes() {
+        return new FaultKind(name, description, example, true, excludedFromRandom, reader);
     }
 
-    /** The same, but no random schedule has it. */
-    FaultKind notAtRandom(String why) {
-        return new FaultKind(word, about, example, endsNodes, Optional.of(why), reader);
+    /** Returns a copy that random schedules exclude. */
+    FaultKind excludedFromRandom(String why) {
+        return new FaultKind(name, description, example, terminatesNodes, Optional.of(why), reader);
     }
 
     @Override
     public String toString() {
-        return word;
+        return name;
     }
 }

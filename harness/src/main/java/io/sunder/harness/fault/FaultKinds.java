@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All faults that there are. The parser of schedules, {@code sunder list faults} and the tests of the documentation and of random
- * schedules read this list and have none of their own.
+ * The registry of all faults. The schedule parser, {@code sunder list faults} and the tests of the documentation and of
+ * random schedules all use it.
  */
 public final class FaultKinds {
-    /** In the order in which they are best read. */
+    /** All kinds, in the order of the documentation. */
     public static final List<FaultKind> ALL = Stream.of(
                     LinkEffects.KINDS,
-                    PartingFault.KINDS,
+                    NetworkPartitionFault.KINDS,
                     List.of(BridgeFault.KIND, MajorityRingFault.KIND),
                     List.of(KillFault.KIND, StopFault.KIND, CorruptFault.KIND, RollingFault.RESTART),
                     List.of(DiskFullFault.KIND, ClockSkewFault.KIND, RollingFault.UPGRADE),
@@ -27,25 +27,25 @@ public final class FaultKinds {
 
     private FaultKinds() {}
 
-    /** The kind of this name. */
-    public static Optional<FaultKind> find(String word) {
-        return ALL.stream().filter(kind -> kind.word().equals(word)).findFirst();
+    /** Returns the kind with this name. */
+    public static Optional<FaultKind> find(String name) {
+        return ALL.stream().filter(kind -> kind.name().equals(name)).findFirst();
     }
 
-    /** All names, sorted, for messages. */
-    public static String words() {
-        return String.join(", ", sortedWords());
+    /** Returns all names, sorted and comma-separated, for messages. */
+    public static String names() {
+        return String.join(", ", sortedNames());
     }
 
-    private static List<String> sortedWords() {
-        return ALL.stream().map(FaultKind::word).sorted().toList();
+    private static List<String> sortedNames() {
+        return ALL.stream().map(FaultKind::name).sorted().toList();
     }
 
-    /** What stands at the name of a kind. */
-    public static Fault read(String word, YamlValue value, ClusterNames names) {
-        return find(word)
+    /** Parses a fault of the named kind. */
+    public static Fault read(String name, YamlValue value, ClusterNames names) {
+        return find(name)
                 .orElseThrow(() ->
-                        value.error("unknown fault kind '" + word + "'; " + Suggestion.orAll(word, sortedWords())))
+                        value.error("unknown fault kind '" + name + "'; " + Suggestion.orAll(name, sortedNames())))
                 .reader()
                 .read(value, names);
     }

@@ -8,47 +8,47 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A fault on its way into a running cluster, with its targets resolved. Calls come from one thread at a time: {@link #begin()}
- * once, {@link #witness()} any number of times, {@link #heal()} at least once, also after a begin that failed half-way.
+ * A fault with resolved targets, applied to a running cluster. It is called from one thread at a time: {@link #begin()}
+ * once, {@link #witness()} any number of times, and {@link #heal()} at least once, even if {@code begin} failed.
  */
 public interface Injection {
-    /** What is hit: links such as {@code 2>1}, or {@code broker-1}. */
+    /** Returns the affected links or nodes, such as {@code 2>1} or {@code broker-1}. */
     List<String> targets();
 
-    /** What it does to whom if it strikes as it is meant to. Asked before {@link #begin()}. */
-    FaultEffects does();
+    /** Returns the effects of a successful injection. Called before {@link #begin()}. */
+    FaultEffects effects();
 
     /**
-     * Strikes.
+     * Injects the fault.
      *
-     * @throws RuntimeException if it could not strike wholly; {@link #heal()} undoes what was done
+     * @throws RuntimeException if the injection is incomplete; {@link #heal()} undoes the completed part
      */
     void begin();
 
-    /** Proof that the fault took effect, in words; empty as long as there is none. */
+    /** Returns a description of the evidence that the fault took effect, or empty if there is none yet. */
     Optional<String> witness();
 
-    /** Whether a fault that goes on by itself after {@link #begin()} has come to its end; it is healed then. */
+    /** Returns whether a fault that continues in the background has finished. The scheduler then heals it. */
     default boolean isDone() {
         return false;
     }
 
-    /** What went wrong after {@link #begin()} had returned, so that the fault isn't what was meant. */
+    /** Returns a failure that occurred after {@link #begin()} returned, if any. */
     default Optional<String> problem() {
         return Optional.empty();
     }
 
-    /** Undoes the fault; idempotent. */
+    /** Undoes the fault. Idempotent. */
     void heal();
 
     /**
-     * Heals one thing after the other, whatever becomes of those before.
+     * Heals every item, even if some fail.
      *
-     * @throws RuntimeException the first failure, with the others suppressed in it, when all were tried
+     * @throws RuntimeException the first failure, with the later ones suppressed
      */
-    static <T> void healEach(Collection<T> struck, Consumer<T> heal) {
+    static <T> void healEach(Collection<T> items, Consumer<T> heal) {
         List<RuntimeException> failures = new ArrayList<>();
-        for (T one : List.copyOf(struck)) {
+        for (T one : List.copyOf(items)) {
             try {
                 heal.accept(one);
             } catch (RuntimeException e) {

@@ -35,20 +35,22 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** An administrator through kafka-clients. The client is its owner's to close. */
+/** An {@link Administrator} that uses Kafka's admin client. The caller must close the client. */
 public final class KafkaAdministrator implements Administrator {
     private static final String METADATA_VERSION = "metadata.version";
-    private static final Duration DEADLINE = Duration.ofSeconds(15);
-    private static final Duration QUESTION = Duration.ofSeconds(2);
-    private static final Duration SIZES = Duration.ofSeconds(1);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration LOG_DIRS_TIMEOUT = Duration.ofSeconds(1);
 
     private final Admin admin;
     private final List<Integer> ownIds;
     private final LongSupplier nanoTime;
 
     /**
-     * @param admin reaches the cluster past the links
-     * @param ownIds the id that each broker has in the cluster's own answers, from broker 1 on
+     * Creates an administrator.
+     *
+     * @param admin a client that bypasses the proxied links
+     * @param ownIds the id that the cluster itself uses for each broker, starting with broker 1
      * @param nanoTime a monotonic clock in nanoseconds
      */
     public KafkaAdministrator(Admin admin, List<Integer> ownIds, LongSupplier nanoTime) {
@@ -65,22 +67,22 @@ public final class KafkaAdministrator implements Administrator {
         return partitions(partition.topic()).get(partition.partition()).replicas().stream()
                 .map(Node::id)
                 .filter(id -> !leaving.contains(id))
-                .map(this::number)
+                .map(this::brokerNumber)
                 .toList();
     }
 
     private Map<TopicPartition, PartitionReassignment> reassignments(TopicPartition partition) {
         return await(
-                "reassignments of " + partition + " can't be listed",
+                "reassignments of " + partition + " cannot be listed",
                 admin.listPartitionReassignments(Set.of(partition)).reassignments(),
-                QUESTION);
+                SHORT_TIMEOUT);
     }
 
     private List<TopicPartitionInfo> partitions(String topic) {
         return await(
-                        "the topic " + topic + " can't be described",
+                        "the topic " + topic + " cannot be described",
                         admin.describeTopics(List.of(topic)).allTopicNames(),
-                        QUESTION)
+                        SHORT_TIMEOUT)
                 .get(topic)
                 .partitions();
     }
@@ -88,11 +90,11 @@ public final class KafkaAdministrator implements Administrator {
     @Override
     public void reassign(String key, List<Integer> replicas) {
         await(
-                key + " can't move to " + replicas,
+                key + " cannot be reassigned to " + replicas,
                 admin.alterPartitionReassignments(
                                 Map.of(partition(key), Optional.of(new NewPartitionReassignment(own(replicas)))))
                         .all(),
-                DEADLINE);
+                REQUEST_TIMEOUT);
     }
 
     @Override
@@ -102,29 +104,31 @@ public final class KafkaAdministrator implements Administrator {
 
     @Override
     public void electPreferred(String key) {
-        elect(ElectionType.PREFERRED, key, "the preferred replica of " + key + " can't be elected");
+        elect(ElectionType.PREFERRED, key, "the preferred replica of " + key + " cannot be elected");
     }
 
     @Override
     public int electFirst(Map<String, List<Integer>> replicas) {
-        Map<TopicPartition, Optional<NewPartitionReassignment>> orders = new HashMap<>();
-        replicas.forEach(
-                (key, order) -> orders.put(partition(key), Optional.of(new NewPartitionReassignment(own(order)))));
-        // The client gives up, too: else it would send its requests when the cluster is healed.
-        int limitMs = (int) QUESTION.toMillis();
-        var listing = new ListPartitionReassignmentsOptions().timeoutMs(limitMs);
-        var ordering = new AlterPartitionReassignmentsOptions().timeoutMs(limitMs);
-        var electing = new ElectLeadersOptions().timeoutMs(limitMs);
+        Map<TopicPartition, Optional<NewPartitionReassignment>> reassignments = new HashMap<>();
+        replicas.forEach((key, order) ->
+                reassignments.put(partition(key), Optional.of(new NewPartitionReassignment(own(order)))));
+        // Set a client timeout too, or the client would send the requests after the cluster is healed.
+        int timeoutMs = (int) SHORT_TIMEOUT.toMillis();
+        var listing = new ListPartitionReassignmentsOptions().timeoutMs(timeoutMs);
+        var ordering = new AlterPartitionReassignmentsOptions().timeoutMs(timeoutMs);
+        var electing = new ElectLeadersOptions().timeoutMs(timeoutMs);
 
-        // Brokers name the old replicas beside the new ones during a move, and all of them would stay for good.
-        var moves = soon(admin.listPartitionReassignments(Set.copyOf(orders.keySet()), listing)
+        // During a reassignment, brokers report both old and new replicas. Reordering that list would keep all of them.
+        var moves = tryGet(admin.listPartitionReassignments(Set.copyOf(reassignments.keySet()), listing)
                 .reassignments());
-        orders.keySet().removeIf(one -> moves.isEmpty() || moves.get().containsKey(one));
-        if (orders.isEmpty()) {
+        reassignments.keySet().removeIf(one -> moves.isEmpty() || moves.get().containsKey(one));
+        if (reassignments.isEmpty()) {
             return 0;
         }
-        return soon(admin.alterPartitionReassignments(orders, ordering).all().thenApply(done -> orders.keySet()))
-                .flatMap(ordered -> soon(admin.electLeaders(ElectionType.PREFERRED, ordered, electing)
+        return tryGet(admin.alterPartitionReassignments(reassignments, ordering)
+                        .all()
+                        .thenApply(done -> reassignments.keySet()))
+                .flatMap(ordered -> tryGet(admin.electLeaders(ElectionType.PREFERRED, ordered, electing)
                         .partitions()))
                 .map(errors -> Collections.frequency(errors.values(), Optional.empty()))
                 .orElse(0);
@@ -132,20 +136,20 @@ public final class KafkaAdministrator implements Administrator {
 
     @Override
     public void electUnclean(String key) {
-        elect(ElectionType.UNCLEAN, key, key + " can't have an unclean election");
+        elect(ElectionType.UNCLEAN, key, key + " cannot have an unclean election");
     }
 
     private void elect(ElectionType type, String key, String problem) {
-        await(problem, admin.electLeaders(type, Set.of(partition(key))).all(), DEADLINE);
+        await(problem, admin.electLeaders(type, Set.of(partition(key))).all(), REQUEST_TIMEOUT);
     }
 
     @Override
     public Map<String, String> settings(SettingsOwner owner) {
         ConfigResource resource = resource(owner);
         Collection<ConfigEntry> entries = await(
-                        "the settings of " + owner + " can't be read",
+                        "the settings of " + owner + " cannot be read",
                         admin.describeConfigs(List.of(resource)).all(),
-                        DEADLINE)
+                        REQUEST_TIMEOUT)
                 .get(resource)
                 .entries();
         Map<String, String> own = new HashMap<>();
@@ -161,7 +165,7 @@ public final class KafkaAdministrator implements Administrator {
         if (owner instanceof SettingsOwner.Topic) {
             return source == ConfigSource.DYNAMIC_TOPIC_CONFIG;
         }
-        // Asked for all brokers alone, a broker has nothing else to tell, whatever it calls the source.
+        // For the cluster-wide resource, a broker returns only the defaults, whichever source it reports.
         return source == ConfigSource.DYNAMIC_BROKER_CONFIG
                 || (owner instanceof SettingsOwner.AllBrokers && source == ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
     }
@@ -173,10 +177,10 @@ public final class KafkaAdministrator implements Administrator {
                 new ConfigEntry(name, value.orElse("")),
                 value.isPresent() ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE)));
         await(
-                "the settings of " + owner + " can't be changed",
+                "the settings of " + owner + " cannot be changed",
                 admin.incrementalAlterConfigs(Map.of(resource(owner), operations))
                         .all(),
-                DEADLINE);
+                REQUEST_TIMEOUT);
     }
 
     private ConfigResource resource(SettingsOwner owner) {
@@ -191,22 +195,22 @@ public final class KafkaAdministrator implements Administrator {
     @Override
     public ReplicaSizes sizes(String key, List<Integer> brokers) {
         TopicPartition partition = partition(key);
-        DescribeLogDirsOptions options = new DescribeLogDirsOptions().timeoutMs((int) SIZES.toMillis());
+        DescribeLogDirsOptions options = new DescribeLogDirsOptions().timeoutMs((int) LOG_DIRS_TIMEOUT.toMillis());
         Map<Integer, Long> bytes = new HashMap<>();
         admin.describeLogDirs(own(brokers), options)
                 .descriptions()
-                .forEach((broker, answer) -> soon(answer)
+                .forEach((broker, future) -> tryGet(future)
                         .ifPresent(found -> found.values().stream()
                                 .map(directory -> directory.replicaInfos().get(partition))
                                 .filter(replica -> replica != null && !replica.isFuture())
-                                .forEach(replica -> bytes.merge(number(broker), replica.size(), Long::sum))));
+                                .forEach(replica -> bytes.merge(brokerNumber(broker), replica.size(), Long::sum))));
         return new ReplicaSizes(nanoTime.getAsLong(), bytes);
     }
 
-    /** The answer to a question; empty if it is refused, or takes more than two seconds. */
-    public static <T> Optional<T> soon(KafkaFuture<T> answer) {
+    /** Returns the result of a request, or empty if it fails or takes more than two seconds. */
+    public static <T> Optional<T> tryGet(KafkaFuture<T> future) {
         try {
-            return Optional.of(answer.get(QUESTION.toMillis(), TimeUnit.MILLISECONDS));
+            return Optional.of(future.get(SHORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException | TimeoutException e) {
             return Optional.empty();
         } catch (InterruptedException e) {
@@ -218,15 +222,15 @@ public final class KafkaAdministrator implements Administrator {
     @Override
     public String finalizeLatest() {
         FeatureMetadata features = await(
-                "the features can't be described", admin.describeFeatures().featureMetadata(), DEADLINE);
+                "the features cannot be described", admin.describeFeatures().featureMetadata(), REQUEST_TIMEOUT);
         short before = features.finalizedFeatures().get(METADATA_VERSION).maxVersionLevel();
         short latest = features.supportedFeatures().get(METADATA_VERSION).maxVersion();
         FeatureUpdate update = new FeatureUpdate(latest, FeatureUpdate.UpgradeType.UPGRADE);
         await(
-                METADATA_VERSION + " " + latest + " is refused",
+                METADATA_VERSION + " " + latest + " was rejected",
                 admin.updateFeatures(Map.of(METADATA_VERSION, update), new UpdateFeaturesOptions())
                         .all(),
-                DEADLINE);
+                REQUEST_TIMEOUT);
         return "; then " + METADATA_VERSION + " was raised from " + before + " to " + latest;
     }
 
@@ -234,7 +238,7 @@ public final class KafkaAdministrator implements Administrator {
         return brokers.stream().map(broker -> ownIds.get(broker - 1)).toList();
     }
 
-    private int number(int ownId) {
+    private int brokerNumber(int ownId) {
         return ownIds.indexOf(ownId) + 1;
     }
 
@@ -243,13 +247,13 @@ public final class KafkaAdministrator implements Administrator {
         return new TopicPartition(key.substring(0, dash), Integer.parseInt(key.substring(dash + 1)));
     }
 
-    private static <T> T await(String problem, KafkaFuture<T> answer, Duration limit) {
+    private static <T> T await(String problem, KafkaFuture<T> future, Duration timeout) {
         try {
-            return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new AdminException(problem + ": " + e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
-            throw new AdminException(problem + ": no answer within " + limit.toSeconds() + " s", e);
+            throw new AdminException(problem + ": no response within " + timeout.toSeconds() + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AdminException(problem + ": interrupted", e);

@@ -7,14 +7,14 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** SIGKILL of nodes; the heal starts them again with the data they had. Its witness: the processes are gone. */
+/** Kills nodes with SIGKILL. The heal restarts them with their data. The witness is that the processes are gone. */
 public record KillFault(Selector nodes) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
                     "kill",
                     "kills nodes (SIGKILL), then restarts them",
                     "leader(orders-0)",
                     (value, names) -> new KillFault(names.nodes(value)))
-            .endingNodes();
+            .terminatingNodes();
 
     @Override
     public FaultKind kind() {
@@ -22,41 +22,41 @@ public record KillFault(Selector nodes) implements NodeFault {
     }
 
     @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
         return new KillFault(replacement.apply(nodes));
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new Killing(context, nodes));
+        return Optional.of(new KillInjection(context, nodes));
     }
 
-    /** Also the beginning of what is done to the disks of dead brokers. */
-    static final class Killing extends NodeInjection {
-        Killing(FaultContext context, Selector nodes) {
+    /** Also the first step of faults that change a broker's disk. */
+    static final class KillInjection extends NodeInjection {
+        KillInjection(FaultContext context, Selector nodes) {
             super(context, nodes);
         }
 
         @Override
-        public FaultEffects does() {
-            return Effect.ENDS.on(affected);
+        public FaultEffects effects() {
+            return Effect.CRASH.on(affected);
         }
 
         @Override
         public void begin() {
             for (int id : ids) {
                 if (!isAlive(id)) {
-                    throw new FaultException(name(id) + " can't be killed: it isn't running");
+                    throw new FaultException("cannot kill " + name(id) + ": it is not running");
                 }
-                // Noted before: one that is slow to die has to be started again as well.
-                struck.add(id);
-                cluster.kill(id);
+                // Record the node first: it must be restarted even if the kill times out.
+                injected.add(id);
+                cluster.node(id).kill();
             }
         }
 
         @Override
         public Optional<String> witness() {
-            return struck.equals(ids) && struck.stream().noneMatch(this::isAlive)
+            return injected.equals(ids) && injected.stream().noneMatch(this::isAlive)
                     ? Optional.of(targets().stream()
                             .map(name -> name + " was killed and its process is gone")
                             .collect(Collectors.joining("; ")))
@@ -65,7 +65,7 @@ public record KillFault(Selector nodes) implements NodeFault {
 
         @Override
         public void heal() {
-            Injection.healEach(struck, this::startIfEnded);
+            Injection.healEach(injected, this::startIfExited);
         }
     }
 }

@@ -4,20 +4,19 @@ import io.sunder.harness.link.Blackhole;
 import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Delay;
 import io.sunder.harness.link.Direction;
+import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.Limit;
 import io.sunder.harness.link.LinkEffect;
-import io.sunder.harness.link.OnFrames;
 import io.sunder.harness.link.Reset;
 import io.sunder.harness.link.SlowClose;
 import io.sunder.harness.link.SmallSegments;
 import io.sunder.harness.link.Stall;
 import io.sunder.harness.link.Throttle;
-import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.Suggestion;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,19 +26,19 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The effects that faults have on links, each with its settings in YAML; the effects themselves are in {@code link}. */
+/** Parses and writes the YAML settings of link effects. The effects themselves are in the package {@code link}. */
 final class LinkEffects {
     private static final int MAX_BYTES = 1 << 30;
 
-    /** One effect: how its settings are read and written. */
+    /** The reader and writer of one effect's settings. */
     private record Type<E extends LinkEffect>(
             FaultKind kind,
             Class<E> effect,
             Set<String> keys,
-            Function<Settings, E> reader,
+            Function<Entries, E> reader,
             Function<E, Map<String, Object>> writer) {
-        Type<E> notAtRandom(String why) {
-            return new Type<>(kind.notAtRandom(why), effect, keys, reader, writer);
+        Type<E> excludedFromRandom(String why) {
+            return new Type<>(kind.excludedFromRandom(why), effect, keys, reader, writer);
         }
 
         Map<String, Object> settings(LinkEffect one) {
@@ -48,14 +47,14 @@ final class LinkEffects {
     }
 
     private static final List<Type<?>> TYPES = List.of(
-            bare("cut", Cut.class, Cut::new, "resets connections and refuses new ones")
-                    .notAtRandom("random faults cut off whole nodes"),
-            bare(
+            withoutSettings("cut", Cut.class, Cut::new, "resets connections and refuses new ones")
+                    .excludedFromRandom("random schedules isolate entire nodes instead"),
+            withoutSettings(
                     "blackhole",
                     Blackhole.class,
                     Blackhole::new,
                     "discards bytes; connections stay open until the fault ends"),
-            bare("stall", Stall.class, Stall::new, "holds bytes and delivers them when the fault ends"),
+            withoutSettings("stall", Stall.class, Stall::new, "holds bytes and delivers them when the fault ends"),
             new Type<>(
                     LinkFault.kind(
                             "delay",
@@ -64,7 +63,7 @@ final class LinkEffects {
                     Delay.class,
                     Set.of("latency", "jitter"),
                     given -> delay(given.required("latency"), given.find("jitter")),
-                    delay -> ordered("latency", text(delay.latency()), "jitter", text(delay.jitter()))),
+                    delay -> YamlMapping.of("latency", delay.latency(), "jitter", delay.jitter())),
             new Type<>(
                     LinkFault.kind(
                             "throttle",
@@ -73,7 +72,7 @@ final class LinkEffects {
                     Throttle.class,
                     Set.of("kilobytes-per-second"),
                     given -> new Throttle(given.required("kilobytes-per-second").number(1, MAX_BYTES)),
-                    throttle -> ordered("kilobytes-per-second", throttle.kilobytesPerSecond())),
+                    throttle -> YamlMapping.of("kilobytes-per-second", throttle.kilobytesPerSecond())),
             new Type<>(
                     LinkFault.kind(
                             "slice",
@@ -82,30 +81,30 @@ final class LinkEffects {
                     SmallSegments.class,
                     Set.of("average-bytes", "variation-bytes", "pause"),
                     LinkEffects::slice,
-                    slice -> ordered(
+                    slice -> YamlMapping.of(
                             "average-bytes",
                             slice.averageBytes(),
                             "variation-bytes",
                             slice.variationBytes(),
                             "pause",
-                            text(slice.pause()))),
+                            slice.pause())),
             new Type<>(
                     LinkFault.kind("slow-close", "delays the closing of connections: delay", "{link: 2>1, delay: 3s}")
-                            .notAtRandom("it hardly ever meets a connection that ends"),
+                            .excludedFromRandom("connections rarely close while it is active"),
                     SlowClose.class,
                     Set.of("delay"),
                     given -> new SlowClose(given.required("delay").duration()),
-                    slowClose -> ordered("delay", text(slowClose.delay()))),
+                    slowClose -> YamlMapping.of("delay", slowClose.delay())),
             new Type<>(
                     LinkFault.kind(
                                     "limit",
                                     "closes a connection after a number of bytes: bytes",
                                     "{link: 2>1, bytes: 10000000000}")
-                            .notAtRandom("resets end connections already"),
+                            .excludedFromRandom("resets already cover closed connections"),
                     Limit.class,
                     Set.of("bytes"),
                     given -> new Limit(given.required("bytes").number(0, Long.MAX_VALUE)),
-                    limit -> ordered("bytes", limit.bytes())),
+                    limit -> YamlMapping.of("bytes", limit.bytes())),
             new Type<>(
                     LinkFault.kind(
                             "reset",
@@ -115,62 +114,61 @@ final class LinkEffects {
                     Set.of("after"),
                     given -> new Reset(
                             given.find("after").map(YamlValue::duration).orElse(Duration.ZERO)),
-                    reset -> ordered("after", text(reset.after()))));
+                    reset -> YamlMapping.of("after", reset.after())));
 
     static final List<FaultKind> KINDS = Stream.concat(TYPES.stream().map(Type::kind), FrameEffects.KINDS.stream())
             .toList();
 
     private LinkEffects() {}
 
-    private static <E extends LinkEffect> Type<E> bare(String word, Class<E> effect, Supplier<E> make, String about) {
-        return new Type<>(LinkFault.kind(word, about, "2>1"), effect, Set.of(), given -> make.get(), one -> Map.of());
+    private static <E extends LinkEffect> Type<E> withoutSettings(
+            String name, Class<E> effect, Supplier<E> make, String description) {
+        return new Type<>(
+                LinkFault.kind(name, description, "2>1"), effect, Set.of(), given -> make.get(), one -> Map.of());
     }
 
-    /** The kind of fault that has this effect. */
+    /** Returns the kind of fault that has this effect. */
     static FaultKind kindOf(LinkEffect effect) {
         return KINDS.stream()
-                .filter(kind -> kind.word().equals(effect.kind()))
+                .filter(kind -> kind.name().equals(effect.kind()))
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** The effect's settings and its direction, to be written. */
+    /** Returns the effect's direction and settings, for writing. */
     static Map<String, Object> settings(LinkEffect effect, Direction direction) {
-        if (effect instanceof OnFrames onFrames) {
+        if (effect instanceof FrameEffect onFrames) {
             return FrameEffects.settings(onFrames, direction);
         }
-        Map<String, Object> settings = new LinkedHashMap<>();
-        if (direction != Direction.BOTH) {
-            settings.put("direction", YamlValue.word(direction));
-        }
+        Map<String, Object> settings = YamlMapping.of("direction", YamlMapping.unless(Direction.BOTH, direction));
         settings.putAll(type(effect.kind()).settings(effect));
         return settings;
     }
 
-    private static Type<?> type(String word) {
+    private static Type<?> type(String name) {
         return TYPES.stream()
-                .filter(type -> type.kind().word().equals(word))
+                .filter(type -> type.kind().name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
     /**
-     * Reads an effect on bytes.
+     * Reads an effect on the byte stream.
      *
-     * @param settings what the fault tells besides its links; nothing that the effect doesn't know may be among it
+     * @param settings the fault's entries other than those that select links; unknown keys are rejected
      */
-    static LinkEffect read(String word, YamlValue owner, Map<String, YamlValue> settings) {
-        Type<?> type = type(word);
+    static LinkEffect read(String name, YamlValue owner, Map<String, YamlValue> settings) {
+        Type<?> type = type(name);
         settings.forEach((key, value) -> {
             if (!type.keys().contains(key)) {
-                throw value.error("unknown key '" + key + "' for " + word + "; " + Suggestion.of(key, type.keys())
+                throw value.error("unknown key '" + key + "' for " + name + "; " + Suggestion.of(key, type.keys())
                         + "known here: "
                         + Stream.concat(type.keys().stream(), LinkFault.KEYS.stream())
                                 .sorted()
                                 .collect(Collectors.joining(", ")));
             }
         });
-        return type.reader().apply(new Settings(word, owner, settings));
+        return type.reader().apply(new Entries(owner, settings));
     }
 
     static Delay delay(YamlValue latency, Optional<YamlValue> jitter) {
@@ -179,39 +177,28 @@ final class LinkEffects {
         }
         Duration spread = jitter.map(YamlValue::duration).orElse(Duration.ZERO);
         if (spread.compareTo(latency.duration()) > 0) {
-            throw jitter.orElseThrow().error("more than the latency");
+            throw jitter.orElseThrow().error("must not exceed the latency");
         }
         return new Delay(latency.duration(), spread);
     }
 
-    private static SmallSegments slice(Settings given) {
+    private static SmallSegments slice(Entries given) {
         int average = given.required("average-bytes").integer(1, MAX_BYTES);
         int variation = given.find("variation-bytes")
                 .map(bytes -> bytes.integer(0, MAX_BYTES))
                 .orElse(0);
         if (variation >= average) {
-            throw given.required("variation-bytes").error("not less than average-bytes");
+            throw given.required("variation-bytes").error("must be less than average-bytes");
         }
         return new SmallSegments(
                 average, variation, given.find("pause").map(YamlValue::duration).orElse(Duration.ofMillis(1)));
     }
 
-    /** The settings of one effect, by key. */
-    private record Settings(String word, YamlValue owner, Map<String, YamlValue> given) {
-        YamlValue required(String key) {
-            return find(key).orElseThrow(() -> owner.error("the key '" + key + "' is missing; " + word + " needs it"));
-        }
-
-        Optional<YamlValue> find(String key) {
-            return Optional.ofNullable(given.get(key));
-        }
-    }
-
     /**
-     * The effect by which nodes are parted: {@code effect}, which needs no setting. If it isn't said, they are parted as by a
-     * network that drops packets: nothing arrives until it heals, nothing is lost.
+     * Reads the {@code effect} of a network partition. The default, {@code stall}, behaves like packet loss under TCP:
+     * nothing arrives until the heal, and nothing is lost.
      */
-    static LinkEffect parting(Entries entries) {
+    static LinkEffect partitionEffect(Entries entries) {
         return entries.find("effect")
                 .<LinkEffect>map(name -> switch (name.text()) {
                     case "cut" -> new Cut();
@@ -219,28 +206,15 @@ final class LinkEffects {
                     case "stall" -> new Stall();
                     default ->
                         throw name.error(
-                                "'" + name.text() + "' can't part nodes; cut, blackhole or stall was expected");
+                                "'" + name.text() + "' cannot partition nodes; cut, blackhole or stall was expected");
                 })
                 .orElseGet(Stall::new);
     }
 
-    /** For faults that let one way pass. */
+    /** Rejects {@code cut} for faults that block only one direction. */
     static void requireOneWay(LinkEffect effect, Entries entries) {
         if (effect instanceof Cut) {
-            throw entries.required("effect")
-                    .error("a connection that is cut carries nothing either way; stall or blackhole was expected");
+            throw entries.required("effect").error("cut blocks both directions; stall or blackhole was expected");
         }
-    }
-
-    private static String text(Duration duration) {
-        return DurationText.format(duration);
-    }
-
-    private static Map<String, Object> ordered(Object... keysAndValues) {
-        Map<String, Object> settings = new LinkedHashMap<>();
-        for (int i = 0; i < keysAndValues.length; i += 2) {
-            settings.put((String) keysAndValues[i], keysAndValues[i + 1]);
-        }
-        return settings;
     }
 }

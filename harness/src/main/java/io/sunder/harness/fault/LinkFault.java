@@ -2,10 +2,10 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.link.Direction;
+import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
-import io.sunder.harness.link.OnFrames;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import java.util.HashMap;
@@ -20,50 +20,50 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * An effect on links: on those from some nodes to others, or on a group of them.
+ * Applies an effect to the links between given nodes, or to a group of links.
  *
- * @param direction which way bytes suffer
+ * @param direction the affected direction of each connection
  */
 public record LinkFault(LinkEffect effect, Direction direction, Links links) implements Fault {
-    /** The keys that say which links, and which way. */
+    /** The keys that select the links and the direction. */
     static final Set<String> KEYS = Set.of("link", "from", "to", "links", "node", "direction");
 
-    /** Which links. */
+    /** A selection of links. */
     public sealed interface Links {}
 
-    /** Every link from one of {@code from} to one of {@code to}; empty {@code from}: clients' links. */
+    /** Every link from a node in {@code from} to a node in {@code to}. An empty {@code from} selects client links. */
     public record Between(Optional<Selector> from, Selector to) implements Links {}
 
-    /** All links of a group; with {@code node}, those that one of these nodes is an end of. */
+    /** All links of a group, or only those that start or end at {@code node}. */
     public record OfGroup(LinkGroup group, Optional<Selector> node) implements Links {}
 
-    /** On links between nodes. */
+    /** Returns a fault on links between nodes. */
     public static LinkFault between(LinkEffect effect, Direction direction, Selector from, Selector to) {
         return new LinkFault(effect, direction, new Between(Optional.of(from), to));
     }
 
-    /** On clients' links. */
+    /** Returns a fault on client links. */
     public static LinkFault fromClients(LinkEffect effect, Direction direction, Selector to) {
         return new LinkFault(effect, direction, new Between(Optional.empty(), to));
     }
 
-    /** A kind of fault that is an effect on links. */
-    static FaultKind kind(String word, String about, String example) {
-        return FaultKind.of(word, about, example, (value, names) -> read(word, value, names));
+    /** Returns the kind of fault for a link effect. */
+    static FaultKind kind(String name, String description, String example) {
+        return FaultKind.of(name, description, example, (value, names) -> read(name, value, names));
     }
 
     private static Fault read(String kind, YamlValue value, ClusterNames names) {
-        Entries entries =
-                new Entries(value, value.isMap() || FrameEffects.isAlways(kind) ? value.map() : Map.of("link", value));
+        Entries entries = new Entries(
+                value, value.isMap() || FrameEffects.isFrameKind(kind) ? value.map() : Map.of("link", value));
         Map<String, YamlValue> settings = new HashMap<>(entries.byKey());
         KEYS.forEach(settings::remove);
-        boolean onFrames = FrameEffects.isMeant(kind, settings.keySet());
+        boolean onFrames = FrameEffects.appliesToFrames(kind, settings.keySet());
         LinkEffect effect =
                 onFrames ? FrameEffects.read(kind, entries, names) : LinkEffects.read(kind, value, settings);
         Direction direction = onFrames
                 ? FrameEffects.direction(kind, entries)
                 : entries.find("direction")
-                        .map(way -> way.oneOf(List.of(Direction.values()), "is no direction"))
+                        .map(way -> way.oneOf(List.of(Direction.values()), "is not a direction"))
                         .orElse(Direction.BOTH);
         return new LinkFault(effect, direction, links(entries, names));
     }
@@ -72,7 +72,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
         if (entries.has("links")) {
             for (String other : List.of("link", "from", "to")) {
                 entries.find(other).ifPresent(value -> {
-                    throw value.error("says which links, and so does 'links'; one of them was expected");
+                    throw value.error("cannot be combined with 'links'; only one of them may select the links");
                 });
             }
             return new OfGroup(
@@ -80,7 +80,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
                     entries.find("node").map(names::nodes));
         }
         entries.find("node").ifPresent(node -> {
-            throw node.error("belongs to 'links', of which it chooses those at this node");
+            throw node.error("requires 'links', which it restricts to the links of this node");
         });
         return entries.has("link") ? link(entries.required("link"), names) : between(entries, names);
     }
@@ -95,7 +95,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     private static Links link(YamlValue link, ClusterNames names) {
         String[] ends = link.text().split(">", -1);
         if (ends.length != 2) {
-            throw link.error("'" + link.text() + "' is no link; '2>1' or 'client>1' was expected");
+            throw link.error("'" + link.text() + "' is not a link; '2>1' or 'client>1' was expected");
         }
         Selector to = names.node(
                 Selector.parse(ends[1]).isEmpty() && ends[1].matches("(?!client$)[a-z]\\w*")
@@ -118,7 +118,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
             value.put("from", between.from().map(Selector::yaml).orElse("client"));
             value.put("to", between.to().yaml());
         } else if (links instanceof OfGroup ofGroup) {
-            value.put("links", YamlValue.word(ofGroup.group()));
+            value.put("links", YamlValue.keyword(ofGroup.group()));
             ofGroup.node().ifPresent(node -> value.put("node", node.yaml()));
         }
         value.putAll(LinkEffects.settings(effect, direction));
@@ -126,7 +126,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     }
 
     @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
         if (links instanceof Between between) {
             Selector to = replacement.apply(between.to());
             return new LinkFault(effect, direction, new Between(between.from().map(replacement), to));
@@ -137,7 +137,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     }
 
     @Override
-    public Optional<Selector> takesAway() {
+    public Optional<Selector> unreachableNodes() {
         return links instanceof Between between ? between.from() : Optional.empty();
     }
 
@@ -146,8 +146,8 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
         Links ofClients = links instanceof Between between
                 ? new Between(Optional.empty(), between.to())
                 : new OfGroup(LinkGroup.CLIENT, ((OfGroup) links).node());
-        // Clients send other requests than nodes do.
-        return effect instanceof OnFrames && !ofClients.equals(links)
+        // Clients and nodes send different requests, so a frame effect has no equivalent.
+        return effect instanceof FrameEffect && !ofClients.equals(links)
                 ? Optional.empty()
                 : Optional.of(new LinkFault(effect, direction, ofClients));
     }
@@ -162,17 +162,17 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
         return inject(context.cluster(), context.mesh());
     }
 
-    /** Makes it ready to strike, also on a cluster that has not started; empty if there are no such links. */
+    /** Prepares the injection, even before the cluster has started. Returns empty if no link matches. */
     public Optional<Injection> inject(BrokerCluster cluster, LinkMesh mesh) {
-        return LinkInjection.oneWay(
+        return LinkInjection.ofLinkFault(
                 cluster, mesh, links instanceof Between between ? on(between) : on((OfGroup) links), this);
     }
 
-    /** Whether it names neither a role nor a partition, which only a running cluster has. */
+    /** Returns whether the fault refers to no role and no partition, which exist only in a running cluster. */
     public boolean needsNoCluster() {
-        return named().stream().allMatch(Selector.ById.class::isInstance)
-                && !(effect instanceof OnFrames frames
-                        && !frames.choice().partition().isEmpty());
+        return selectors().stream().allMatch(Selector.ById.class::isInstance)
+                && !(effect instanceof FrameEffect frames
+                        && !frames.filter().partition().isEmpty());
     }
 
     private static Predicate<LinkId> on(Between links) {
@@ -183,12 +183,12 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
 
     private static Predicate<LinkId> on(OfGroup links) {
         Optional<Set<String>> ends = links.node().map(LinkFault::names);
-        return link -> links.group().holds(link)
+        return link -> links.group().contains(link)
                 && ends.map(at -> at.contains(link.from()) || at.contains(link.to()))
                         .orElse(true);
     }
 
-    /** Nodes as links name them. */
+    /** Returns the node ids as they appear in link names. */
     static Set<String> names(Selector nodes) {
         return nodes.ids().stream().map(id -> Integer.toString(id)).collect(Collectors.toSet());
     }

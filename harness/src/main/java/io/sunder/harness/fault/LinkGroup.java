@@ -4,15 +4,13 @@ import io.sunder.harness.link.LinkId;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.List;
 
-/** Links that carry traffic of one sort. Ends are told by name: a node's id, or {@code client}. */
+/** The links that carry one type of traffic. A link's endpoints are node ids or {@code client}. */
 public enum LinkGroup {
-    /** All links from node to node. */
+    /** All links between nodes. */
     NODES,
-    /** From broker to broker: followers fetch over them. */
+    /** From broker to broker: replica fetches. */
     FETCH,
     /** From broker to controller: heartbeats, ISR changes, the metadata log. */
     CONTROLLER,
@@ -23,30 +21,18 @@ public enum LinkGroup {
 
     private static final String CLIENTS = "client";
 
-    /** The group of this name. */
+    /** Parses a group's name. */
     static LinkGroup read(YamlValue word) {
-        return Arrays.stream(values())
-                .filter(group -> YamlValue.word(group).equals(word.text()))
-                .findFirst()
-                .orElseThrow(() -> word.error("'" + word.text() + "' is no group of links; one of "
-                        + Arrays.stream(values()).map(YamlValue::word).collect(Collectors.joining(", "))
-                        + " was expected"));
+        return word.oneOf(List.of(values()), "is not a group of links");
     }
 
-    /** What {@code links} says among what a fault that parts nodes tells; all links between nodes if it says nothing. */
+    /** Reads the {@code links} of a network partition. The default is all links between nodes. */
     static LinkGroup of(Entries entries) {
         return entries.find("links").map(LinkGroup::read).orElse(NODES);
     }
 
-    /** Writes what {@link #of} reads. */
-    void putInto(Map<String, Object> value) {
-        if (this != NODES) {
-            value.put("links", YamlValue.word(this));
-        }
-    }
-
-    /** Whether the link is one of them. */
-    boolean holds(LinkId link) {
+    /** Returns whether the link belongs to this group. */
+    boolean contains(LinkId link) {
         return switch (this) {
             case NODES -> !link.from().equals(CLIENTS);
             case FETCH -> isBroker(link.from()) && isBroker(link.to());

@@ -21,9 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * One effect on some links, on each in a direction of its own. Its witness is the union of what the links' byte counters prove.
- */
+/** Applies one effect to several links, each in its own direction. The witness combines the links' byte counters. */
 final class LinkInjection implements Injection {
     private final LinkMesh mesh;
     private final Map<LinkId, Direction> links;
@@ -45,29 +43,30 @@ final class LinkInjection implements Injection {
                 .collect(Collectors.toSet());
     }
 
-    /** Who does not hear whom. */
+    /** Decides whether traffic from a sender to a receiver is blocked. */
     @FunctionalInterface
-    interface Deafness {
-        boolean test(String hearer, String speaker);
+    interface BlockedTraffic {
+        boolean test(String receiver, String sender);
     }
 
-    /** The fault's effect on all these links in its direction; empty if there are none. */
-    static Optional<Injection> oneWay(BrokerCluster cluster, LinkMesh mesh, Predicate<LinkId> chosen, LinkFault fault) {
+    /** Applies the fault's effect and direction to the chosen links. Returns empty if there are none. */
+    static Optional<Injection> ofLinkFault(
+            BrokerCluster cluster, LinkMesh mesh, Predicate<LinkId> chosen, LinkFault fault) {
         Map<LinkId, Direction> links = new TreeMap<>();
         mesh.links().stream().filter(chosen).forEach(link -> links.put(link, fault.direction()));
         return of(cluster, mesh, links, fault.effect());
     }
 
     /**
-     * An effect on those links of a group on which something is not heard. Requests go to the node that was connected to,
-     * responses to the one that opened the connection; where neither hears the other, both are lost.
+     * Applies an effect to the links of a group that carry blocked traffic. Requests travel to the link's destination
+     * and responses to its source, so one or both directions may be affected.
      */
-    static Optional<Injection> parting(
-            FaultContext context, Deafness deaf, Predicate<LinkId> group, LinkEffect effect) {
+    static Optional<Injection> networkPartition(
+            FaultContext context, BlockedTraffic blocked, Predicate<LinkId> group, LinkEffect effect) {
         Map<LinkId, Direction> links = new TreeMap<>();
         for (LinkId link : context.mesh().links()) {
-            boolean requests = deaf.test(link.to(), link.from());
-            boolean responses = deaf.test(link.from(), link.to());
+            boolean requests = blocked.test(link.to(), link.from());
+            boolean responses = blocked.test(link.from(), link.to());
             if (group.test(link) && (requests || responses)) {
                 links.put(
                         link,
@@ -82,7 +81,7 @@ final class LinkInjection implements Injection {
         return links.isEmpty() ? Optional.empty() : Optional.of(new LinkInjection(cluster, mesh, links, effect));
     }
 
-    /** What is hit, with the way that suffers. */
+    /** Returns the affected links and the affected direction of each. */
     Map<LinkId, Direction> links() {
         return Collections.unmodifiableMap(links);
     }
@@ -97,15 +96,17 @@ final class LinkInjection implements Injection {
     }
 
     @Override
-    public FaultEffects does() {
-        return effect.parts() ? Effect.PARTS.on(targets()).and(Effect.DEAFENS.on(deafened())) : FaultEffects.NONE;
+    public FaultEffects effects() {
+        return effect.disruptsLink()
+                ? Effect.PARTITION.on(targets()).and(Effect.CONTROLLER_PARTITION.on(isolatedFromController()))
+                : FaultEffects.NONE;
     }
 
-    /** Who loses touch with a controller; controllers that don't hear one another still are controllers. */
-    private List<Integer> deafened() {
-        if (controllers.isEmpty()) { // then any broker may be the controller
+    /** Returns the brokers that lose contact with a controller. Links between controllers do not count. */
+    private List<Integer> isolatedFromController() {
+        if (controllers.isEmpty()) { // without dedicated controllers, any broker may be the controller
             return links.keySet().stream()
-                    .filter(LinkGroup.FETCH::holds)
+                    .filter(LinkGroup.FETCH::contains)
                     .flatMap(link -> Stream.of(link.from(), link.to()))
                     .map(Integer::valueOf)
                     .distinct()

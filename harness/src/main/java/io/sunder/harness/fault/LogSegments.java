@@ -7,25 +7,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 
-/** The files of one partition's log: a set of them for each segment, named by the segment's first offset. */
+/** The segment files of one partition's log, which are named by their base offset. */
 record LogSegments(Path partition) {
     static final String LOG = ".log";
     static final String INDEX = ".index";
 
-    /** The first offsets of all segments, in order. */
-    List<Long> bases() throws IOException {
-        List<Long> bases = new ArrayList<>();
+    /** Returns the base offsets of all segments in ascending order. */
+    List<Long> baseOffsets() throws IOException {
+        List<Long> baseOffsets = new ArrayList<>();
         for (Path file : DataDirectory.list(partition)) {
-            offset(file, LOG).ifPresent(bases::add);
+            offset(file, LOG).ifPresent(baseOffsets::add);
         }
-        return bases.stream().sorted().toList();
+        return baseOffsets.stream().sorted().toList();
     }
 
     Path file(long base, String suffix) {
         return partition.resolve(String.format(Locale.ROOT, "%020d%s", base, suffix));
     }
 
-    /** The offset in a file's name; empty if it is no file of that kind. */
+    /** Returns the offset in a file's name, or empty if the name is not an offset with this suffix. */
     static OptionalLong offset(Path file, String suffix) {
         String name = DataDirectory.name(file);
         return name.matches("\\d{20}\\" + suffix)

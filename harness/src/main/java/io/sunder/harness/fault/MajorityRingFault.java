@@ -2,23 +2,21 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.target.Node.Role;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * Every node hears a majority of the nodes, itself among them, and no two hear the same; what the others say to it suffers the
- * effect. Jepsen's majorities ring.
+ * Lets each node receive from a different majority, which includes itself, and applies the effect to traffic from the
+ * other nodes. This is Jepsen's majorities ring.
  *
- * @param order who is next to whom, by id; empty if it is drawn from the run's seed
- * @param links the links among which it chooses
+ * @param order the node ids in ring order; empty to draw the order from the run's seed
+ * @param links the links that may be affected
  */
 public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGroup links) implements Fault {
     static final FaultKind KIND = FaultKind.of(
@@ -27,7 +25,7 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
             "{order: [3, 1, 2], links: fetch}",
             MajorityRingFault::read);
 
-    private static final int FEWEST = 3;
+    private static final int MIN_NODES = 3;
 
     public MajorityRingFault {
         order = List.copyOf(order);
@@ -37,12 +35,12 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
         Entries entries = value.entriesOr("effect", "order", "links");
         LinkGroup links = LinkGroup.of(entries);
         names.requireThree(value, links);
-        LinkEffect effect = LinkEffects.parting(entries);
+        LinkEffect effect = LinkEffects.partitionEffect(entries);
         LinkEffects.requireOneWay(effect, entries);
         List<Integer> order = entries.find("order").map(names::ids).orElse(List.of());
         ClusterNames.requireDistinct(value, order);
-        if (!order.isEmpty() && order.size() < FEWEST) {
-            throw entries.required("order").error("a ring has at least " + FEWEST + " nodes");
+        if (!order.isEmpty() && order.size() < MIN_NODES) {
+            throw entries.required("order").error("a ring has at least " + MIN_NODES + " nodes");
         }
         return new MajorityRingFault(order, effect, links);
     }
@@ -54,24 +52,10 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
 
     @Override
     public Object yaml() {
-        Map<String, Object> value = new LinkedHashMap<>();
-        if (!order.isEmpty()) {
-            value.put("order", order);
-        }
-        value.put("effect", effect.kind());
-        links.putInto(value);
-        return value;
-    }
-
-    @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
-        return this;
-    }
-
-    /** Every node has others that hear it. */
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.empty();
+        return YamlMapping.of(
+                "order", YamlMapping.unless(List.of(), order),
+                "effect", effect.kind(),
+                "links", YamlMapping.unless(LinkGroup.NODES, links));
     }
 
     @Override
@@ -80,7 +64,7 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
     }
 
     @Override
-    public Fault settled(FaultContext context, RandomGenerator random) {
+    public Fault resolve(FaultContext context, RandomGenerator random) {
         if (!order.isEmpty()) {
             return this;
         }
@@ -102,16 +86,16 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return LinkInjection.parting(context, this::isDeaf, links::holds, effect);
+        return LinkInjection.networkPartition(context, this::isBlocked, links::contains, effect);
     }
 
     /**
-     * Whether the one does not hear the other, both being in the ring: a node hears as many as make a majority with itself in
-     * their middle, so that each hears others than the next.
+     * Returns whether traffic between two ring members is blocked. A node receives from the majority that is centered
+     * on its own position, so the majorities of all nodes differ.
      */
-    boolean isDeaf(String hearer, String speaker) {
-        int at = place(hearer);
-        int other = place(speaker);
+    boolean isBlocked(String receiver, String sender) {
+        int at = position(receiver);
+        int other = position(sender);
         if (at < 0 || other < 0) {
             return false;
         }
@@ -121,7 +105,7 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
         return ahead >= majority;
     }
 
-    private int place(String name) {
+    private int position(String name) {
         return name.equals("client") ? -1 : order.indexOf(Integer.valueOf(name));
     }
 }

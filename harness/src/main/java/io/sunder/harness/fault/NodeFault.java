@@ -2,9 +2,9 @@ package io.sunder.harness.fault;
 
 import java.util.Optional;
 
-/** A fault that is done to nodes. Unless it says otherwise, they are all that it names, and the others miss them while it is on. */
+/** A fault on nodes. By default, its YAML value is the selector, and the nodes are unreachable while it is active. */
 public interface NodeFault extends Fault {
-    /** Whom it strikes. */
+    /** Returns the targeted nodes. */
     Selector nodes();
 
     @Override
@@ -13,7 +13,7 @@ public interface NodeFault extends Fault {
     }
 
     @Override
-    default Optional<Selector> takesAway() {
+    default Optional<Selector> unreachableNodes() {
         return Optional.of(nodes());
     }
 }

@@ -7,27 +7,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Something done to nodes: what all such faults share. */
+/** Base class of injections that act on nodes. */
 abstract class NodeInjection implements Injection {
     final BrokerCluster cluster;
 
-    /** One node for each process that is struck. */
+    /** One node id for each targeted process. */
     final List<Integer> ids;
 
-    /** All nodes in those processes. */
+    /** All nodes that run in the targeted processes. */
     final List<Integer> affected;
 
-    /** The nodes that this fault itself hit: only they are its witnesses, and only they are its to heal. */
-    final List<Integer> struck = new ArrayList<>();
+    /** The nodes that this fault has changed. It witnesses and heals only these. */
+    final List<Integer> injected = new ArrayList<>();
 
     NodeInjection(FaultContext context, Selector nodes) {
         this.cluster = context.cluster();
         this.ids = nodes.ids().stream()
-                .map(id -> cluster.together(id).get(0))
+                .map(id -> cluster.nodesInSameProcess(id).get(0))
                 .distinct()
                 .toList();
-        this.affected =
-                ids.stream().flatMap(id -> cluster.together(id).stream()).toList();
+        this.affected = ids.stream()
+                .flatMap(id -> cluster.nodesInSameProcess(id).stream())
+                .toList();
     }
 
     @Override
@@ -38,32 +39,32 @@ abstract class NodeInjection implements Injection {
                 .toList();
     }
 
-    /** A node as events and reports name it: {@code broker-2}, {@code controller-101}. */
+    /** Returns a node's name in events and reports, such as {@code broker-2} or {@code controller-101}. */
     static String name(int id) {
         return new Node(id, Node.Role.of(id)).name();
     }
 
-    /** @throws FaultException unless the node runs; {@code what} can't be done then */
-    void requireRunning(int id, String what) {
+    /** Throws a {@link FaultException} that names the action if the node is not running. */
+    void requireRunning(int id, String action) {
         if (cluster.state(id) != NodeState.RUNNING) {
-            throw new FaultException(name(id) + " can't be " + what + ": it isn't running");
+            throw new FaultException("cannot " + action + " " + name(id) + ": it is not running");
         }
     }
 
-    /** Whether its process is there. */
+    /** Returns whether the node's process exists. */
     boolean isAlive(int id) {
         NodeState state = cluster.state(id);
         return state == NodeState.RUNNING || state == NodeState.PAUSED;
     }
 
-    /** Starts the node unless its process is there: somebody else may have started it, or it was never ended. */
-    void startIfEnded(int id) {
+    /** Starts the node unless it is alive: it may never have exited, or another fault may have restarted it. */
+    void startIfExited(int id) {
         if (!isAlive(id)) {
-            cluster.start(id);
+            cluster.node(id).start();
         }
     }
 
-    /** One proof for each node, or none at all. */
+    /** Joins the proofs if there is one for each node, and returns empty otherwise. */
     Optional<String> fromAll(List<String> proofs) {
         return proofs.size() == ids.size() ? Optional.of(String.join("; ", proofs)) : Optional.empty();
     }

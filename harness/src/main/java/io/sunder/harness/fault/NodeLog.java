@@ -10,24 +10,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What a node printed from some moment on: its own account of what was done to it. */
+/** The part of a node's log that was written after a given moment. */
 final class NodeLog {
-    /** More than a node prints within a fault; what comes after is not looked at. */
-    private static final int MOST_BYTES = 4 << 20;
+    /** Read limit, which exceeds what a node logs during a fault. */
+    private static final int MAX_BYTES = 4 << 20;
 
-    private static final int MOST_CHARS = 240;
+    private static final int MAX_LINE_CHARS = 240;
 
     private final Path file;
-    private final long from;
+    private final long startPosition;
 
-    private NodeLog(Path file, long from) {
+    private NodeLog(Path file, long startPosition) {
         this.file = file;
-        this.from = from;
+        this.startPosition = startPosition;
     }
 
-    /** From now on. */
-    static NodeLog ofNow(BrokerCluster cluster, int id) {
-        Path file = cluster.nodeDirectory(id).resolve("server.log");
+    /** Returns the log that starts at the current end of the file. */
+    static NodeLog fromNow(BrokerCluster cluster, int id) {
+        Path file = cluster.node(id).files().log();
         return new NodeLog(file, size(file));
     }
 
@@ -39,16 +39,16 @@ final class NodeLog {
         }
     }
 
-    /** The first such line, without its time; empty if there is none, or the log can't be read. */
+    /** Returns the first matching line without its timestamp, or empty if there is none or the log is unreadable. */
     Optional<String> first(Predicate<String> wanted) {
-        return lines().stream().filter(wanted).findFirst().map(NodeLog::words);
+        return lines().stream().filter(wanted).findFirst().map(NodeLog::abbreviate);
     }
 
     private List<String> lines() {
         try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
-            // A container that took the place of another one began its log anew.
-            long start = log.length() < from ? 0 : from;
-            byte[] bytes = new byte[(int) Math.min(MOST_BYTES, log.length() - start)];
+            // A replacement container starts a new log.
+            long start = log.length() < startPosition ? 0 : startPosition;
+            byte[] bytes = new byte[(int) Math.min(MAX_BYTES, log.length() - start)];
             log.seek(start);
             log.readFully(bytes);
             return new String(bytes, StandardCharsets.UTF_8).lines().toList();
@@ -57,8 +57,8 @@ final class NodeLog {
         }
     }
 
-    private static String words(String line) {
+    private static String abbreviate(String line) {
         String text = line.replaceFirst("^\\[[^\\]]*\\]\\s*", "").strip();
-        return text.length() <= MOST_CHARS ? text : text.substring(0, MOST_CHARS) + "...";
+        return text.length() <= MAX_LINE_CHARS ? text : text.substring(0, MAX_LINE_CHARS) + "...";
     }
 }

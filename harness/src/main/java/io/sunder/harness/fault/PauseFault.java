@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** SIGSTOP of nodes; the heal continues them. Its witness: the operating system says that they are stopped. */
+/** Pauses nodes with SIGSTOP until the heal. The witness is the operating system reporting them as stopped. */
 public record PauseFault(Selector nodes) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
             "pause",
@@ -22,44 +22,44 @@ public record PauseFault(Selector nodes) implements NodeFault {
     }
 
     @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
         return new PauseFault(replacement.apply(nodes));
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new Pausing(context, nodes));
+        return Optional.of(new PauseInjection(context, nodes));
     }
 
-    private static final class Pausing extends NodeInjection {
-        /** How many of them were seen to stand still. */
-        private int still;
+    private static final class PauseInjection extends NodeInjection {
+        /** The number of nodes that were confirmed to be paused. */
+        private int pausedCount;
 
-        Pausing(FaultContext context, Selector nodes) {
+        PauseInjection(FaultContext context, Selector nodes) {
             super(context, nodes);
         }
 
         @Override
-        public FaultEffects does() {
-            return Effect.STILLS.on(affected);
+        public FaultEffects effects() {
+            return Effect.PAUSE.on(affected);
         }
 
         @Override
         public void begin() {
             for (int id : ids) {
-                requireRunning(id, "paused");
-                // Noted before: one that is told to stand still and is slow to do so has to be let go as well.
-                struck.add(id);
-                cluster.pause(id);
-                still++;
+                requireRunning(id, "pause");
+                // Record the node first: it must be resumed even if the pause times out.
+                injected.add(id);
+                cluster.node(id).pause();
+                pausedCount++;
             }
         }
 
         @Override
         public Optional<String> witness() {
-            return still == ids.size() && struck.stream().allMatch(this::isPaused)
+            return pausedCount == ids.size() && injected.stream().allMatch(this::isPaused)
                     ? Optional.of(targets().stream()
-                            .map(name -> name + " was stopped and its process stood still")
+                            .map(name -> name + " was paused and its process was suspended")
                             .collect(Collectors.joining("; ")))
                     : Optional.empty();
         }
@@ -70,9 +70,9 @@ public record PauseFault(Selector nodes) implements NodeFault {
 
         @Override
         public void heal() {
-            Injection.healEach(struck, id -> {
+            Injection.healEach(injected, id -> {
                 if (isPaused(id)) {
-                    cluster.resume(id);
+                    cluster.node(id).resume();
                 }
             });
         }

@@ -1,73 +1,71 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Other replicas for a partition; the heal gives it the old ones. Its witness: the move is under way, or done. */
-public record ReassignFault(String key, Goal goal) implements Fault {
+/** Reassigns a partition; the heal reassigns it back. The witness is that the move is in progress or complete. */
+public record ReassignFault(String partition, Goal goal) implements Fault {
     static final FaultKind KIND = FaultKind.of(
             "reassign",
             "moves a partition to other brokers, then back: partition, to",
             "{partition: orders-0, to: rotate}",
             ReassignFault::read);
 
-    /** Which replicas the partition gets. */
+    /** The target replicas. */
     public sealed interface Goal {}
 
-    /** These brokers, the preferred leader first. */
+    /** An explicit list of brokers, preferred leader first. */
     public record Replicas(List<Integer> ids) implements Goal {
         public Replicas {
             ids = List.copyOf(ids);
         }
     }
 
-    /** Goals that depend on where the partition is. */
+    /** Targets that depend on the current assignment. */
     public enum Move implements Goal {
-        /** Each replica moves on to the next broker, and the last broker's to the first. */
+        /** Moves each replica to the next broker, wrapping around after the last. */
         ROTATE,
-        /** As many brokers as before, drawn from the run's seed, and not the same in the same order. */
+        /** Draws the same number of replicas from the run's seed. The list differs from the current one. */
         RANDOM;
 
         /**
-         * The replicas that it shall have, the preferred leader first.
+         * Returns the target replicas, preferred leader first.
          *
-         * @param now those that it has
-         * @param brokers all that there are
-         * @throws FaultException if there is no other place
+         * @param current the current replicas
+         * @param brokers all brokers
+         * @throws FaultException if the cluster has only one broker
          */
-        List<Integer> from(List<Integer> now, List<Integer> brokers, RandomGenerator random) {
+        List<Integer> from(List<Integer> current, List<Integer> brokers, RandomGenerator random) {
             List<Integer> sorted = brokers.stream().sorted().toList();
             if (sorted.size() < 2) {
                 throw new FaultException("there is no broker besides " + sorted + " that a partition could move to");
             }
-            List<Integer> rotated = now.stream()
+            List<Integer> rotated = current.stream()
                     .map(id -> sorted.get((sorted.indexOf(id) + 1) % sorted.size()))
                     .toList();
             if (this == ROTATE) {
                 return rotated;
             }
             List<Integer> drawn = FaultContext.shuffled(sorted, random).stream()
-                    .limit(now.size())
+                    .limit(current.size())
                     .toList();
-            return drawn.equals(now) ? rotated : drawn;
+            return drawn.equals(current) ? rotated : drawn;
         }
     }
 
     private static Fault read(YamlValue value, ClusterNames names) {
         Entries entries = value.entries("partition", "to");
-        String key = names.partition(entries.required("partition"));
-        return new ReassignFault(key, goal(entries.required("to"), names));
+        String partition = names.partition(entries.required("partition"));
+        return new ReassignFault(partition, goal(entries.required("to"), names));
     }
 
     private static Goal goal(YamlValue to, ClusterNames names) {
@@ -76,13 +74,14 @@ public record ReassignFault(String key, Goal goal) implements Fault {
                 case "rotate" -> Move.ROTATE;
                 case "random" -> Move.RANDOM;
                 default ->
-                    throw to.error("'" + to.text() + "' are no replicas; rotate, random or a list of brokers was"
-                            + " expected, as in [2, 3, 1]");
+                    throw to.error(
+                            "'" + to.text() + "' is not a replica assignment; rotate, random or a list of brokers was"
+                                    + " expected, as in [2, 3, 1]");
             };
         }
         List<Integer> ids = to.list().stream().map(names::broker).toList();
         if (ids.isEmpty() || new HashSet<>(ids).size() < ids.size()) {
-            throw to.error("brokers, each of them once, were expected");
+            throw to.error("a list of distinct brokers was expected");
         }
         return new Replicas(ids);
     }
@@ -94,32 +93,19 @@ public record ReassignFault(String key, Goal goal) implements Fault {
 
     @Override
     public Object yaml() {
-        Map<String, Object> value = new LinkedHashMap<>();
-        value.put("partition", key);
-        value.put("to", goal instanceof Replicas replicas ? replicas.ids() : YamlValue.word((Move) goal));
-        return value;
-    }
-
-    @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
-        return this;
-    }
-
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.empty();
+        return YamlMapping.of("partition", partition, "to", goal instanceof Replicas replicas ? replicas.ids() : goal);
     }
 
     /**
-     * While data moves, brokers name the old replicas beside the new ones; the administrator knows which will stay.
+     * Uses the Admin API for the current replicas, because during a reassignment metadata lists both old and new ones.
      */
     @Override
-    public Fault settled(FaultContext context, RandomGenerator random) {
-        return goal instanceof Move move && !context.roles().replicas(key).isEmpty()
+    public Fault resolve(FaultContext context, RandomGenerator random) {
+        return goal instanceof Move move && !context.roles().replicas(partition).isEmpty()
                 ? new ReassignFault(
-                        key,
+                        partition,
                         new Replicas(move.from(
-                                context.administrator().replicas(key),
+                                context.administrator().replicas(partition),
                                 context.roles().brokers(),
                                 random)))
                 : this;
@@ -132,73 +118,77 @@ public record ReassignFault(String key, Goal goal) implements Fault {
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return goal instanceof Replicas wanted ? Optional.of(new Moving(context, key, wanted.ids())) : Optional.empty();
+        return goal instanceof Replicas wanted
+                ? Optional.of(new ReassignInjection(context, partition, wanted.ids()))
+                : Optional.empty();
     }
 
-    /** For whoever changes where the replicas are, or which is the preferred one. */
-    static FaultContext.Lock placement(FaultContext context, String key) {
-        return context.lock("the placement of " + key);
+    /** Returns the lock that a fault must hold to change a partition's replicas or their order. */
+    static FaultContext.Lock assignmentLock(FaultContext context, String partition) {
+        return context.lock("the replica assignment of " + partition);
     }
 
-    private static final class Moving implements Injection {
+    private static final class ReassignInjection implements Injection {
         private final Administrator administrator;
-        private final FaultContext.Lock placement;
-        private final String key;
+        private final FaultContext.Lock assignmentLock;
+        private final String partition;
         private final List<Integer> wanted;
         private List<Integer> before = List.of();
-        private boolean underWay;
+        private boolean inProgress;
         private boolean done;
         private boolean healed;
 
-        Moving(FaultContext context, String key, List<Integer> wanted) {
+        ReassignInjection(FaultContext context, String partition, List<Integer> wanted) {
             this.administrator = context.administrator();
-            this.placement = placement(context, key);
-            this.key = key;
+            this.assignmentLock = assignmentLock(context, partition);
+            this.partition = partition;
             this.wanted = wanted;
         }
 
         @Override
         public List<String> targets() {
-            return List.of(key);
+            return List.of(partition);
         }
 
         @Override
-        public FaultEffects does() {
-            return Effect.MOVES.on(List.of(key));
+        public FaultEffects effects() {
+            return Effect.REASSIGNMENT.on(List.of(partition));
         }
 
         @Override
         public void begin() {
-            placement.take();
-            List<Integer> found = administrator.replicas(key);
+            assignmentLock.acquire();
+            List<Integer> found = administrator.replicas(partition);
             if (found.equals(wanted)) {
-                throw new FaultException(key + " is on " + wanted + " already");
+                throw new FaultException(partition + " is already on " + wanted);
             }
-            // Noted before the order: one whose answer never came may have been taken.
+            // Record the old replicas first: a request that times out may still be applied.
             before = found;
-            administrator.reassign(key, wanted);
+            administrator.reassign(partition, wanted);
         }
 
         @Override
         public Optional<String> witness() {
             if (!before.isEmpty() && !done && !healed) {
-                boolean listed = administrator.isReassigning(key);
-                underWay |= listed;
-                done = !listed && administrator.replicas(key).equals(wanted);
+                boolean listed = administrator.isReassigning(partition);
+                inProgress |= listed;
+                done = !listed && administrator.replicas(partition).equals(wanted);
             }
             if (done) {
-                return Optional.of(key + " moved from " + before + " to " + wanted);
+                return Optional.of(partition + " moved from " + before + " to " + wanted);
             }
-            return underWay ? Optional.of(key + " was moving from " + before + " to " + wanted) : Optional.empty();
+            return inProgress
+                    ? Optional.of(partition + " was moving from " + before + " to " + wanted)
+                    : Optional.empty();
         }
 
         @Override
         public void heal() {
             if (!before.isEmpty() && !healed) {
-                administrator.reassign(key, before);
+                administrator.reassign(partition, before);
             }
             healed = true;
-            placement.release();
+            assignmentLock.release();
         }
     }
 }

@@ -11,11 +11,11 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * The return of a node that was started again: a broker serves, and is in the ISR of every partition that it has a replica
- * of; a controller leads the quorum, or has fetched from the one that does since it came back.
+ * Waits for a restarted node to rejoin. A broker must serve requests and be in the ISR of all its partitions. A
+ * controller must lead the quorum, or have fetched from the leader since its restart.
  */
 final class Rejoining {
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final BrokerCluster cluster;
     private final Roles roles;
@@ -29,50 +29,50 @@ final class Rejoining {
         this.lastFetchMs = lastFetchMs;
     }
 
-    /** Of a node that has ended and is about to be started. */
+    /** Must be called after the node has exited and before it is restarted. */
     static Rejoining of(BrokerCluster cluster, Roles roles, int id) {
         return new Rejoining(
                 cluster, roles, id, id < Node.FIRST_CONTROLLER ? OptionalLong.empty() : roles.lastFetchMs(id));
     }
 
     /**
-     * Waits for it.
+     * Waits until the node has rejoined.
      *
-     * @throws FaultException at the limit; says what was missing
-     * @throws RuntimeException if the node ends meanwhile, or doesn't serve in time
+     * @throws FaultException on timeout, naming the unmet condition
+     * @throws RuntimeException if the node exits or does not become ready in time
      */
-    void await(Duration limit) throws InterruptedException {
-        Deadline deadline = Deadline.after(limit);
+    void await(Duration timeout) throws InterruptedException {
+        Deadline deadline = Deadline.after(timeout);
         if (id < Node.FIRST_CONTROLLER) {
-            cluster.awaitBrokerReady(id, limit);
+            cluster.awaitBrokerReady(id, timeout);
         }
-        if (!deadline.await(this::isBack, LOOK)) {
+        if (!deadline.await(this::hasRejoined, POLL_INTERVAL)) {
             throw new FaultException(
-                    NodeInjection.name(id) + " was not back " + limit.toSeconds() + " s after its start: "
+                    NodeInjection.name(id) + " had not rejoined " + timeout.toSeconds() + " s after its start: "
                             + (id < Node.FIRST_CONTROLLER
                                     ? "not in the ISR of " + missing()
-                                    : "it takes no part in the quorum"));
+                                    : "it does not participate in the quorum"));
         }
     }
 
-    private boolean isBack() {
+    private boolean hasRejoined() {
         if (cluster.state(id) != NodeState.RUNNING) {
-            throw new FaultException(NodeInjection.name(id) + " ended after it had been started again");
+            throw new FaultException(NodeInjection.name(id) + " exited after its restart");
         }
-        return id < Node.FIRST_CONTROLLER ? missing().isEmpty() : id >= Node.FIRST_SERVICE || takesPart();
+        return id < Node.FIRST_CONTROLLER ? missing().isEmpty() : id >= Node.FIRST_SERVICE || isInQuorum();
     }
 
-    /** A partition without a leader is missing too: nobody says who is in sync. */
+    /** Returns the partitions whose ISR the node has yet to join, including leaderless ones, whose ISR is unknown. */
     private List<String> missing() {
-        return roles.keys().stream()
-                .filter(key -> roles.leader(key).isEmpty()
-                        || (cluster.target().whole() == Target.Whole.ISR
-                                && roles.replicas(key).contains(id)
-                                && !roles.isr(key).contains(id)))
+        return roles.partitions().stream()
+                .filter(partition -> roles.leader(partition).isEmpty()
+                        || (cluster.target().recoveryCriterion() == Target.RecoveryCriterion.ISR
+                                && roles.replicas(partition).contains(id)
+                                && !roles.isr(partition).contains(id)))
                 .toList();
     }
 
-    private boolean takesPart() {
+    private boolean isInQuorum() {
         if (roles.controller().equals(OptionalInt.of(id))) {
             return true;
         }

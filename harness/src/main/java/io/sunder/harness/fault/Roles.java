@@ -5,33 +5,36 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** Who plays which role right now. */
+/** The current roles of the cluster's nodes. */
 public interface Roles {
-    /** Ids of all brokers. */
+    /** Returns the ids of all brokers. */
     List<Integer> brokers();
 
-    /** The leader of a partition, empty while none is known. */
-    OptionalInt leader(String key);
+    /** Returns a partition's leader, or empty if none is known. */
+    OptionalInt leader(String partition);
 
-    /** The replicas of a partition, empty while none are known. */
-    List<Integer> replicas(String key);
+    /** Returns a partition's replicas, or an empty list if they are unknown. */
+    List<Integer> replicas(String partition);
 
-    /** The in-sync replicas of a partition. */
-    List<Integer> isr(String key);
+    /** Returns a partition's in-sync replicas. */
+    List<Integer> isr(String partition);
 
-    /** The active controller, empty while none is known. */
+    /** Returns the active controller, or empty if none is known. */
     OptionalInt controller();
 
-    /** All partitions of the run's topics. */
-    List<String> keys();
+    /** Returns all partitions of the run's topics. */
+    List<String> partitions();
 
-    /** When a controller last fetched from the active one, in ms since the epoch; empty while nobody can tell, or for the active one. */
+    /**
+     * Returns when a controller last fetched from the active controller, in milliseconds since the epoch. Returns empty
+     * if that is unknown, or for the active controller itself.
+     */
     OptionalLong lastFetchMs(int controller);
 
-    /** The broker that coordinates a group or a transactional id of this name, empty while none is known. */
+    /** Returns the coordinator of a group or transactional id, or empty if none is known. */
     OptionalInt coordinator(CoordinatorRole role, String name);
 
-    /** The id of a target file's service, empty if it has none of this name. */
+    /** Returns the id of a service in the target file, or empty if there is no such service. */
     default OptionalInt service(String name) {
         return OptionalInt.empty();
     }

@@ -14,30 +14,30 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Which nodes a fault aims at: by id, or by a role that is resolved when the fault strikes. */
+/** Selects the nodes that a fault targets, by id or by a role that is resolved at injection time. */
 public sealed interface Selector {
-    /** What {@link #parse} accepts, for messages and help. */
+    /** The forms that {@link #parse} accepts, for messages and help. */
     String FORMS = "a node id (2), leader(TOPIC-PARTITION), follower(..), followers(..), isr-follower(..),"
             + " last-in-isr(..), coordinator(GROUP), txn-coordinator(ID), service(NAME), not(..), controller, any, minority or majority";
 
     /**
-     * The ids, in a stable order; empty if nobody plays the role now.
+     * Returns the selected ids in a stable order, or an empty list if no node currently has the role.
      *
-     * @param random decides where several could
+     * @param random chooses among several candidates
      */
     List<Integer> resolve(Roles roles, RandomGenerator random);
 
-    /** The ids that it names without a role. */
+    /** Returns the ids of a selector that contains no roles. */
     default List<Integer> ids() {
         throw new IllegalStateException(this + " was never resolved");
     }
 
-    /** As a schedule has it. */
+    /** Returns the selector as it is written in a schedule. */
     default Object yaml() {
         return toString();
     }
 
-    /** Whether only controllers can be meant. */
+    /** Returns whether the selector can select only controllers. */
     default boolean isController() {
         return false;
     }
@@ -46,14 +46,14 @@ public sealed interface Selector {
         return false;
     }
 
-    /** These nodes. */
+    /** Returns a selector for these node ids. */
     static Selector of(List<Integer> ids) {
         return ids.size() == 1
                 ? new ById(ids.get(0))
                 : new All(ids.stream().<Selector>map(ById::new).toList());
     }
 
-    /** A node by its id: 1.. for brokers, 101.. for controllers. */
+    /** Selects a node by id: brokers start at 1, and controllers at 101. */
     record ById(int id) implements Selector {
         @Override
         public List<Integer> resolve(Roles roles, RandomGenerator random) {
@@ -86,7 +86,7 @@ public sealed interface Selector {
         }
     }
 
-    /** All nodes of several selectors. */
+    /** The union of several selectors. */
     record All(List<Selector> parts) implements Selector {
         public All {
             parts = List.copyOf(parts);
@@ -98,7 +98,7 @@ public sealed interface Selector {
                     .toList());
         }
 
-        /** The union; empty as soon as one part has nobody, since half of what was meant would be another fault. */
+        /** Returns an empty list if any part is unresolved, because a subset would be a different fault. */
         @Override
         public List<Integer> resolve(Roles roles, RandomGenerator random) {
             Set<Integer> union = new LinkedHashSet<>();
@@ -128,7 +128,7 @@ public sealed interface Selector {
         }
     }
 
-    /** One broker that another selector does not name, drawn from the run's seed; nobody while that one names nobody. */
+    /** Selects a random broker that another selector does not select. Unresolved while the other is unresolved. */
     record OtherThan(Selector excluded) implements Selector {
         @Override
         public List<Integer> resolve(Roles roles, RandomGenerator random) {
@@ -144,21 +144,21 @@ public sealed interface Selector {
         }
     }
 
-    /** A role towards one partition; {@code key} is {@code topic-partition}. */
-    record ByPartitionRole(PartitionRole role, String key) implements Selector {
+    /** Selects by role in one partition, which is named {@code topic-number}. */
+    record ByPartitionRole(PartitionRole role, String partition) implements Selector {
         @Override
         public List<Integer> resolve(Roles roles, RandomGenerator random) {
-            OptionalInt leader = roles.leader(key);
-            // The last in the ISR may be gone: then the partition has no leader.
+            OptionalInt leader = roles.leader(partition);
+            // The last ISR member may be down, in which case the partition has no leader.
             if (leader.isEmpty() && role != PartitionRole.LAST_IN_ISR) {
                 return List.of();
             }
             return switch (role) {
                 case LEADER -> one(leader);
-                case LAST_IN_ISR -> roles.isr(key).size() == 1 ? roles.isr(key) : List.of();
-                case FOLLOWERS -> without(roles.replicas(key), leader.getAsInt());
-                case FOLLOWER -> draw(without(roles.replicas(key), leader.getAsInt()), 1, random);
-                case ISR_FOLLOWER -> draw(without(roles.isr(key), leader.getAsInt()), 1, random);
+                case LAST_IN_ISR -> roles.isr(partition).size() == 1 ? roles.isr(partition) : List.of();
+                case FOLLOWERS -> without(roles.replicas(partition), leader.getAsInt());
+                case FOLLOWER -> draw(without(roles.replicas(partition), leader.getAsInt()), 1, random);
+                case ISR_FOLLOWER -> draw(without(roles.isr(partition), leader.getAsInt()), 1, random);
             };
         }
 
@@ -168,26 +168,26 @@ public sealed interface Selector {
 
         @Override
         public String toString() {
-            return YamlValue.word(role) + "(" + key + ")";
+            return YamlValue.keyword(role) + "(" + partition + ")";
         }
     }
 
-    /** Roles towards a partition. */
+    /** Roles in a partition. */
     enum PartitionRole {
         /** The leader. */
         LEADER,
-        /** One replica that isn't the leader, drawn from the run's seed. */
+        /** A random replica other than the leader. */
         FOLLOWER,
-        /** Every replica that isn't the leader. */
+        /** All replicas other than the leader. */
         FOLLOWERS,
-        /** One in-sync replica that isn't the leader, drawn from the run's seed. */
+        /** A random in-sync replica other than the leader. */
         ISR_FOLLOWER,
-        /** The only member of the ISR, whether it leads or is gone; nobody while the ISR has more. */
+        /** The only member of the ISR, even if it is down. Unresolved while the ISR has several members. */
         LAST_IN_ISR
     }
 
-    /** The broker that coordinates something by its name. */
-    record ByCoordinated(CoordinatorRole role, String name) implements Selector {
+    /** Selects the coordinator of a group or transactional id. */
+    record ByCoordinator(CoordinatorRole role, String name) implements Selector {
         @Override
         public List<Integer> resolve(Roles roles, RandomGenerator random) {
             return one(roles.coordinator(role, name));
@@ -195,29 +195,29 @@ public sealed interface Selector {
 
         @Override
         public String toString() {
-            return role.word() + "(" + name + ")";
+            return role.keyword() + "(" + name + ")";
         }
     }
 
-    /** Who coordinates. */
+    /** The types of coordinator. */
     enum CoordinatorRole {
         /** A consumer group's coordinator. */
         GROUP("coordinator"),
         /** The coordinator of a transactional id. */
         TRANSACTION("txn-coordinator");
 
-        private final String word;
+        private final String keyword;
 
-        CoordinatorRole(String word) {
-            this.word = word;
+        CoordinatorRole(String keyword) {
+            this.keyword = keyword;
         }
 
-        public String word() {
-            return word;
+        public String keyword() {
+            return keyword;
         }
     }
 
-    /** A service of a target file, such as its object store. */
+    /** Selects a service of a target file, such as an object store. */
     record ByService(String name) implements Selector {
         @Override
         public List<Integer> resolve(Roles roles, RandomGenerator random) {
@@ -235,7 +235,7 @@ public sealed interface Selector {
         }
     }
 
-    /** A role in the cluster. */
+    /** Selects by role in the cluster. */
     record ByClusterRole(ClusterRole role) implements Selector {
         @Override
         public List<Integer> resolve(Roles roles, RandomGenerator random) {
@@ -255,7 +255,7 @@ public sealed interface Selector {
 
         @Override
         public String toString() {
-            return YamlValue.word(role);
+            return YamlValue.keyword(role);
         }
     }
 
@@ -263,11 +263,11 @@ public sealed interface Selector {
     enum ClusterRole {
         /** The active controller. */
         CONTROLLER,
-        /** One broker, drawn from the run's seed. */
+        /** A random broker. */
         ANY,
-        /** Fewer than half of the brokers, drawn from the run's seed. */
+        /** A random minority of the brokers. */
         MINORITY,
-        /** More than half of the brokers, drawn from the run's seed. */
+        /** A random majority of the brokers. */
         MAJORITY
     }
 
@@ -282,7 +282,7 @@ public sealed interface Selector {
                 .toList();
     }
 
-    /** Reads {@code 2}, {@code leader(orders-0)}, {@code any} and the like; empty if the text is none of them. */
+    /** Parses a selector such as {@code 2}, {@code leader(orders-0)} or {@code any}. Returns empty for invalid text. */
     static Optional<Selector> parse(String text) {
         String trimmed = text.trim();
         if (trimmed.matches("\\d{1,6}")) {
@@ -294,24 +294,24 @@ public sealed interface Selector {
         }
         Matcher call = Pattern.compile("([a-z-]+)\\(([^()]+)\\)").matcher(trimmed);
         if (call.matches()) {
-            return called(call.group(1), call.group(2));
+            return parseCall(call.group(1), call.group(2));
         }
         return Arrays.stream(ClusterRole.values())
-                .filter(role -> YamlValue.word(role).equals(trimmed))
+                .filter(role -> YamlValue.keyword(role).equals(trimmed))
                 .findFirst()
                 .map(ByClusterRole::new);
     }
 
-    private static Optional<Selector> called(String role, String name) {
+    private static Optional<Selector> parseCall(String role, String name) {
         if (role.equals("service")) {
             return Optional.of(new ByService(name));
         }
         Optional<Selector> coordinator = Arrays.stream(CoordinatorRole.values())
-                .filter(one -> one.word().equals(role))
+                .filter(one -> one.keyword().equals(role))
                 .findFirst()
-                .map(one -> new ByCoordinated(one, name));
+                .map(one -> new ByCoordinator(one, name));
         return coordinator.or(() -> Arrays.stream(PartitionRole.values())
-                .filter(one -> YamlValue.word(one).equals(role) && name.matches("[A-Za-z0-9._-]+-\\d+"))
+                .filter(one -> YamlValue.keyword(one).equals(role) && name.matches("[A-Za-z0-9._-]+-\\d+"))
                 .findFirst()
                 .map(one -> new ByPartitionRole(one, name)));
     }

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Settings of one owner, changed for a while. */
+/** A temporary change to the configuration of one resource. */
 final class SettingsChange {
     private final Administrator administrator;
     private final SettingsOwner owner;
@@ -22,8 +22,8 @@ final class SettingsChange {
         return owner;
     }
 
-    /** Makes it; what was there before is known from then on, even if this fails. */
-    void make() {
+    /** Applies the change. The old values are saved first, so that a failed change can be undone too. */
+    void apply() {
         Map<String, String> found = administrator.settings(owner);
         wanted.keySet().forEach(name -> before.put(name, Optional.ofNullable(found.get(name))));
         Map<String, Optional<String>> changes = new HashMap<>();
@@ -31,12 +31,12 @@ final class SettingsChange {
         administrator.change(owner, changes);
     }
 
-    /** Whether the cluster says that the owner has the settings. */
-    boolean isInForce() {
+    /** Returns whether the cluster reports the new values. */
+    boolean isApplied() {
         return administrator.settings(owner).entrySet().containsAll(wanted.entrySet());
     }
 
-    /** Restores what {@link #make()} found; does nothing before it, and nothing the second time. */
+    /** Restores the values that {@link #apply()} saved. Does nothing if none are saved or they were already restored. */
     void undo() {
         if (!before.isEmpty()) {
             administrator.change(owner, before);

@@ -1,6 +1,7 @@
 package io.sunder.harness.fault;
 
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
@@ -15,36 +16,34 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Clean elections, round after round: in each, about half of a topic's partitions get another leader from their ISR. So each partition
- * goes through elections of its own, and a fault beside this one meets many states at once. Its witness: the controller's answers.
- * The heal ends the rounds; whoever was elected is a leader like any other.
+ * Runs rounds of clean elections until the heal. In each round, about half of a topic's partitions get a new leader
+ * from their ISR, so a concurrent fault meets many different partition states. The witness is the controller's
+ * responses. The heal does not undo the elections.
  *
  * @param every the pause between two rounds
  */
 public record ShuffleLeadersFault(String topic, Duration every) implements Fault {
     static final FaultKind KIND = FaultKind.of(
                     "shuffle-leaders",
-                    "elects other leaders from the ISR, again and again: topic, every",
+                    "repeatedly elects other leaders from the ISR: topic, every",
                     "{topic: orders, every: 500ms}",
                     ShuffleLeadersFault::read)
-            .notAtRandom(
-                    "the family 'elect' draws single elections, which a schedule's shrinker can take away one by one");
+            .excludedFromRandom("the family 'elect' draws single elections, which the shrinker can remove one by one");
 
-    private static final Duration USUAL_PAUSE = Duration.ofMillis(500);
-    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(10);
+    private static final Duration DEFAULT_PAUSE = Duration.ofMillis(500);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(10);
 
     private static Fault read(YamlValue value, ClusterNames names) {
         Entries entries = value.entries("topic", "every");
         YamlValue topic = entries.required("topic");
         Optional<YamlValue> every = entries.find("every");
-        Duration pause = every.map(YamlValue::duration).orElse(USUAL_PAUSE);
-        if (pause.compareTo(SHORTEST_PAUSE) < 0) {
-            throw every.orElseThrow().error("at least " + DurationText.format(SHORTEST_PAUSE) + " was expected");
+        Duration pause = every.map(YamlValue::duration).orElse(DEFAULT_PAUSE);
+        if (pause.compareTo(MIN_PAUSE) < 0) {
+            throw every.orElseThrow().error("at least " + DurationText.format(MIN_PAUSE) + " was expected");
         }
         return new ShuffleLeadersFault(
                 names.isInternal(topic.text() + "-0") ? topic.text() : names.topic(topic), pause);
@@ -57,20 +56,7 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
 
     @Override
     public Object yaml() {
-        Map<String, Object> value = new LinkedHashMap<>();
-        value.put("topic", topic);
-        value.put("every", DurationText.format(every));
-        return value;
-    }
-
-    @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
-        return this;
-    }
-
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.empty();
+        return YamlMapping.of("topic", topic, "every", every);
     }
 
     @Override
@@ -80,23 +66,25 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
 
     @Override
     public String family() {
-        return ElectFault.KIND.word();
+        return ElectFault.KIND.name();
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        List<String> keys = context.roles().keys().stream()
-                .filter(key -> key.substring(0, key.lastIndexOf('-')).equals(topic))
+        List<String> partitions = context.roles().partitions().stream()
+                .filter(partition ->
+                        partition.substring(0, partition.lastIndexOf('-')).equals(topic))
                 .toList();
-        // An internal topic is none of the run's, and only its first partition is observed.
-        return Optional.of(new Shuffling(context, keys.isEmpty() ? List.of(topic + "-0") : keys, every, random));
+        // An internal topic is not among the run's topics, and only its first partition is observed.
+        return Optional.of(new ShuffleInjection(
+                context, partitions.isEmpty() ? List.of(topic + "-0") : partitions, every, random));
     }
 
-    private static final class Shuffling implements Injection {
+    private static final class ShuffleInjection implements Injection {
         private final Roles roles;
         private final Administrator administrator;
-        private final List<String> keys;
-        private final List<FaultContext.Lock> placements;
+        private final List<String> partitions;
+        private final List<FaultContext.Lock> assignmentLocks;
         private final Duration every;
         private final RandomGenerator random;
         private final Thread thread = new Thread(this::shuffle, "shuffle-leaders");
@@ -104,12 +92,12 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
         private final AtomicInteger elected = new AtomicInteger();
         private volatile Optional<String> problem = Optional.empty();
 
-        Shuffling(FaultContext context, List<String> keys, Duration every, RandomGenerator random) {
+        ShuffleInjection(FaultContext context, List<String> partitions, Duration every, RandomGenerator random) {
             this.roles = context.roles();
             this.administrator = context.administrator();
-            this.keys = keys;
-            this.placements = keys.stream()
-                    .map(key -> ReassignFault.placement(context, key))
+            this.partitions = partitions;
+            this.assignmentLocks = partitions.stream()
+                    .map(partition -> ReassignFault.assignmentLock(context, partition))
                     .toList();
             this.every = every;
             this.random = random;
@@ -118,17 +106,17 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
 
         @Override
         public List<String> targets() {
-            return keys;
+            return partitions;
         }
 
         @Override
-        public FaultEffects does() {
-            return Effect.ELECTS.on(keys);
+        public FaultEffects effects() {
+            return Effect.ELECTION.on(partitions);
         }
 
         @Override
         public void begin() {
-            placements.forEach(FaultContext.Lock::take);
+            assignmentLocks.forEach(FaultContext.Lock::acquire);
             thread.start();
         }
 
@@ -136,9 +124,9 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
             try {
                 do {
                     Map<String, List<Integer>> round = new LinkedHashMap<>();
-                    for (String key : keys) {
+                    for (String partition : partitions) {
                         if (random.nextBoolean()) {
-                            withAnotherLeader(key).ifPresent(replicas -> round.put(key, replicas));
+                            withAnotherLeader(partition).ifPresent(replicas -> round.put(partition, replicas));
                         }
                     }
                     elected.addAndGet(round.isEmpty() ? 0 : administrator.electFirst(round));
@@ -146,14 +134,14 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException e) {
-                problem = Optional.of("broke off: " + e);
+                problem = Optional.of("was aborted: " + e);
             }
         }
 
-        /** Its replicas, an in-sync follower first; empty if it has none. */
-        private Optional<List<Integer>> withAnotherLeader(String key) {
-            List<Integer> order = new ArrayList<>(roles.replicas(key));
-            return new Selector.ByPartitionRole(Selector.PartitionRole.ISR_FOLLOWER, key)
+        /** Returns the replicas with a random in-sync follower first, or empty if there is no such follower. */
+        private Optional<List<Integer>> withAnotherLeader(String partition) {
+            List<Integer> order = new ArrayList<>(roles.replicas(partition));
+            return new Selector.ByPartitionRole(Selector.PartitionRole.ISR_FOLLOWER, partition)
                     .resolve(roles, random).stream()
                             .findFirst()
                             .filter(order::contains)
@@ -177,7 +165,7 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
             return problem;
         }
 
-        /** Waits for the round that is under way, which has a deadline. */
+        /** Waits for the current round, which is bounded by request timeouts. */
         @Override
         public void heal() {
             healed.countDown();
@@ -186,7 +174,7 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {
-                placements.forEach(FaultContext.Lock::release);
+                assignmentLocks.forEach(FaultContext.Lock::release);
             }
         }
     }

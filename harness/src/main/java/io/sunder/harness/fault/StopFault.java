@@ -1,7 +1,7 @@
 package io.sunder.harness.fault;
 
 import io.sunder.harness.cluster.BrokerCluster;
-import io.sunder.harness.cluster.ClusterNode.NodeLife;
+import io.sunder.harness.cluster.ClusterNode.Incarnation;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.ArrayList;
@@ -11,8 +11,8 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * SIGTERM of nodes, which shut down in good order: a broker hands its leaderships over, flushes its logs and ends. The heal
- * starts them again. Its witness: each process ended by itself, with its exit status.
+ * Stops nodes with SIGTERM. In a controlled shutdown, a broker transfers its leaderships, flushes its logs and exits.
+ * The heal restarts the nodes. The witness is that each process exited without being killed.
  */
 public record StopFault(Selector nodes) implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
@@ -20,13 +20,13 @@ public record StopFault(Selector nodes) implements NodeFault {
                     "stops nodes with a controlled shutdown (SIGTERM), then restarts them",
                     "leader(orders-0)",
                     (value, names) -> new StopFault(names.nodes(value)))
-            .endingNodes();
+            .terminatingNodes();
 
     /**
-     * What a Kafka broker prints when the controller has made others the leaders of all that it led, so that it may go on to
-     * end. It is told in a witness where it is there; no decision hangs on it.
+     * Kafka logs this line after the controller has moved all of a broker's leaderships. It only adds detail to the
+     * witness; no decision depends on it.
      */
-    private static final String LED_NOTHING = "The controller has asked us to exit controlled shutdown";
+    private static final String LEADERSHIP_MOVED = "The controller has asked us to exit controlled shutdown";
 
     @Override
     public FaultKind kind() {
@@ -34,54 +34,54 @@ public record StopFault(Selector nodes) implements NodeFault {
     }
 
     @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
         return new StopFault(replacement.apply(nodes));
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new Stopping(context, nodes));
+        return Optional.of(new StopInjection(context, nodes));
     }
 
     /**
-     * Stops a node that runs.
+     * Stops a running node.
      *
-     * @return in words, how its process ended
-     * @throws FaultException if it did not end by itself: a kill is another fault
+     * @return a description of how its process exited
+     * @throws FaultException if the node had to be killed, which is a different fault
      */
     static String stop(BrokerCluster cluster, int id) {
-        NodeLog log = NodeLog.ofNow(cluster, id);
-        cluster.stop(id);
-        NodeLife life = cluster.life(id);
+        NodeLog log = NodeLog.fromNow(cluster, id);
+        cluster.node(id).stop();
+        Incarnation incarnation = cluster.node(id).incarnation();
         String name = NodeInjection.name(id);
-        if (!life.endedByItself()) {
+        if (!incarnation.exitedWithoutKill()) {
             throw new FaultException(
-                    name + " did not end when it was asked to, and was killed: it was no orderly stop");
+                    name + " did not exit after SIGTERM and was killed: this was not a graceful shutdown");
         }
-        String handedOver = log.first(line -> line.contains(LED_NOTHING))
+        String handedOver = log.first(line -> line.contains(LEADERSHIP_MOVED))
                 .map(line -> " after its leaderships had moved")
                 .orElse("");
-        return name + " was asked to end and its " + life.process() + " ended by itself" + handedOver + ", with status "
-                + life.status().orElseThrow();
+        return name + " received SIGTERM and its " + incarnation.process() + " exited" + handedOver + ", with status "
+                + incarnation.status().orElseThrow();
     }
 
-    private static final class Stopping extends NodeInjection {
+    private static final class StopInjection extends NodeInjection {
         private final List<String> proofs = new ArrayList<>();
 
-        Stopping(FaultContext context, Selector nodes) {
+        StopInjection(FaultContext context, Selector nodes) {
             super(context, nodes);
         }
 
         @Override
-        public FaultEffects does() {
-            return Effect.SHUTS_DOWN.on(affected);
+        public FaultEffects effects() {
+            return Effect.SHUTDOWN.on(affected);
         }
 
         @Override
         public void begin() {
             for (int id : ids) {
-                requireRunning(id, "stopped");
-                struck.add(id);
+                requireRunning(id, "stop");
+                injected.add(id);
                 proofs.add(stop(cluster, id));
             }
         }
@@ -93,7 +93,7 @@ public record StopFault(Selector nodes) implements NodeFault {
 
         @Override
         public void heal() {
-            Injection.healEach(struck, this::startIfEnded);
+            Injection.healEach(injected, this::startIfExited);
         }
     }
 }

@@ -3,11 +3,11 @@ package io.sunder.harness.fault;
 import io.sunder.harness.fault.Administrator.ReplicaSizes;
 import io.sunder.harness.fault.Administrator.SettingsOwner;
 import io.sunder.harness.link.LinkId;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,16 +15,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * A throttle on the replication of one partition, at its leader and at its followers; the heal removes it. A follower in sync
- * is never throttled, so its witness is a follower that is not, and that copies no faster than it may.
+ * Throttles the replication of one partition on its leader and followers until the heal. Kafka never throttles an
+ * in-sync follower, so the witness is an out-of-sync follower that copies no faster than the limit.
  */
-public record ThrottleReplicationFault(String key, long bytesPerSecond) implements Fault {
+public record ThrottleReplicationFault(String partition, long bytesPerSecond) implements Fault {
     static final FaultKind KIND = FaultKind.of(
             "throttle-replication",
             "limits the replication rate of a partition: partition, bytes-per-second",
@@ -45,20 +44,7 @@ public record ThrottleReplicationFault(String key, long bytesPerSecond) implemen
 
     @Override
     public Object yaml() {
-        Map<String, Object> value = new LinkedHashMap<>();
-        value.put("partition", key);
-        value.put("bytes-per-second", bytesPerSecond);
-        return value;
-    }
-
-    @Override
-    public Fault aimedAt(UnaryOperator<Selector> replacement) {
-        return this;
-    }
-
-    @Override
-    public Optional<Selector> takesAway() {
-        return Optional.empty();
+        return YamlMapping.of("partition", partition, "bytes-per-second", bytesPerSecond);
     }
 
     @Override
@@ -68,29 +54,35 @@ public record ThrottleReplicationFault(String key, long bytesPerSecond) implemen
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return context.roles().replicas(key).isEmpty() ? Optional.empty() : Optional.of(new Throttling(context, this));
+        return context.roles().replicas(partition).isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ThrottleInjection(context, this));
     }
 
-    private static final class Throttling implements Injection {
-        private final String key;
+    private static final class ThrottleInjection implements Injection {
+        private final String partition;
         private final FaultContext.Lock lock;
         private final List<SettingsChange> changes;
         private final Meter meter;
-        private boolean on;
+        private boolean active;
         private Optional<String> proof = Optional.empty();
 
-        Throttling(FaultContext context, ThrottleReplicationFault fault) {
-            this.key = fault.key();
-            this.lock = context.lock("the throttle of replication");
-            int dash = key.lastIndexOf('-');
-            String number = key.substring(dash + 1);
+        ThrottleInjection(FaultContext context, ThrottleReplicationFault fault) {
+            this.partition = fault.partition();
+            this.lock = context.lock("the replication throttle");
+            int dash = partition.lastIndexOf('-');
+            String number = partition.substring(dash + 1);
             String rate = Long.toString(fault.bytesPerSecond());
-            String whom = context.roles().replicas(key).stream()
-                    .map(id -> number + ":" + context.cluster().ownIds().get(id - 1))
+            String throttledReplicas = context.roles().replicas(partition).stream()
+                    .map(id -> number + ":" + context.cluster().nativeIds().get(id - 1))
                     .collect(Collectors.joining(","));
             this.changes = List.of(
                     change(context, new SettingsOwner.AllBrokers(), "rate", rate),
-                    change(context, new SettingsOwner.Topic(key.substring(0, dash)), "replicas", whom));
+                    change(
+                            context,
+                            new SettingsOwner.Topic(partition.substring(0, dash)),
+                            "replicas",
+                            throttledReplicas));
             this.meter = new Meter(
                     context.administrator(),
                     context.roles(),
@@ -98,70 +90,71 @@ public record ThrottleReplicationFault(String key, long bytesPerSecond) implemen
                     fault);
         }
 
-        private static SettingsChange change(FaultContext context, SettingsOwner owner, String what, String value) {
+        private static SettingsChange change(FaultContext context, SettingsOwner owner, String suffix, String value) {
             return new SettingsChange(
                     context.administrator(),
                     owner,
                     Map.of(
-                            "leader.replication.throttled." + what, value,
-                            "follower.replication.throttled." + what, value));
+                            "leader.replication.throttled." + suffix, value,
+                            "follower.replication.throttled." + suffix, value));
         }
 
         @Override
         public List<String> targets() {
-            return List.of(key);
+            return List.of(partition);
         }
 
         @Override
-        public FaultEffects does() {
+        public FaultEffects effects() {
             return FaultEffects.NONE;
         }
 
         @Override
         public void begin() {
-            lock.take();
-            changes.forEach(SettingsChange::make);
-            on = true;
+            lock.acquire();
+            changes.forEach(SettingsChange::apply);
+            active = true;
         }
 
         @Override
         public Optional<String> witness() {
-            if (on && proof.isEmpty()) {
-                proof = meter.look();
+            if (active && proof.isEmpty()) {
+                proof = meter.poll();
             }
             return proof;
         }
 
         @Override
         public void heal() {
-            on = false;
+            active = false;
             Injection.healEach(changes, SettingsChange::undo);
-            // Not before all is restored: the next fault would take what is left of this one for what was there before.
+            // Release only after everything is restored, or the next fault would save this fault's values as the
+            // originals.
             lock.release();
         }
     }
 
     /**
-     * Looks for a follower that the throttle holds back: alive and outside the ISR, its links untouched, and for two seconds
-     * behind by more than a second's worth while it copies no more than the rate allows. Kafka lets a whole fetch pass before it
-     * counts it, so that a follower may leap and then stand still; from a leap on the two seconds count anew.
+     * Detects a throttled follower. It must be alive and outside the ISR, with no fault on its link to the leader. For
+     * two seconds, it must lag by more than one second's quota and copy no faster than the limit. Kafka accounts for a
+     * fetch only after serving it, so a follower may copy a burst and then wait; a burst restarts the window.
      */
     static final class Meter {
         private static final long WINDOW_NANOS = 2_000_000_000L;
 
-        /** Sizes are asked for one after the other, so that even who keeps up seems to be a little behind. */
-        private static final long LEAST_BEHIND = 8192;
+        /** Sizes are not sampled simultaneously, so even a follower that keeps up appears to lag slightly. */
+        private static final long MIN_LAG_BYTES = 8192;
 
         private record Start(long nanos, int leader, long bytes) {}
 
         private final Administrator administrator;
         private final Roles roles;
         private final BiPredicate<Integer, Integer> untouched;
-        private final String key;
+        private final String partition;
         private final long bytesPerSecond;
         private final Map<Integer, Start> starts = new HashMap<>();
 
-        /** @param untouched whether no effect is in force on the link from a broker to another one */
+        /** Takes as {@code untouched} a test for whether the link from one broker to another has no active effect. */
         Meter(
                 Administrator administrator,
                 Roles roles,
@@ -170,40 +163,42 @@ public record ThrottleReplicationFault(String key, long bytesPerSecond) implemen
             this.administrator = administrator;
             this.roles = roles;
             this.untouched = untouched;
-            this.key = fault.key();
+            this.partition = fault.partition();
             this.bytesPerSecond = fault.bytesPerSecond();
         }
 
-        /** What one follower's state proves by now, in words. */
-        Optional<String> look() {
-            OptionalInt leader = roles.leader(key);
-            List<Integer> outside = roles.replicas(key).stream()
-                    .filter(id -> !roles.isr(key).contains(id))
+        /** Samples the replicas, and returns a witness if a follower has been throttled for the entire window. */
+        Optional<String> poll() {
+            OptionalInt leader = roles.leader(partition);
+            List<Integer> outside = roles.replicas(partition).stream()
+                    .filter(id -> !roles.isr(partition).contains(id))
                     .filter(id -> leader.isPresent() && untouched.test(id, leader.getAsInt()))
                     .toList();
             starts.keySet().retainAll(outside);
             if (leader.isEmpty() || outside.isEmpty()) {
                 return Optional.empty();
             }
-            ReplicaSizes sizes = administrator.sizes(key, roles.replicas(key));
+            ReplicaSizes sizes = administrator.sizes(partition, roles.replicas(partition));
             return outside.stream()
-                    .flatMap(follower -> look(follower, leader.getAsInt(), sizes).stream())
+                    .flatMap(follower -> poll(follower, leader.getAsInt(), sizes).stream())
                     .findFirst();
         }
 
-        private Optional<String> look(int follower, int leader, ReplicaSizes sizes) {
-            Long all = sizes.bytes().get(leader);
-            Long has = sizes.bytes().get(follower);
-            if (all == null || has == null || all - has < Math.max(LEAST_BEHIND, bytesPerSecond)) {
+        private Optional<String> poll(int follower, int leader, ReplicaSizes sizes) {
+            Long leaderBytes = sizes.bytes().get(leader);
+            Long followerBytes = sizes.bytes().get(follower);
+            if (leaderBytes == null
+                    || followerBytes == null
+                    || leaderBytes - followerBytes < Math.max(MIN_LAG_BYTES, bytesPerSecond)) {
                 starts.remove(follower);
                 return Optional.empty();
             }
-            Start now = new Start(sizes.atNanos(), leader, has);
+            Start now = new Start(sizes.atNanos(), leader, followerBytes);
             Start start = starts.computeIfAbsent(follower, id -> now);
             double seconds = (now.nanos() - start.nanos()) / 1e9;
-            long copied = has - start.bytes();
-            boolean leapt = copied < 0 || copied > bytesPerSecond * Math.max(seconds, 1);
-            if (start.leader() != leader || leapt) {
+            long copied = followerBytes - start.bytes();
+            boolean burst = copied < 0 || copied > bytesPerSecond * Math.max(seconds, 1);
+            if (start.leader() != leader || burst) {
                 starts.put(follower, now);
                 return Optional.empty();
             }
@@ -214,10 +209,10 @@ public record ThrottleReplicationFault(String key, long bytesPerSecond) implemen
                             "%s copied %d bytes of %s in %.1f s, at most %d a second, and was %d bytes behind",
                             NodeInjection.name(follower),
                             copied,
-                            key,
+                            partition,
                             seconds,
                             bytesPerSecond,
-                            all - has));
+                            leaderBytes - followerBytes));
         }
     }
 }

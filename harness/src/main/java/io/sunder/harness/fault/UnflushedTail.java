@@ -10,60 +10,62 @@ import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.FileLogInputStream.FileChannelRecordBatch;
 import org.apache.kafka.common.record.internal.FileRecords;
 
-/** The records of one partition from an offset on, which a power failure takes because they were never fsynced. */
+/** The records of a partition from a given offset on, which a power failure loses because they were not fsynced. */
 final class UnflushedTail {
     private static final String SNAPSHOT = ".snapshot";
-    private static final List<String> OF_A_SEGMENT =
+    private static final List<String> SEGMENT_SUFFIXES =
             List.of(LogSegments.LOG, LogSegments.INDEX, ".timeindex", ".txnindex");
     private static final String EPOCHS = "leader-epoch-checkpoint";
     private static final int EPOCH_HEADER_LINES = 2;
 
     private final Path partition;
     private final LogSegments segments;
-    private final long kept;
+    private final long flushedOffset;
     private long records;
     private long bytes;
 
-    /** The tail that begins with the first batch that holds {@code kept} or a later offset. */
-    UnflushedTail(Path partition, long kept) {
+    /** Creates the tail that starts with the first batch that contains {@code kept} or a later offset. */
+    UnflushedTail(Path partition, long flushedOffset) {
         this.partition = partition;
         this.segments = new LogSegments(partition);
-        this.kept = kept;
+        this.flushedOffset = flushedOffset;
     }
 
-    /** Cuts it off; empty if there was nothing to cut. */
+    /** Removes the tail. Returns empty if it contains no data. */
     Optional<DataDirectory.Loss> cut() throws IOException {
-        List<Long> bases = segments.bases();
-        if (bases.isEmpty()) {
+        List<Long> baseOffsets = segments.baseOffsets();
+        if (baseOffsets.isEmpty()) {
             return Optional.empty();
         }
-        // The first segment stays, if only as an empty one: without it the log would begin at offset 0 again.
+        // Keep the first segment even if it becomes empty; otherwise the log would restart at offset 0.
         int last = 0;
-        while (last + 1 < bases.size() && bases.get(last + 1) < kept) {
+        while (last + 1 < baseOffsets.size() && baseOffsets.get(last + 1) < flushedOffset) {
             last++;
         }
-        OptionalLong end = shorten(bases.get(last));
-        for (long base : bases.subList(last + 1, bases.size())) {
+        OptionalLong end = truncateSegment(baseOffsets.get(last));
+        for (long base : baseOffsets.subList(last + 1, baseOffsets.size())) {
             count(base, 0);
-            delete(base, OF_A_SEGMENT);
+            delete(base, SEGMENT_SUFFIXES);
         }
         if (bytes == 0) {
             return Optional.empty();
         }
-        // If only whole segments went, the log now ends where the next one began.
-        long newEnd = end.isPresent() ? end.getAsLong() : bases.get(last + 1);
-        forgetBehind(newEnd);
+        // If only entire segments were deleted, the log now ends at the base offset of the first of them.
+        long newEnd = end.isPresent() ? end.getAsLong() : baseOffsets.get(last + 1);
+        truncateMetadata(newEnd);
         return Optional.of(new DataDirectory.Loss(DataDirectory.name(partition), newEnd, records, bytes));
     }
 
-    /** Cuts one segment; its indexes go too, since the broker makes missing ones anew. Returns the new end if it was cut. */
-    private OptionalLong shorten(long base) throws IOException {
+    /**
+     * Truncates a segment and deletes its indexes, which the broker rebuilds. Returns the new end offset, if changed.
+     */
+    private OptionalLong truncateSegment(long base) throws IOException {
         int position = -1;
         long end = base;
         try (FileRecords log =
                 FileRecords.open(segments.file(base, LogSegments.LOG).toFile())) {
             for (FileChannelRecordBatch batch : log.batches()) {
-                if (batch.lastOffset() >= kept) {
+                if (batch.lastOffset() >= flushedOffset) {
                     position = batch.position();
                     end = batch.baseOffset();
                     break;
@@ -75,7 +77,7 @@ final class UnflushedTail {
             count(log, position);
             log.truncateTo(position);
         }
-        delete(base, OF_A_SEGMENT.subList(1, OF_A_SEGMENT.size()));
+        delete(base, SEGMENT_SUFFIXES.subList(1, SEGMENT_SUFFIXES.size()));
         return OptionalLong.of(end);
     }
 
@@ -94,8 +96,8 @@ final class UnflushedTail {
         }
     }
 
-    /** What the broker noted beside the log about records that are gone: where epochs began, where producers were. */
-    private void forgetBehind(long end) throws IOException {
+    /** Removes the producer snapshots and leader epochs that refer to the removed records. */
+    private void truncateMetadata(long end) throws IOException {
         for (Path file : DataDirectory.list(partition)) {
             OptionalLong snapshot = LogSegments.offset(file, SNAPSHOT);
             if (snapshot.isPresent() && snapshot.getAsLong() > end) {
@@ -104,7 +106,7 @@ final class UnflushedTail {
         }
         Path epochs = partition.resolve(EPOCHS);
         if (Files.exists(epochs)) {
-            cutEpochs(epochs, end);
+            truncateEpochs(epochs, end);
         }
     }
 
@@ -115,18 +117,18 @@ final class UnflushedTail {
     }
 
     /**
-     * Drops the epochs that began at the end of the log or behind it from Kafka's file of leader epochs: a version, a count, then
-     * {@code epoch start-offset} lines, both growing. The file is empty until the broker first writes it.
+     * Removes the epochs that start at or after the log end offset from a leader epoch checkpoint. The file has a
+     * version, a count, then ascending {@code epoch start-offset} lines. It is empty until the broker first writes it.
      *
-     * @throws IOException if the file isn't of this form
+     * @throws IOException if the file is malformed
      */
-    private static void cutEpochs(Path file, long end) throws IOException {
+    private static void truncateEpochs(Path file, long end) throws IOException {
         List<String> lines = Files.readAllLines(file);
         if (lines.isEmpty()) {
             return;
         }
         if (lines.size() < EPOCH_HEADER_LINES) {
-            throw new IOException(file + " is no checkpoint of leader epochs");
+            throw new IOException(file + " is not a leader epoch checkpoint");
         }
         List<String> left = new ArrayList<>();
         for (String line : lines.subList(EPOCH_HEADER_LINES, lines.size())) {

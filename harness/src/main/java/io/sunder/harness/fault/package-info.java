@@ -1,7 +1,7 @@
 /**
- * Everything that can be done to a cluster: one class a fault, which reads and writes its keys in YAML, strikes, proves that it did,
- * heals, and tells what it does to whom. {@link io.sunder.harness.fault.FaultKinds} lists them; a new fault is a new class and its
- * entry there.
+ * The faults that can be injected into a cluster. Each is one class that reads and writes its YAML, injects the fault,
+ * provides a witness, heals it and declares its effects. To add a fault, write its class and register it in
+ * {@link io.sunder.harness.fault.FaultKinds}.
  */
 @NullMarked
 package io.sunder.harness.fault;

@@ -1,60 +1,53 @@
 package io.sunder.harness.nemesis;
 
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.YamlMapping;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What decides when a fault begins. {@link ScheduleReader} reads it. */
+/** Determines when a fault is injected. {@link ScheduleReader} parses anchors. */
 public sealed interface Anchor {
-    /** Writes it into the fault's entry; {@code timeLimit} is what {@code within} is where nothing is said. */
+    /** Writes the anchor into a fault's entry. {@code timeLimit} is the default of {@code within}. */
     void putInto(Map<String, Object> entry, Duration timeLimit);
 
-    /** The id of the fault that this one waits for; empty if it waits for none. */
-    Optional<String> awaitedFault();
+    /** Returns the id of the fault that this anchor waits for, if any. */
+    default Optional<String> awaitedFault() {
+        return Optional.empty();
+    }
 
-    /** As it is in a run that ends at {@code limit}: an event is waited for no longer than that. */
+    /** Returns a copy that waits for its trigger no longer than {@code limit}. */
     default Anchor until(Duration limit) {
         return this;
     }
 
-    /** The fault is on before the first node starts, and healed before the workload does; see {@link StartFaults}. */
+    /** Injects before the first node starts, and heals before the workload starts. See {@link StartFaults}. */
     record Start() implements Anchor {
         @Override
         public void putInto(Map<String, Object> entry, Duration timeLimit) {
             entry.put("at", "start");
         }
-
-        @Override
-        public Optional<String> awaitedFault() {
-            return Optional.empty();
-        }
     }
 
-    /** The clock does; {@code time} counts from the workload's start. */
+    /** Injects at a fixed time after the start of the workload. */
     record At(Duration time) implements Anchor {
         @Override
         public void putInto(Map<String, Object> entry, Duration timeLimit) {
             entry.put("at", DurationText.format(time));
         }
-
-        @Override
-        public Optional<String> awaitedFault() {
-            return Optional.empty();
-        }
     }
 
     /**
-     * An event of the run does.
+     * Injects when a condition holds.
      *
-     * @param condition what is waited for
-     * @param notBefore from when on it is waited for, counted from the workload's start; changes are seen against that moment
-     * @param delay how long after it the fault begins
-     * @param within until when it has to have come, counted from the workload's start; after that the fault never begins
+     * @param condition the trigger
+     * @param notBefore when polling starts, relative to the start of the workload; changes are relative to the state at
+     *     that time
+     * @param delay the time between the trigger and the injection
+     * @param within the deadline for the trigger, relative to the start of the workload; after it, the fault is skipped
      */
     record On(Condition condition, Duration notBefore, Duration delay, Duration within) implements Anchor {
-        /** Waits from the workload's start on. */
+        /** Creates an anchor that polls from the start of the workload. */
         public On(Condition condition, Duration delay, Duration within) {
             this(condition, Duration.ZERO, delay, within);
         }
@@ -71,23 +64,17 @@ public sealed interface Anchor {
 
         @Override
         public void putInto(Map<String, Object> entry, Duration timeLimit) {
-            Map<String, Object> event = new LinkedHashMap<>();
-            boolean after = condition instanceof Condition.Healed;
-            event.put(after ? "fault" : condition.word(), condition.yaml());
-            if (!delay.isZero()) {
-                event.put("delay", DurationText.format(delay));
-            }
-            if (after) {
-                entry.put("after", delay.isZero() ? condition.yaml() : event);
+            if (condition instanceof Condition.Healed healed) {
+                String fault = healed.fault();
+                entry.put("after", delay.isZero() ? fault : YamlMapping.of("fault", fault, "delay", delay));
             } else {
+                Map<String, Object> event = condition.yaml();
+                event.putAll(YamlMapping.of("delay", YamlMapping.unless(Duration.ZERO, delay)));
                 entry.put("when", event);
             }
-            if (!notBefore.isZero()) {
-                entry.put("not-before", DurationText.format(notBefore));
-            }
-            if (!within.equals(timeLimit)) {
-                entry.put("within", DurationText.format(within));
-            }
+            entry.putAll(YamlMapping.of(
+                    "not-before", YamlMapping.unless(Duration.ZERO, notBefore),
+                    "within", YamlMapping.unless(timeLimit, within)));
         }
     }
 }

@@ -2,9 +2,9 @@ package io.sunder.harness.nemesis;
 
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.Roles;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,53 +14,60 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-/** Something that happens in a run and that a fault can wait for. {@code toString} says it in words. */
+/** A condition of a run that can trigger a fault. {@code toString} describes it for messages. */
 public sealed interface Condition {
-    /** The names of all conditions in a schedule. */
-    Set<String> WORDS = Set.of("acked", "isr-shrunk", "isr-restored", "leader-changed", "lag", "witnessed", "healed");
+    /** The keys of all conditions in a schedule. */
+    Set<String> KEYS = Set.of("acked", "isr-shrunk", "isr-restored", "leader-changed", "lag", "witnessed", "healed");
 
-    /** Its name in a schedule. */
-    String word();
+    /** Returns the condition as it is written in a schedule, as a mutable mapping with one entry. */
+    Map<String, Object> yaml();
 
-    /** What stands there. */
-    Object yaml();
-
-    /** The id of the fault that it is about; empty if it is about none. */
+    /** Returns the id of the fault that this condition refers to, if any. */
     default Optional<String> awaitedFault() {
         return Optional.empty();
     }
 
-    /** Begins to wait for it: a change is one against what is seen from now on. */
-    Watch watch(Seen run);
+    /** Starts watching the condition. Changes are relative to the state that is first observed. */
+    Watch watch(RunState run);
 
-    /** Waits for a condition by looking again and again. Not thread-safe. */
+    /** Polls a condition. Not thread-safe. */
     @FunctionalInterface
     interface Watch {
-        /** What was seen, in words, if the condition holds now. */
-        Optional<String> look();
+        /** Returns a description of the observation if the condition holds now. */
+        Optional<String> poll();
     }
 
     /**
-     * What can be seen of a run.
+     * The state of a run that conditions can observe.
      *
-     * @param struck a fault by its id; empty unless it has struck
+     * @param faults looks up a fault by id; returns empty while the fault is waiting
      */
-    record Seen(Roles roles, RunProgress progress, Function<String, Optional<StruckFault>> struck) {
-        /** A partition that no broker describes may well have a leader. */
-        private boolean isLeaderless(String key) {
-            return !roles.replicas(key).isEmpty() && roles.leader(key).isEmpty();
+    record RunState(Roles roles, RunProgress progress, Function<String, Optional<InjectedFault>> faults) {
+        /** Returns whether the fault with this id has ended without being injected. */
+        boolean wasSkipped(String id) {
+            return faults.apply(id).filter(found -> found.fault().isEmpty()).isPresent();
         }
 
-        /** Without a leader nobody says who is in sync. */
-        private boolean isShrunk(String key) {
-            return roles.leader(key).isPresent()
-                    && roles.isr(key).size() < roles.replicas(key).size();
+        private Optional<InjectedFault> injected(String id) {
+            return faults.apply(id).filter(found -> found.fault().isPresent());
+        }
+
+        /** Requires known replicas, because a partition that no broker describes may still have a leader. */
+        private boolean isLeaderless(String partition) {
+            return !roles.replicas(partition).isEmpty()
+                    && roles.leader(partition).isEmpty();
+        }
+
+        /** Requires a leader, because the ISR is unknown without one. */
+        private boolean isShrunk(String partition) {
+            return roles.leader(partition).isPresent()
+                    && roles.isr(partition).size() < roles.replicas(partition).size();
         }
     }
 
-    /** Reads the condition of one of the {@link #WORDS}. */
-    static Condition read(String word, YamlValue value, ClusterNames names) {
-        return switch (word) {
+    /** Parses the condition with one of the {@link #KEYS}. */
+    static Condition read(String name, YamlValue value, ClusterNames names) {
+        return switch (name) {
             case "acked" -> new Acked(value.number(1, Long.MAX_VALUE));
             case "isr-shrunk" -> new IsrShrunk(names.observedPartition(value));
             case "isr-restored" -> new IsrRestored(names.observedPartition(value));
@@ -71,20 +78,15 @@ public sealed interface Condition {
         };
     }
 
-    /** That many sends are acknowledged, counted from the workload's start. */
+    /** At least this many sends have been acknowledged since the start of the workload. */
     record Acked(long sends) implements Condition {
         @Override
-        public String word() {
-            return "acked";
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("acked", sends);
         }
 
         @Override
-        public Object yaml() {
-            return sends;
-        }
-
-        @Override
-        public Watch watch(Seen run) {
+        public Watch watch(RunState run) {
             return () -> {
                 long now = run.progress().acknowledged();
                 return now >= sends ? Optional.of(now + " sends are acknowledged") : Optional.empty();
@@ -97,106 +99,92 @@ public sealed interface Condition {
         }
     }
 
-    /** The partition has a leader, and fewer replicas in sync than it has replicas. */
-    record IsrShrunk(String key) implements Condition {
+    /** The partition has a leader, and its ISR is smaller than its replica set. */
+    record IsrShrunk(String partition) implements Condition {
         @Override
-        public String word() {
-            return "isr-shrunk";
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("isr-shrunk", partition);
         }
 
         @Override
-        public Object yaml() {
-            return key;
-        }
-
-        @Override
-        public Watch watch(Seen run) {
-            return () -> run.isShrunk(key)
-                    ? Optional.of("the ISR of " + key + " is " + run.roles().isr(key))
+        public Watch watch(RunState run) {
+            return () -> run.isShrunk(partition)
+                    ? Optional.of(
+                            "the ISR of " + partition + " is " + run.roles().isr(partition))
                     : Optional.empty();
         }
 
         @Override
         public String toString() {
-            return "a shrunk ISR of " + key;
+            return "a shrunk ISR of " + partition;
         }
     }
 
-    /** Every replica of the partition is in sync again, after it was seen with a shrunk ISR or without a leader. */
-    record IsrRestored(String key) implements Condition {
+    /** All replicas are in sync again, after the partition was observed with a shrunk ISR or without a leader. */
+    record IsrRestored(String partition) implements Condition {
         @Override
-        public String word() {
-            return "isr-restored";
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("isr-restored", partition);
         }
 
         @Override
-        public Object yaml() {
-            return key;
-        }
-
-        @Override
-        public Watch watch(Seen run) {
+        public Watch watch(RunState run) {
             AtomicBoolean shrunkBefore = new AtomicBoolean();
             return () -> {
-                if (run.isShrunk(key) || run.isLeaderless(key)) {
+                if (run.isShrunk(partition) || run.isLeaderless(partition)) {
                     shrunkBefore.set(true);
                     return Optional.empty();
                 }
-                List<Integer> isr = run.roles().isr(key);
-                boolean whole = run.roles().leader(key).isPresent()
+                List<Integer> isr = run.roles().isr(partition);
+                boolean fullyReplicated = run.roles().leader(partition).isPresent()
                         && !isr.isEmpty()
-                        && isr.size() == run.roles().replicas(key).size();
-                return shrunkBefore.get() && whole
-                        ? Optional.of("the ISR of " + key + " is " + isr + " again")
+                        && isr.size() == run.roles().replicas(partition).size();
+                return shrunkBefore.get() && fullyReplicated
+                        ? Optional.of("the ISR of " + partition + " is " + isr + " again")
                         : Optional.empty();
             };
         }
 
         @Override
         public String toString() {
-            return "a restored ISR of " + key;
+            return "a restored ISR of " + partition;
         }
     }
 
-    /** The partition is led by another broker than when the workload started. */
-    record LeaderChanged(String key) implements Condition {
+    /** The partition's leader differs from the first leader that was observed. */
+    record LeaderChanged(String partition) implements Condition {
         @Override
-        public String word() {
-            return "leader-changed";
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("leader-changed", partition);
         }
 
         @Override
-        public Object yaml() {
-            return key;
-        }
-
-        @Override
-        public Watch watch(Seen run) {
+        public Watch watch(RunState run) {
             AtomicReference<OptionalInt> first = new AtomicReference<>(OptionalInt.empty());
             return () -> {
-                OptionalInt now = run.roles().leader(key);
+                OptionalInt now = run.roles().leader(partition);
                 if (now.isEmpty() || first.get().isEmpty()) {
                     first.compareAndSet(OptionalInt.empty(), now);
                     return Optional.empty();
                 }
                 return now.equals(first.get())
                         ? Optional.empty()
-                        : Optional.of(key + " is led by " + now.getAsInt() + ", at first by "
+                        : Optional.of(partition + " is led by " + now.getAsInt() + ", initially by "
                                 + first.get().getAsInt());
             };
         }
 
         @Override
         public String toString() {
-            return "another leader of " + key;
+            return "a new leader of " + partition;
         }
     }
 
     /**
-     * A follower of the partition lacks more than that many of its leader's records; empty {@code replica}: any follower. One
-     * that is down lacks what it lacked when it last answered, and what came since.
+     * A follower lags by more than {@code over} records; an empty {@code replica} means any follower. The lag of a
+     * follower that is down is computed from its last reported end offset.
      */
-    record Lag(String key, OptionalInt replica, long over) implements Condition {
+    record Lag(String partition, OptionalInt replica, long over) implements Condition {
         private static Lag read(Entries entries, ClusterNames names) {
             return new Lag(
                     names.partition(entries.required("partition")),
@@ -207,50 +195,37 @@ public sealed interface Condition {
         }
 
         @Override
-        public String word() {
-            return "lag";
+        public Map<String, Object> yaml() {
+            Optional<Integer> id = replica.stream().boxed().findFirst();
+            return YamlMapping.of("lag", YamlMapping.of("partition", partition, "over", over, "replica", id));
         }
 
         @Override
-        public Object yaml() {
-            Map<String, Object> value = new LinkedHashMap<>();
-            value.put("partition", key);
-            value.put("over", over);
-            replica.ifPresent(id -> value.put("replica", id));
-            return value;
-        }
-
-        @Override
-        public Watch watch(Seen run) {
+        public Watch watch(RunState run) {
             return () -> {
-                OptionalInt leader = run.roles().leader(key);
-                return run.roles().replicas(key).stream()
+                OptionalInt leader = run.roles().leader(partition);
+                return run.roles().replicas(partition).stream()
                         .filter(id -> leader.isPresent() && id != leader.getAsInt())
                         .filter(id -> replica.isEmpty() || replica.getAsInt() == id)
-                        .filter(id -> run.progress().lag(key, id).orElse(0) > over)
+                        .filter(id -> run.progress().lag(partition, id).orElse(0) > over)
                         .findFirst()
-                        .map(id -> "broker-" + id + " lacks "
-                                + run.progress().lag(key, id).orElse(0) + " records of " + key);
+                        .map(id -> "broker-" + id + " lags by "
+                                + run.progress().lag(partition, id).orElse(0) + " records of " + partition);
             };
         }
 
         @Override
         public String toString() {
             return "a lag of more than " + over + " records of "
-                    + (replica.isPresent() ? "broker-" + replica.getAsInt() : "a follower") + " of " + key;
+                    + (replica.isPresent() ? "broker-" + replica.getAsInt() : "a follower") + " of " + partition;
         }
     }
 
-    /** A fault of the same schedule has taken effect. On a busy machine that can be seconds after it was due. */
+    /** Another fault of the schedule has a witness. On a busy machine, this can be seconds after it was due. */
     record Witnessed(String fault) implements Condition {
         @Override
-        public String word() {
-            return "witnessed";
-        }
-
-        @Override
-        public Object yaml() {
-            return fault;
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("witnessed", fault);
         }
 
         @Override
@@ -259,9 +234,8 @@ public sealed interface Condition {
         }
 
         @Override
-        public Watch watch(Seen run) {
-            return () ->
-                    run.struck().apply(fault).flatMap(StruckFault::witness).map(proof -> fault + " has taken effect");
+        public Watch watch(RunState run) {
+            return () -> run.injected(fault).flatMap(InjectedFault::witness).map(proof -> fault + " has taken effect");
         }
 
         @Override
@@ -270,16 +244,11 @@ public sealed interface Condition {
         }
     }
 
-    /** A fault of the same schedule has struck and is healed. */
+    /** Another fault of the schedule has been injected and healed. */
     record Healed(String fault) implements Condition {
         @Override
-        public String word() {
-            return "healed";
-        }
-
-        @Override
-        public Object yaml() {
-            return fault;
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("healed", fault);
         }
 
         @Override
@@ -288,8 +257,8 @@ public sealed interface Condition {
         }
 
         @Override
-        public Watch watch(Seen run) {
-            return () -> run.struck().apply(fault).flatMap(StruckFault::ended).map(end -> fault + " is healed");
+        public Watch watch(RunState run) {
+            return () -> run.injected(fault).flatMap(InjectedFault::ended).map(end -> fault + " is healed");
         }
 
         @Override

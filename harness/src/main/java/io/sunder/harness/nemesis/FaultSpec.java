@@ -14,63 +14,64 @@ import java.util.Set;
  * One entry of a schedule.
  *
  * @param id the fault's name in events and reports
- * @param anchor when it begins
- * @param lasts how long until it is healed; whatever is still on at the time limit is healed then
- * @param fault what it does
- * @param optional whether the run may do without it: that it does not begin or shows no effect is no reason to call the
- *     verdict unknown, as long as half of all such faults have a witness, or it alone misses and another fault has one
+ * @param anchor when the fault is injected
+ * @param duration the time until the heal; faults that are still active at the time limit are healed then
+ * @param fault the fault to inject
+ * @param optional whether the fault may be skipped or have no effect without making the verdict unknown. This holds if
+ *     half of all optional faults have a witness, or if this is the only one without a witness and another fault has
+ *     one.
  */
-public record FaultSpec(String id, Anchor anchor, Duration lasts, Fault fault, boolean optional) {
-    /** The length of a fault without one: it is healed when everything is, at the time limit. */
+public record FaultSpec(String id, Anchor anchor, Duration duration, Fault fault, boolean optional) {
+    /** The duration of a fault that stays active until the time limit. */
     static final Duration TO_THE_END = Duration.ofDays(365);
 
-    /** A fault that the run can't do without. */
-    public FaultSpec(String id, Anchor anchor, Duration lasts, Fault fault) {
-        this(id, anchor, lasts, fault, false);
+    /** Creates a required fault. */
+    public FaultSpec(String id, Anchor anchor, Duration duration, Fault fault) {
+        this(id, anchor, duration, fault, false);
     }
 
-    /** A fault that begins {@code at} a time, counted from the workload's start. */
-    public FaultSpec(String id, Duration at, Duration lasts, Fault fault) {
-        this(id, new Anchor.At(at), lasts, fault);
+    /** Creates a required fault that is injected at a fixed time after the start of the workload. */
+    public FaultSpec(String id, Duration at, Duration duration, Fault fault) {
+        this(id, new Anchor.At(at), duration, fault);
     }
 
-    /** Whether it has no length of its own, and lasts until everything is healed. */
+    /** Returns whether the fault stays active until the time limit. */
     public boolean lastsToTheEnd() {
-        return lasts.equals(TO_THE_END);
+        return duration.equals(TO_THE_END);
     }
 
-    /** Whether it begins with the nodes, before the workload. */
+    /** Returns whether the fault is injected before the nodes start. */
     public boolean atStart() {
         return anchor instanceof Anchor.Start;
     }
 
-    /** The same with another beginning. */
+    /** Returns a copy with another anchor. */
     public FaultSpec withAnchor(Anchor newAnchor) {
-        return new FaultSpec(id, newAnchor, lasts, fault, optional);
+        return new FaultSpec(id, newAnchor, duration, fault, optional);
     }
 
-    /** The same with another length. */
-    public FaultSpec withLasts(Duration newLasts) {
-        return new FaultSpec(id, anchor, newLasts, fault, optional);
+    /** Returns a copy with another duration. */
+    public FaultSpec withDuration(Duration newDuration) {
+        return new FaultSpec(id, anchor, newDuration, fault, optional);
     }
 
-    /** The same without secrets, for files. */
+    /** Returns a copy with secrets masked, for writing to files. */
     public FaultSpec withoutSecrets() {
-        return new FaultSpec(id, anchor, lasts, fault.withoutSecrets(), optional);
+        return new FaultSpec(id, anchor, duration, fault.withoutSecrets(), optional);
     }
 
     /**
-     * The entry as {@link ScheduleReader} reads it.
+     * Returns the entry in the form that {@link ScheduleReader} reads.
      *
-     * @param timeLimit the run's, which is what {@code within} is where nothing is said
+     * @param timeLimit the run's time limit, which is the default of {@code within}
      */
     public Map<String, Object> yaml(Duration timeLimit) {
         Map<String, Object> entry = new LinkedHashMap<>();
         entry.put("id", id);
         anchor.putInto(entry, timeLimit);
-        entry.put(fault.kind().word(), fault.yaml());
+        entry.put(fault.kind().name(), fault.yaml());
         if (!lastsToTheEnd()) {
-            entry.put(fault.kind().endsNodes() ? "restart-after" : "for", DurationText.format(lasts));
+            entry.put(fault.kind().terminatesNodes() ? "restart-after" : "for", DurationText.format(duration));
         }
         if (optional) {
             entry.put("optional", true);
@@ -79,8 +80,8 @@ public record FaultSpec(String id, Anchor anchor, Duration lasts, Fault fault, b
     }
 
     /**
-     * The faults that can't begin before {@code limit}: those with a later time, and those that wait for such a
-     * one. In the schedule's order.
+     * Returns the faults that cannot be injected before {@code limit}, in schedule order: those with a later time, and
+     * those that wait for one of them.
      */
     public static List<FaultSpec> tooLate(List<FaultSpec> schedule, Duration limit) {
         Set<String> late = new HashSet<>();

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A random nemesis: faults are drawn from the run's seed instead of being written down one by one.
+ * The settings of a random nemesis, which draws its faults from the run's seed.
  *
- * @param kinds the families of faults that it draws from; at least one
- * @param interval how far apart faults begin on average while it is neither quiet nor storming
+ * @param kinds the kinds of faults to draw; at least one
+ * @param interval the mean time between two faults, outside bursts and quiet periods; at least 100 ms
  */
 public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
-    /** What is taken where no interval is given. */
-    public static final Duration STANDARD_INTERVAL = Duration.ofSeconds(5);
+    /** The interval to use if none is given. */
+    public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(5);
 
-    /** How long the cluster is left alone at a run's beginning and at its end. */
-    public static final Duration CALM = Duration.ofSeconds(2);
+    /** Time at the start and at the end of a run in which no random fault starts. */
+    public static final Duration MARGIN = Duration.ofSeconds(2);
 
     public NemesisSpec {
         kinds = List.copyOf(kinds);
@@ -28,34 +28,35 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
             throw new IllegalArgumentException("a random nemesis needs at least one kind of fault");
         }
         if (interval.toMillis() < 100) {
-            throw new IllegalArgumentException("a random nemesis's interval is at least 100 ms, not " + interval);
+            throw new IllegalArgumentException("a random nemesis's interval must be at least 100 ms, not " + interval);
         }
     }
 
-    /** Why a run of this length has no random faults, if it is too short for any: {@link #CALM} takes all of it. */
-    public Optional<String> whyNone(Duration timeLimit) {
-        Duration calm = CALM.multipliedBy(2);
-        return timeLimit.compareTo(calm) > 0
+    /** Returns an error message if a run with this time limit is too short for any random fault. */
+    public Optional<String> timeLimitProblem(Duration timeLimit) {
+        Duration margins = MARGIN.multipliedBy(2);
+        return timeLimit.compareTo(margins) > 0
                 ? Optional.empty()
-                : Optional.of("random faults need a time limit of more than " + DurationText.format(calm) + ", not "
+                : Optional.of("random faults need a time limit of more than " + DurationText.format(margins) + ", not "
                         + DurationText.format(timeLimit));
     }
 
     /**
      * Reads the {@code nemesis} of a scenario: {@code {kinds: [kill, link], interval: 5s}}.
      *
-     * @param timeLimit how long the run goes on
+     * @param timeLimit the duration of the run
      */
     public static NemesisSpec read(YamlValue nemesis, Duration timeLimit) {
         Entries entries = nemesis.entries("kinds", "interval");
         YamlValue kinds = entries.find("kinds")
-                .orElseThrow(() -> nemesis.error("the key 'kinds' is missing; known: " + NemesisKind.words()));
-        List<YamlValue> words = kinds.isList() ? kinds.list() : List.of(kinds);
-        Duration interval = entries.find("interval").map(YamlValue::duration).orElse(STANDARD_INTERVAL);
-        List<NemesisKind> known = words.stream().map(NemesisSpec::kind).toList();
+                .orElseThrow(() ->
+                        nemesis.error("the key 'kinds' is missing; known: " + String.join(", ", NemesisKind.names())));
+        List<YamlValue> names = kinds.isList() ? kinds.list() : List.of(kinds);
+        Duration interval = entries.find("interval").map(YamlValue::duration).orElse(DEFAULT_INTERVAL);
+        List<NemesisKind> known = names.stream().map(NemesisSpec::kind).toList();
         try {
             NemesisSpec spec = new NemesisSpec(known, interval);
-            spec.whyNone(timeLimit).ifPresent(problem -> {
+            spec.timeLimitProblem(timeLimit).ifPresent(problem -> {
                 throw nemesis.error(problem);
             });
             return spec;
@@ -64,14 +65,14 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
         }
     }
 
-    private static NemesisKind kind(YamlValue word) {
-        return NemesisKind.of(word.text()).orElseThrow(() -> word.error(NemesisKind.unknown(word.text())));
+    private static NemesisKind kind(YamlValue name) {
+        return NemesisKind.of(name.text()).orElseThrow(() -> name.error(NemesisKind.unknownKindMessage(name.text())));
     }
 
-    /** What {@link #read} reads. */
+    /** Returns the YAML form that {@link #read} accepts. */
     public Map<String, Object> yaml() {
         Map<String, Object> entries = new LinkedHashMap<>();
-        entries.put("kinds", kinds.stream().map(NemesisKind::word).toList());
+        entries.put("kinds", kinds.stream().map(NemesisKind::label).toList());
         entries.put("interval", DurationText.format(interval));
         return entries;
     }

@@ -1,72 +1,64 @@
 package io.sunder.harness.nemesis;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 
-/** Draws from one source of randomness. */
-final class RandomDraws {
+/** Random choices from one generator. Not thread-safe. */
+public sealed class RandomDraws permits FaultDraw {
     private final RandomGenerator random;
 
-    RandomDraws(RandomGenerator random) {
+    public RandomDraws(RandomGenerator random) {
         this.random = random;
     }
 
-    /** True with this probability. */
-    boolean happens(double probability) {
+    /** Returns the underlying generator. */
+    public RandomGenerator generator() {
+        return random;
+    }
+
+    /** Returns true with the given probability, from 0 to 1. */
+    public boolean happens(double probability) {
         return random.nextDouble() < probability;
     }
 
-    /** A time from {@code low} up to {@code high}, every length as likely. */
+    /** Returns a duration in {@code [low, high)}, uniformly distributed in milliseconds. */
     Duration between(Duration low, Duration high) {
         long width = Math.max(0, high.toMillis() - low.toMillis());
         return low.plusMillis((long) (random.nextDouble() * (double) width));
     }
 
-    /** A time from {@code low} up to {@code high}, every order of magnitude as likely: many short ones, some long. */
-    Duration spread(Duration low, Duration high) {
+    /** Returns a duration in {@code [low, high)}, log-uniformly distributed: many are short, and some are long. */
+    Duration logUniform(Duration low, Duration high) {
         double ratio = (double) high.toMillis() / (double) low.toMillis();
         return Duration.ofMillis((long) ((double) low.toMillis() * Math.pow(ratio, random.nextDouble())));
     }
 
-    /** One of these, each as likely. */
-    <T> T one(List<T> of) {
-        return of.get(random.nextInt(of.size()));
+    /** Returns one of the options, uniformly. An option that is listed twice is twice as likely. */
+    @SafeVarargs
+    public final <T> T oneOf(T... options) {
+        return options[random.nextInt(options.length)];
     }
 
-    /** A number from 0 up to {@code sum}. */
-    double upTo(double sum) {
-        return random.nextDouble() * sum;
+    /** Returns an element of a non-empty list, uniformly. */
+    public <T> T elementOf(List<T> options) {
+        return options.get(random.nextInt(options.size()));
     }
 
-    /** Things to draw one of, each as likely as its weight is large. */
-    static final class Weighted<T> {
-        private record Option<T>(T thing, double weight) {}
+    /** Returns an element of a non-empty list, with a probability proportional to its weight. */
+    public <T> T weighted(List<T> options, ToDoubleFunction<T> weight) {
+        return options.get(index(options.stream().mapToDouble(weight).toArray()));
+    }
 
-        private final List<Option<T>> options = new ArrayList<>();
-        private double sum;
-
-        static <T> Weighted<T> of(T thing, double weight) {
-            return new Weighted<T>().or(thing, weight);
+    /** Returns an index into {@code weights}, with a probability proportional to the weight at that index. */
+    int index(double... weights) {
+        double remaining = random.nextDouble() * Arrays.stream(weights).sum();
+        int index = 0;
+        while (index < weights.length - 1 && remaining >= weights[index]) {
+            remaining -= weights[index++];
         }
-
-        /** Adds a thing. */
-        Weighted<T> or(T thing, double weight) {
-            options.add(new Option<>(thing, weight));
-            sum += weight;
-            return this;
-        }
-
-        T draw(RandomDraws draws) {
-            double left = draws.upTo(sum);
-            for (Option<T> option : options) {
-                left -= option.weight();
-                if (left < 0) {
-                    return option.thing();
-                }
-            }
-            return options.get(options.size() - 1).thing();
-        }
+        return index;
     }
 }

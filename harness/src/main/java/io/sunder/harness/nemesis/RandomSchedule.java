@@ -2,180 +2,171 @@ package io.sunder.harness.nemesis;
 
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.KillFault;
+import io.sunder.harness.fault.LinkFault;
 import io.sunder.harness.fault.PauseFault;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.Selector.PartitionRole;
 import io.sunder.harness.fault.StopFault;
-import io.sunder.harness.nemesis.RandomDraws.Weighted;
+import io.sunder.harness.link.Blackhole;
+import io.sunder.harness.link.Direction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Draws a schedule: times of storm, of steady faults and of quiet follow one another, each with a mix of its own, and a
- * fault that takes a leader or its followers away is often followed by another one just then, since elections and shrunken ISRs are
- * where replication breaks. All its faults are optional: chance misses at times.
+ * Spreads faults from the {@link FaultTemplates} over a run. Bursts, steady phases and quiet periods alternate, and
+ * each phase has its own mix of kinds. A fault that disables a leader or its followers often triggers a second fault,
+ * because replication is most fragile just after an election or an ISR shrink. All faults are optional, since a random
+ * fault may have no effect.
  */
 public final class RandomSchedule {
-    /** The cluster shall have been seen at work before the first fault, and be at work again after the last. */
-    private static final Duration CALM = NemesisSpec.CALM;
+    private static final Duration MIN_DURATION = Duration.ofMillis(300);
 
-    private static final Duration SHORTEST = Duration.ofMillis(300);
-    /** How long a broker that lost data is counted as away after its return: it has to fetch it again. */
-    private static final Duration REFILL = Duration.ofSeconds(4);
+    /** Time for which a broker that lost data still counts as unavailable after its restart, while it catches up. */
+    private static final Duration CATCH_UP_TIME = Duration.ofSeconds(4);
 
-    private static final int MOST_AT_ONCE = 3;
-    private static final double FOLLOWED = 0.4;
-    /** How often more nodes than a minority may be taken away at a time: then nothing can be acknowledged. */
-    private static final double OVERWHELMED = 0.15;
+    private static final int MAX_CONCURRENT_FAULTS = 3;
+    private static final double FOLLOW_UP_PROBABILITY = 0.4;
 
-    private final List<String> keys;
+    /** Probability that a fault may disable more than a minority of brokers, so that no write can be acknowledged. */
+    private static final double MAJORITY_LOSS_PROBABILITY = 0.15;
+
+    private final List<String> partitions;
     private final Duration interval;
-    private final Duration last;
-    private final List<NemesisKind> families;
+    private final Duration latestStart;
+    private final List<NemesisKind> kinds;
     private final RandomDraws draws;
-    private final List<FaultSpec> faults = new ArrayList<>();
-    private final List<Duration> ends = new ArrayList<>();
-    /** Ends of the faults that take nodes away. */
-    private final List<Duration> returns = new ArrayList<>();
-
     private final int minority;
+    private final List<FaultSpec> faults = new ArrayList<>();
+    private final List<Duration> healTimes = new ArrayList<>();
+
+    /** The times at which disabled brokers are available again. */
+    private final List<Duration> recoveryTimes = new ArrayList<>();
+
     private int count;
 
     private RandomSchedule(
-            NemesisSpec nemesis, List<String> keys, int brokers, Duration timeLimit, RandomGenerator random) {
-        this.keys = List.copyOf(keys);
+            NemesisSpec nemesis, List<String> partitions, int brokers, Duration timeLimit, RandomGenerator random) {
+        this.partitions = List.copyOf(partitions);
         this.interval = nemesis.interval();
-        this.last = timeLimit.minus(CALM);
-        this.families = nemesis.kinds();
+        this.latestStart = timeLimit.minus(NemesisSpec.MARGIN);
+        this.kinds = nemesis.kinds();
         this.draws = new RandomDraws(random);
         this.minority = Math.max(1, (brokers - 1) / 2);
     }
 
     /**
-     * Draws the faults; the same arguments give the same ones.
+     * Draws a schedule. Equal arguments give equal schedules.
      *
-     * @param keys the partitions around which they strike
-     * @param timeLimit how long the run goes on; leaves room for faults ({@link NemesisSpec#whyNone})
+     * @param partitions the partitions to target, as {@code topic-number}
+     * @param timeLimit the duration of the run; it must leave room for faults ({@link NemesisSpec#timeLimitProblem})
      */
     public static List<FaultSpec> draw(
-            NemesisSpec nemesis, List<String> keys, int brokers, Duration timeLimit, RandomGenerator random) {
-        return new RandomSchedule(nemesis, keys, brokers, timeLimit, random).draw();
+            NemesisSpec nemesis, List<String> partitions, int brokers, Duration timeLimit, RandomGenerator random) {
+        return new RandomSchedule(nemesis, partitions, brokers, timeLimit, random).draw();
     }
 
     private List<FaultSpec> draw() {
-        Duration now = CALM;
-        while (now.compareTo(last) < 0) {
-            Mood mood = Weighted.of(Mood.STORM, 4)
-                    .or(Mood.STEADY, 4)
-                    .or(Mood.QUIET, 2)
-                    .draw(draws);
-            Duration end = now.plus(draws.between(interval.multipliedBy(2), interval.multipliedBy(6)));
-            now = mood == Mood.QUIET && !faults.isEmpty()
-                    ? now.plus(draws.between(interval, interval.multipliedBy(3)))
-                    : phase(now, earlier(end, last), mood);
+        Duration now = NemesisSpec.MARGIN;
+        while (now.compareTo(latestStart) < 0) {
+            boolean quiet = draws.happens(0.2);
+            if (quiet && !faults.isEmpty()) {
+                now = now.plus(draws.between(interval, interval.multipliedBy(3)));
+            } else {
+                boolean burst = !quiet && draws.happens(0.5);
+                Duration end = now.plus(draws.between(interval.multipliedBy(2), interval.multipliedBy(6)));
+                now = addPhase(now, min(end, latestStart), burst ? interval.dividedBy(3) : interval);
+            }
         }
         return faults;
     }
 
-    /** One stretch of the run with a mix of its own; returns when it is over. */
-    private Duration phase(Duration from, Duration until, Mood mood) {
-        Weighted<NemesisKind> mix = mix();
+    /** Adds faults with a new mix of kinds, in which one kind is favoured. Returns the end of the phase. */
+    private Duration addPhase(Duration from, Duration until, Duration meanGap) {
+        double[] weights = draws.generator().doubles(kinds.size()).toArray();
+        weights[draws.generator().nextInt(weights.length)]++;
         Duration now = from;
         while (now.compareTo(until) < 0) {
-            if (on(ends, now) < MOST_AT_ONCE) {
-                NemesisKind family = mix.draw(draws);
-                if (!family.takesNodes() || on(returns, now) < minority || draws.happens(OVERWHELMED)) {
-                    fault(now, family);
+            if (countAfter(healTimes, now) < MAX_CONCURRENT_FAULTS) {
+                NemesisKind kind = kinds.get(draws.index(weights));
+                if (!kind.disablesBrokers()
+                        || countAfter(recoveryTimes, now) < minority
+                        || draws.happens(MAJORITY_LOSS_PROBABILITY)) {
+                    addFault(now, kind);
                 }
             }
-            Duration mean = mood == Mood.STORM ? interval.dividedBy(3) : interval;
-            now = now.plus(draws.between(mean.dividedBy(2), mean.multipliedBy(3).dividedBy(2)));
+            now = now.plus(
+                    draws.between(meanGap.dividedBy(2), meanGap.multipliedBy(3).dividedBy(2)));
         }
         return now;
     }
 
-    private Weighted<NemesisKind> mix() {
-        Weighted<NemesisKind> mix = Weighted.of(draws.one(families), 1);
-        families.forEach(family -> mix.or(family, draws.upTo(1)));
-        return mix;
+    private static long countAfter(List<Duration> times, Duration now) {
+        return times.stream().filter(time -> time.compareTo(now) > 0).count();
     }
 
-    private static long on(List<Duration> ends, Duration now) {
-        return ends.stream().filter(end -> end.compareTo(now) > 0).count();
-    }
-
-    private void fault(Duration at, NemesisKind family) {
-        String key = draws.one(keys);
-        Fault fault = family.draw(draws, key);
-        count++;
-        String id = "n" + count;
-        add(id, new Anchor.At(at), at, fault, family);
-        if (family == NemesisKind.THROTTLE) {
-            Duration then = at.plus(SHORTEST);
-            add(id + "-behind", new Anchor.At(then), then, NemesisKind.fallingBehind(key), family);
+    private void addFault(Duration at, NemesisKind kind) {
+        String partition = draws.elementOf(partitions);
+        Fault fault = kind.draw(partition, draws);
+        String id = "n" + ++count;
+        add(id, new Anchor.At(at), at, fault, kind);
+        if (kind == NemesisKind.THROTTLE) {
+            // In-sync replicas are never throttled, so a follower has to fall behind first.
+            Fault lag = LinkFault.between(
+                    new Blackhole(),
+                    Direction.BOTH,
+                    new Selector.ByPartitionRole(PartitionRole.ISR_FOLLOWER, partition),
+                    new Selector.ByPartitionRole(PartitionRole.LEADER, partition));
+            add(id + "-behind", new Anchor.At(at.plus(MIN_DURATION)), at.plus(MIN_DURATION), lag, kind);
         }
-        Optional<PartitionRole> missing = fault.takesAway().flatMap(nodes -> roleTowards(key, nodes));
-        if (missing.isPresent() && draws.happens(FOLLOWED)) {
-            followUp(id + "-then", key, at, missing.get());
+        if (fault.unreachableNodes().orElse(null) instanceof Selector.ByPartitionRole disabled
+                && draws.happens(FOLLOW_UP_PROBABILITY)) {
+            addFollowUp(id + "-then", partition, at, disabled.role());
         }
-    }
-
-    private static Optional<PartitionRole> roleTowards(String key, Selector nodes) {
-        return nodes instanceof Selector.ByPartitionRole role && role.key().equals(key)
-                ? Optional.of(role.role())
-                : Optional.empty();
     }
 
     /**
-     * Strikes again where it hurts, while that is fresh: without its leader, or the last in its ISR, the partition gets another
-     * one; without followers its ISR shrinks, and who is alone in it has what no other has.
+     * Adds a fault that waits for the effect of the previous one, an election or an ISR shrink. It targets the new
+     * leader, or the last ISR member, which may hold the only copy of some records.
      */
-    private void followUp(String id, String key, Duration at, PartitionRole missing) {
+    private void addFollowUp(String id, String partition, Duration at, PartitionRole disabled) {
         Selector victim = new Selector.ByPartitionRole(
-                missing == PartitionRole.FOLLOWERS ? PartitionRole.LAST_IN_ISR : PartitionRole.LEADER, key);
-        NemesisKind family = draws.one(families);
-        Fault fault = switch (family) {
+                disabled == PartitionRole.FOLLOWERS ? PartitionRole.LAST_IN_ISR : PartitionRole.LEADER, partition);
+        NemesisKind kind = draws.elementOf(kinds);
+        Fault fault = switch (kind) {
             case KILL -> new KillFault(victim);
             case STOP -> new StopFault(victim);
             case PAUSE -> new PauseFault(victim);
-            default -> family.draw(draws, key);
+            default -> kind.draw(partition, draws);
         };
-        Duration within = earlier(at.plusSeconds(12), last);
-        if (within.compareTo(at) > 0) {
-            Condition fresh = switch (missing) {
-                case LEADER, LAST_IN_ISR -> new Condition.LeaderChanged(key);
-                case FOLLOWER, FOLLOWERS, ISR_FOLLOWER -> new Condition.IsrShrunk(key);
-            };
-            add(id, new Anchor.On(fresh, at, draws.between(Duration.ZERO, CALM), within), at, fault, family);
+        Condition trigger = switch (disabled) {
+            case LEADER, LAST_IN_ISR -> new Condition.LeaderChanged(partition);
+            case FOLLOWER, FOLLOWERS, ISR_FOLLOWER -> new Condition.IsrShrunk(partition);
+        };
+        Duration delay = draws.between(Duration.ZERO, NemesisSpec.MARGIN);
+        add(id, new Anchor.On(trigger, at, delay, min(at.plusSeconds(12), latestStart)), at, fault, kind);
+    }
+
+    private void add(String id, Anchor anchor, Duration expectedStart, Fault fault, NemesisKind kind) {
+        Duration duration = draws.logUniform(
+                max(MIN_DURATION, interval.dividedBy(4)),
+                max(MIN_DURATION.multipliedBy(2), interval.multipliedBy(5).dividedBy(2)));
+        Duration remaining = max(
+                MIN_DURATION, latestStart.plus(NemesisSpec.MARGIN.dividedBy(2)).minus(expectedStart));
+        faults.add(new FaultSpec(id, anchor, min(duration, remaining), fault, true));
+        Duration healTime = expectedStart.plus(duration);
+        healTimes.add(healTime);
+        if (kind.disablesBrokers()) {
+            recoveryTimes.add(kind == NemesisKind.DISK ? healTime.plus(CATCH_UP_TIME) : healTime);
         }
     }
 
-    private void add(String id, Anchor anchor, Duration about, Fault fault, NemesisKind family) {
-        Duration longest =
-                later(SHORTEST.multipliedBy(2), interval.multipliedBy(5).dividedBy(2));
-        Duration lasts = draws.spread(later(SHORTEST, interval.dividedBy(4)), longest);
-        Duration left = later(SHORTEST, last.plus(CALM.dividedBy(2)).minus(about));
-        faults.add(new FaultSpec(id, anchor, earlier(lasts, left), fault, true));
-        ends.add(about.plus(lasts));
-        if (family.takesNodes()) {
-            returns.add(about.plus(lasts).plus(family == NemesisKind.DISK ? REFILL : Duration.ZERO));
-        }
-    }
-
-    private static Duration earlier(Duration a, Duration b) {
+    private static Duration min(Duration a, Duration b) {
         return a.compareTo(b) < 0 ? a : b;
     }
 
-    private static Duration later(Duration a, Duration b) {
+    private static Duration max(Duration a, Duration b) {
         return a.compareTo(b) > 0 ? a : b;
-    }
-
-    private enum Mood {
-        STORM,
-        STEADY,
-        QUIET
     }
 }

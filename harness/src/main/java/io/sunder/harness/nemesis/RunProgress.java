@@ -2,14 +2,14 @@ package io.sunder.harness.nemesis;
 
 import java.util.OptionalLong;
 
-/** How far the clients and the replicas of a run are: what faults wait for, besides changes of {@link Roles}. */
+/** The progress of a run's clients and replicas, which triggers observe in addition to {@link Roles}. */
 @FunctionalInterface
 public interface RunProgress {
-    /** Sends acknowledged since the workload's start. */
+    /** Returns the number of sends acknowledged since the start of the workload. */
     long acknowledged();
 
-    /** How many of the leader's records a replica of a partition lacks; empty while nobody can tell. */
-    default OptionalLong lag(String key, int replica) {
+    /** Returns the number of records by which a replica lags behind the leader, or empty if unknown. */
+    default OptionalLong lag(String partition, int replica) {
         return OptionalLong.empty();
     }
 }

@@ -6,10 +6,11 @@ import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
 import io.sunder.harness.fault.LinkFault;
 import io.sunder.harness.yaml.DurationText;
-import io.sunder.harness.yaml.Mistakes;
+import io.sunder.harness.yaml.ParseErrors;
 import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.histories.history.LegacyNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,26 +24,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the {@code faults} of a scenario. Each names one kind of fault, which {@link FaultKinds} reads, and tells when it begins
- * ({@code at}, {@code after} or {@code when}, the last two with {@code within} and {@code not-before}) and how long it lasts.
+ * Parses the {@code faults} of a scenario. Each entry has one of the {@link FaultKinds}, a duration, and an anchor:
+ * {@code at}, {@code after} or {@code when}. The last two accept {@code within} and {@code not-before}.
  */
 public final class ScheduleReader {
-    private static final Set<String> BEGINNINGS = Set.of("at", "after", "when", "within", "not-before", "optional");
-    private static final Set<String> LENGTHS = Set.of("for", "restart-after");
+    private static final Set<String> SCHEDULING_KEYS =
+            Set.of("at", "after", "when", "within", "not-before", "optional");
+    private static final Set<String> DURATION_KEYS = Set.of("for", "restart-after");
 
-    /** What the schedule of a run tells about its faults besides; nothing of it changes what they do. */
-    private static final Set<String> RECORDS = Set.of("planned", "trigger", "targets", "witness", "problem");
+    /** Informational keys in the recorded schedule of a run. They do not change the fault. */
+    private static final Set<String> INFORMATIONAL_KEYS = Set.of("planned", "trigger", "targets", "witness", "problem");
 
     private final ClusterNames names;
     private final Duration timeLimit;
     private final boolean asPlanned;
 
-    /** Where the schedule names the fault that another one waits for; by the waiting fault's id. */
+    /** The reference to the awaited fault, by the id of the waiting fault. */
     private final Map<String, YamlValue> awaited = new LinkedHashMap<>();
 
     /**
-     * @param names what faults may name
-     * @param asPlanned whether a fault is taken as it was planned where its entry tells that
+     * Creates a reader.
+     *
+     * @param names the nodes and partitions that faults may refer to
+     * @param asPlanned whether to read an entry's {@code planned} form if it has one
      */
     public ScheduleReader(ClusterNames names, Duration timeLimit, boolean asPlanned) {
         this.names = names;
@@ -51,38 +55,38 @@ public final class ScheduleReader {
     }
 
     /**
-     * Reads a single fault that is to strike at once, written as in a scenario but without a beginning.
+     * Parses a single fault for immediate injection. It is written as in a scenario, but without an anchor.
      *
-     * @param id its name
+     * @param id the fault's id
      * @param text YAML such as {@code kill: leader(orders-0)} or {@code {delay: {link: 2>1, latency: 50ms}, for: 5s}}
-     * @param names what it may name
-     * @throws ScenarioException if it names no fault, or something that there isn't; it shows the text
+     * @param names the nodes and partitions that the fault may refer to
+     * @throws ScenarioException if the text is not a valid fault; the message quotes the text
      */
     public static FaultSpec readOne(String id, String text, ClusterNames names) {
-        YamlValue root = YamlValue.parseShown("fault", text);
+        YamlValue root = YamlValue.parseInline("fault", text);
         Map<String, YamlValue> entries = root.map();
         entries.forEach((key, value) -> {
-            if (BEGINNINGS.contains(key)) {
-                throw value.error("'" + key + "' belongs to a schedule; this fault strikes at once");
+            if (SCHEDULING_KEYS.contains(key)) {
+                throw value.error("'" + key + "' is allowed only in a schedule; this fault is injected immediately");
             }
         });
-        String kind = kind(root, entries, LENGTHS);
+        String kind = kind(root, entries, DURATION_KEYS);
         return new FaultSpec(
                 id,
                 Duration.ZERO,
-                lasts(entries, kind, root),
+                duration(entries, kind, root),
                 FaultKinds.read(kind, isShortCommand(entries) ? root : entries.get(kind), names));
     }
 
-    /** Reads the list. */
+    /** Parses a list of faults. */
     public List<FaultSpec> read(YamlValue list) {
         List<FaultSpec> faults = new ArrayList<>();
         Set<String> ids = new HashSet<>();
-        Mistakes mistakes = new Mistakes();
+        ParseErrors mistakes = new ParseErrors();
         int number = 0;
         for (YamlValue item : list.list()) {
-            String standardId = "f" + ++number;
-            mistakes.read(() -> withNewId(item, standardId, ids)).ifPresent(faults::add);
+            String defaultId = "f" + ++number;
+            mistakes.read(() -> withNewId(item, defaultId, ids)).ifPresent(faults::add);
         }
         mistakes.throwAny();
         checkAwaited(ids);
@@ -90,17 +94,17 @@ public final class ScheduleReader {
         return faults;
     }
 
-    private FaultSpec withNewId(YamlValue item, String standardId, Set<String> ids) {
-        FaultSpec fault = fault(item, standardId);
+    private FaultSpec withNewId(YamlValue item, String defaultId, Set<String> ids) {
+        FaultSpec fault = fault(item, defaultId);
         if (!ids.add(fault.id())) {
-            throw item.error("the fault id '" + fault.id() + "' stands twice");
+            throw item.error("the fault id '" + fault.id() + "' appears twice");
         }
         if (fault.atStart() && !(fault.fault() instanceof LinkFault link && link.needsNoCluster())) {
             throw item.error(
-                    "'at: start' is for effects on links between node ids; there are no roles and partitions yet");
+                    "'at: start' supports only link faults between node ids; roles and partitions do not exist yet");
         }
         if (fault.atStart() && fault.lastsToTheEnd()) {
-            throw item.error("'at: start' needs 'for': the workload begins when the fault is healed");
+            throw item.error("'at: start' needs 'for': the workload starts when the fault is healed");
         }
         return fault;
     }
@@ -108,31 +112,31 @@ public final class ScheduleReader {
     private void requireNotAwaited(FaultSpec early) {
         for (YamlValue name : awaited.values()) {
             if (name.text().equals(early.id())) {
-                throw name.error("'" + early.id() + "' is healed before the workload begins; write 'at: 0s'");
+                throw name.error("'" + early.id() + "' is healed before the workload starts; write 'at: 0s'");
             }
         }
     }
 
-    private FaultSpec fault(YamlValue item, String standardId) {
+    private FaultSpec fault(YamlValue item, String defaultId) {
         Map<String, YamlValue> entries = item.map();
         if (asPlanned && entries.containsKey("planned")) {
-            return fault(entries.get("planned"), standardId);
+            return fault(entries.get("planned"), defaultId);
         }
         Set<String> others = new HashSet<>(Set.of("id"));
-        others.addAll(BEGINNINGS);
-        others.addAll(LENGTHS);
-        others.addAll(RECORDS);
+        others.addAll(SCHEDULING_KEYS);
+        others.addAll(DURATION_KEYS);
+        others.addAll(INFORMATIONAL_KEYS);
         String kind = kind(item, entries, others);
-        String id = entries.containsKey("id") ? entries.get("id").text() : standardId;
+        String id = entries.containsKey("id") ? entries.get("id").text() : defaultId;
         return new FaultSpec(
                 id,
                 anchor(id, new Entries(item, entries)),
-                lasts(entries, kind, item),
+                duration(entries, kind, item),
                 FaultKinds.read(kind, isShortCommand(entries) ? item : entries.get(kind), names),
-                entries.containsKey("optional") && entries.get("optional").truth());
+                entries.containsKey("optional") && entries.get("optional").bool());
     }
 
-    /** {@code {run: COMMAND, heal: ..., witness: ...}}: the fault's keys stand in the entry itself. */
+    /** Detects the short form {@code {run: COMMAND, heal: ..., witness: ...}}, whose keys are in the entry itself. */
     private static boolean isShortCommand(Map<String, YamlValue> entries) {
         return entries.containsKey("run") && !entries.get("run").isMap();
     }
@@ -140,10 +144,11 @@ public final class ScheduleReader {
     private static String kind(YamlValue item, Map<String, YamlValue> entries, Set<String> others) {
         List<String> kinds = entries.keySet().stream()
                 .filter(key -> !others.contains(key))
-                .filter(key -> !(isShortCommand(entries) && CommandFault.KEYS.contains(key)))
+                .filter(key ->
+                        !(isShortCommand(entries) && CommandFault.KEYS.contains(LegacyNames.SCENARIO.current(key))))
                 .toList();
         Set<String> known = new HashSet<>(others);
-        FaultKinds.ALL.forEach(kind -> known.add(kind.word()));
+        FaultKinds.ALL.forEach(kind -> known.add(kind.name()));
         for (String key : kinds) {
             if (kinds.size() > 1
                     && !known.contains(key)
@@ -153,23 +158,23 @@ public final class ScheduleReader {
         }
         if (kinds.size() != 1) {
             throw item.error(
-                    kinds.isEmpty() ? "no fault kind; known: " + FaultKinds.words() : "several fault kinds: " + kinds);
+                    kinds.isEmpty() ? "no fault kind; known: " + FaultKinds.names() : "several fault kinds: " + kinds);
         }
         return kinds.get(0);
     }
 
-    private static Duration lasts(Map<String, YamlValue> entries, String kind, YamlValue item) {
+    private static Duration duration(Map<String, YamlValue> entries, String kind, YamlValue item) {
         YamlValue restart = entries.get("restart-after");
-        if (restart != null && !FaultKinds.find(kind).map(FaultKind::endsNodes).orElse(true)) {
-            throw restart.error(
-                    "belongs to kill and other faults that end nodes; those that don't last as long as 'for' says");
+        if (restart != null
+                && !FaultKinds.find(kind).map(FaultKind::terminatesNodes).orElse(true)) {
+            throw restart.error("applies only to kill and other faults that terminate nodes; use 'for' instead");
         }
         if (restart != null && entries.containsKey("for")) {
             throw item.error("'for' and 'restart-after' mean the same; one of them was expected");
         }
-        YamlValue lasts = restart == null ? entries.get("for") : restart;
-        // Without an end the fault lasts until everything is healed at the time limit.
-        return lasts == null ? FaultSpec.TO_THE_END : lasts.duration();
+        YamlValue duration = restart == null ? entries.get("for") : restart;
+        // Without a duration, the fault stays active until the time limit.
+        return duration == null ? FaultSpec.TO_THE_END : duration.duration();
     }
 
     private Anchor anchor(String id, Entries entries) {
@@ -177,10 +182,11 @@ public final class ScheduleReader {
                 Stream.of("at", "after", "when").filter(entries::has).toList();
         if (given.isEmpty()) {
             throw entries.owner()
-                    .error("the key 'at', 'after' or 'when' is missing: when does the fault begin, as in 'at: 5s'");
+                    .error(
+                            "the key 'at', 'after' or 'when' is missing: specify when to inject the fault, as in 'at: 5s'");
         }
         if (given.size() > 1) {
-            throw entries.owner().error("several beginnings: " + given + "; one was expected");
+            throw entries.owner().error("several start conditions: " + given + "; one was expected");
         }
         YamlValue anchor = entries.required(given.get(0));
         if (given.get(0).equals("at")) {
@@ -189,7 +195,7 @@ public final class ScheduleReader {
         Duration within = entries.find("within").map(this::limited).orElse(timeLimit);
         Duration notBefore = entries.find("not-before").map(this::limited).orElse(Duration.ZERO);
         if (notBefore.compareTo(within) >= 0) {
-            throw entries.owner().error("'not-before' is no earlier than 'within': there is no time to wait in");
+            throw entries.owner().error("'not-before' must be earlier than 'within'");
         }
         return given.get(0).equals("after")
                 ? after(id, anchor, notBefore, within)
@@ -198,21 +204,21 @@ public final class ScheduleReader {
 
     private Anchor at(YamlValue anchor, Optional<YamlValue> waiting) {
         if (waiting.isPresent()) {
-            throw waiting.get().error("belongs to 'after' and 'when'; 'at' waits for nothing");
+            throw waiting.get().error("applies only to 'after' and 'when', not to 'at'");
         }
         if (!anchor.isMap() && !anchor.isList() && anchor.text().equals("start")) {
             return new Anchor.Start();
         }
         if (anchor.duration().compareTo(timeLimit) >= 0) {
-            throw anchor.error(
-                    "the fault would begin after the end: the time limit is " + DurationText.format(timeLimit));
+            throw anchor.error("the fault would be injected after the end of the run: the time limit is "
+                    + DurationText.format(timeLimit));
         }
         return new Anchor.At(anchor.duration());
     }
 
     private Duration limited(YamlValue time) {
         if (time.duration().compareTo(timeLimit) > 0) {
-            throw time.error("lies after the end: the time limit is " + DurationText.format(timeLimit));
+            throw time.error("is after the end of the run: the time limit is " + DurationText.format(timeLimit));
         }
         return time.duration();
     }
@@ -223,17 +229,17 @@ public final class ScheduleReader {
     }
 
     private Anchor when(String id, YamlValue when, Duration notBefore, Duration within) {
-        Set<String> known = new HashSet<>(Condition.WORDS);
+        Set<String> known = new HashSet<>(Condition.KEYS);
         known.add("delay");
         Entries entries = new Entries(when, when.map(known));
-        List<String> words = entries.byKey().keySet().stream()
-                .filter(Condition.WORDS::contains)
+        List<String> conditionKeys = entries.byKey().keySet().stream()
+                .filter(Condition.KEYS::contains)
                 .toList();
-        if (words.size() != 1) {
+        if (conditionKeys.size() != 1) {
             throw when.error("one condition was expected, of "
-                    + Condition.WORDS.stream().sorted().collect(Collectors.joining(", ")));
+                    + Condition.KEYS.stream().sorted().collect(Collectors.joining(", ")));
         }
-        Condition condition = condition(id, words.get(0), entries.required(words.get(0)));
+        Condition condition = condition(id, conditionKeys.get(0), entries.required(conditionKeys.get(0)));
         return new Anchor.On(condition, notBefore, delay(entries), within);
     }
 
@@ -241,13 +247,13 @@ public final class ScheduleReader {
         return entries.find("delay").map(YamlValue::duration).orElse(Duration.ZERO);
     }
 
-    private Condition condition(String id, String word, YamlValue value) {
-        Condition condition = Condition.read(word, value, names);
+    private Condition condition(String id, String key, YamlValue value) {
+        Condition condition = Condition.read(key, value, names);
         condition.awaitedFault().ifPresent(other -> awaited.put(id, value));
         return condition;
     }
 
-    /** Called when all faults are known: each that is waited for has to exist, and none may wait for itself in the end. */
+    /** Checks that every awaited fault exists and that the dependencies have no cycle. */
     private void checkAwaited(Set<String> ids) {
         Map<String, String> next = new HashMap<>();
         awaited.forEach((id, fault) -> next.put(id, fault.text()));
@@ -259,8 +265,9 @@ public final class ScheduleReader {
             for (String at = id; next.containsKey(at); ) {
                 at = next.get(at);
                 if (!seen.add(at)) {
-                    throw fault.error("the fault '" + id + "' would never begin: these wait for one another: "
-                            + String.join(", ", seen.stream().sorted().toList()));
+                    throw fault.error(
+                            "the fault '" + id + "' would never be injected: these faults wait for each other: "
+                                    + String.join(", ", seen.stream().sorted().toList()));
                 }
             }
         });

@@ -1,310 +1,400 @@
 package io.sunder.harness.nemesis;
 
-import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultContext.Prepared;
 import io.sunder.harness.fault.Injection;
+import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.histories.history.FaultEffects;
+import io.sunder.histories.history.SunderException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.function.BiFunction;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
+import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The life of one scheduled fault: waiting, on, over. Every step writes its event, and the heal comes in any
- * case, even where the begin failed half-way. A heal that fails leaves it unhealed, to be tried again. Thread-safe; steps that
- * come at the wrong time do nothing.
+ * Runs one fault on its own thread: waits for the trigger, resolves the targets, injects, polls the witness and heals.
+ * Only that thread calls the fault's code, and it never holds the lock meanwhile. The lock makes a state change and its
+ * event atomic, so a fault that waits for this one cannot precede it in the history.
+ *
+ * <p>Errors of the cluster are expected: a poll or a heal is retried, and an optional fault may fail to be injected. Any
+ * other exception is a bug in the fault or its trigger. It is recorded as an error, and the fault is healed at once.
  */
 final class ScheduledFault {
-    private enum Phase {
-        WAITING,
-        ON,
-        UNHEALED,
-        OVER
-    }
-
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledFault.class);
 
-    private final FaultSpec spec;
-    private final BiFunction<Fault, Supplier<RandomGenerator>, Optional<Prepared>> preparation;
-    private final FaultScheduler.EventLog log;
-    private final Supplier<Duration> elapsed;
-    /** The same draws each time, so that how often it had to be tried decides nothing. */
-    private final Supplier<RandomGenerator> random;
+    /** Maximum time to wait until nodes have the roles that the fault targets. */
+    private static final Duration ROLE_TIMEOUT = Duration.ofSeconds(10);
 
-    private Phase phase = Phase.WAITING;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration TRIGGER_POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration HEAL_RETRY_BACKOFF = Duration.ofSeconds(2);
+
+    private enum State {
+        WAITING,
+        INJECTING,
+        ACTIVE,
+        ENDED
+    }
+
+    private final FaultSpec spec;
+    private final Supplier<Optional<Prepared>> preparation;
+    /** The state that triggers observe. Empty before the workload starts, when faults have no triggers. */
+    private final Optional<Condition.RunState> run;
+
+    private final FaultScheduler.EventLog log;
+    private final NemesisClock clock;
+
+    // Wait conditions read these fields without the lock.
+    private final AtomicInteger healRequests = new AtomicInteger();
+    /** The number of heal requests before the last failed attempt, or -1 if none has failed. */
+    private volatile int failedHealRequests = -1;
+
+    private volatile State state = State.WAITING;
+    private volatile boolean stopped;
+    private volatile boolean abandoned;
+    private volatile @Nullable String trigger;
+
     private @Nullable Prepared prepared;
+    private List<String> targets = List.of();
     private Duration began = Duration.ZERO;
     private @Nullable Duration ended;
     private @Nullable String witness;
+    /** Why the fault did not take effect as planned. This is an error unless the fault is optional. */
+    private @Nullable String problem;
+    /** A failed heal or an unexpected exception. This is always an error. */
+    private @Nullable String error;
 
-    /** Nobody sees a step before it is written down: else a fault that waits for it may stand before it in the history. */
-    private final Object telling = new Object();
-
-    private @Nullable String missed;
-    private @Nullable String unhealed;
-    private volatile @Nullable String trigger;
-    private volatile boolean neverBegan;
-    private final CountDownLatch begun = new CountDownLatch(1);
-    /** What others see without waiting for a step that takes long, such as the restart of a node. */
-    private volatile Optional<StruckFault> snapshot = Optional.empty();
+    private @Nullable RuntimeException logFailure;
 
     ScheduledFault(
             FaultSpec spec,
-            BiFunction<Fault, Supplier<RandomGenerator>, Optional<Prepared>> preparation,
+            Supplier<Optional<Prepared>> preparation,
+            Optional<Condition.RunState> run,
             FaultScheduler.EventLog log,
-            Supplier<Duration> elapsed,
-            Supplier<RandomGenerator> random) {
+            NemesisClock clock) {
         this.spec = spec;
         this.preparation = preparation;
+        this.run = run;
         this.log = log;
-        this.elapsed = elapsed;
-        this.random = random;
+        this.clock = clock;
     }
 
     FaultSpec spec() {
         return spec;
     }
 
-    /** Remembers which event of the run lets it begin, and when that came. */
-    void triggeredBy(String words) {
-        trigger = words;
-    }
-
-    boolean isTriggered() {
-        return trigger != null;
-    }
-
-    /** Whether it was given up before it struck. */
-    boolean neverBegan() {
-        return neverBegan;
-    }
-
-    /**
-     * Strikes if its targets can be named now.
-     *
-     * @return false while a role that it names is played by nobody: try again
-     */
-    synchronized boolean strike() {
-        if (phase != Phase.WAITING) {
-            return true;
+    /** Returns the time at which {@link #start} is due. */
+    Duration earliestStart() {
+        if (spec.anchor() instanceof Anchor.On on) {
+            return on.notBefore();
         }
-        Optional<Prepared> ready;
-        try {
-            ready = preparation.apply(spec.fault(), random);
-        } catch (RuntimeException e) {
-            giveUp("could not be prepared: " + e.getMessage());
-            return true;
-        }
-        if (ready.isEmpty()) {
-            return false;
-        }
-        prepared = ready.get();
-        Injection striking = ready.get().injection();
-        phase = Phase.ON;
-        began = elapsed.get();
-        try {
-            String why = trigger;
-            Map<String, Object> beginning =
-                    new LinkedHashMap<>(Map.of("does", striking.does().json()));
-            if (why != null) {
-                beginning.put("trigger", why);
-            }
-            write("begin", beginning);
-            begin(striking);
-        } finally {
-            begun.countDown();
-        }
-        return true;
+        return spec.anchor() instanceof Anchor.At at ? at.time() : Duration.ZERO;
     }
 
-    private void begin(Injection striking) {
-        try {
-            striking.begin();
-        } catch (RuntimeException e) {
-            missed = "could not strike: " + e.getMessage();
-            publish();
-        }
-    }
-
-    /** Waits until it has struck, or was given up. */
-    void awaitBegun() throws InterruptedException {
-        begun.await();
-    }
-
-    /** Gives up on a fault whose targets could not be named in time: it is over, without a witness. */
-    synchronized void giveUp(String reason) {
-        if (phase == Phase.WAITING) {
-            phase = Phase.OVER;
-            neverBegan = true;
-            began = elapsed.get();
-            ended = began;
-            missed = reason;
-            try {
-                write("begin", Map.of("does", FaultEffects.NONE.json()));
-                write("end", outcome());
-            } finally {
-                begun.countDown();
-            }
-        }
-    }
-
-    /** Lets a fault that has not begun be, without a word in the history; returns whether it had not. */
-    synchronized boolean callOff(String reason) {
-        if (phase != Phase.WAITING) {
-            return false;
-        }
-        phase = Phase.OVER;
-        neverBegan = true;
-        began = elapsed.get();
-        ended = began;
-        missed = reason;
-        publish();
-        begun.countDown();
-        return true;
-    }
-
-    /** Looks whether there is proof by now that the fault took effect; writes it the first time. */
-    synchronized void look() {
-        Injection on = injection();
-        if (phase == Phase.ON && on != null) {
-            take(proof(on));
-        }
-    }
-
-    /** Whether the fault is on, but has nothing left to do. */
-    synchronized boolean isDone() {
-        Injection on = injection();
-        return phase == Phase.ON && on != null && on.isDone();
-    }
-
-    /** Who can't say whether a fault took effect has no proof; the fault goes on all the same. */
-    private static Optional<String> proof(Injection on) {
-        try {
-            return on.witness();
-        } catch (RuntimeException e) {
-            LOG.warn("no witness could be had", e);
-            return Optional.empty();
-        }
-    }
-
-    private void take(Optional<String> proof) {
-        boolean first = witness == null;
-        proof.ifPresent(words -> {
-            witness = words;
-            if (first) {
-                write("witness", Map.of("witness", words));
+    void start() {
+        clock.startThread("nemesis-" + spec.id(), () -> {
+            guarded(() -> {
+                if (awaitTrigger()) {
+                    awaitTargets().ifPresent(this::injectAndMonitor);
+                }
+            });
+            if (prepared != null) {
+                healAndEnd(prepared.injection());
+            } else if (error != null) {
+                skip(error);
             }
         });
     }
 
-    /** Heals a fault that is on or could not be healed before, whatever goes wrong in writing about it. */
-    synchronized void end() {
-        Injection on = injection();
-        if ((phase != Phase.ON && phase != Phase.UNHEALED) || on == null) {
+    private boolean awaitTrigger() {
+        if (spec.atStart()) {
+            trigger = "the start of the nodes, for " + DurationText.format(spec.duration());
+        }
+        if (!(spec.anchor() instanceof Anchor.On on)) {
+            return true;
+        }
+        Condition.Watch watch = on.condition().watch(run.orElseThrow());
+        do {
+            Optional<String> observation = poll("trigger", watch::poll);
+            if (observation.isPresent()) {
+                trigger = observation.get() + " at " + DurationText.format(clock.now());
+                return sleepUnlessStopped(on.delay());
+            } else if (on.awaitedFault().filter(run.orElseThrow()::wasSkipped).isPresent()) {
+                skip("its trigger never fired: " + on.condition() + ", which was not injected");
+                return false;
+            } else if (clock.now().compareTo(on.within()) > 0) {
+                skip(neverFired(on));
+                return false;
+            }
+        } while (sleepUnlessStopped(TRIGGER_POLL_INTERVAL));
+        return false;
+    }
+
+    private static String neverFired(Anchor.On on) {
+        return "its trigger never fired: " + on.condition() + " within " + DurationText.format(on.within());
+    }
+
+    private Optional<Prepared> awaitTargets() {
+        Duration deadline = clock.now().plus(ROLE_TIMEOUT);
+        try {
+            Optional<Prepared> ready = preparation.get();
+            while (ready.isEmpty() && sleepUnlessStopped(POLL_INTERVAL)) {
+                if (clock.now().compareTo(deadline) > 0) {
+                    skip("found no node with the targeted role within " + DurationText.format(ROLE_TIMEOUT));
+                    break;
+                }
+                ready = preparation.get();
+            }
+            return ready;
+        } catch (SunderException | KafkaException e) {
+            skip("could not be prepared: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private boolean sleepUnlessStopped(Duration duration) {
+        return !clock.awaitUninterruptibly(() -> stopped, clock.now().plus(duration));
+    }
+
+    /** Returns when the fault is due to be healed. */
+    private void injectAndMonitor(Prepared ready) {
+        Injection injection = ready.injection();
+        if (!recordBegin(ready, injection.targets(), injection.effects())) {
             return;
         }
         try {
-            look();
-        } finally {
-            heal(on);
+            injection.begin();
+        } catch (SunderException | KafkaException e) {
+            setProblem("could not be injected: " + e.getMessage());
         }
-        if (phase == Phase.OVER) {
-            conclude(on);
-        }
-    }
-
-    /** Whether a heal has failed, and none has come to its end since. */
-    synchronized boolean isUnhealed() {
-        return phase == Phase.UNHEALED;
-    }
-
-    /** Lets a fault that can't be healed be; its end says so. */
-    synchronized void abandon() {
-        Injection on = injection();
-        if (phase == Phase.UNHEALED && on != null) {
-            phase = Phase.OVER;
-            conclude(on);
+        setState(State.ACTIVE);
+        Duration end = clock.now().plus(spec.duration());
+        pollWitness(injection);
+        while (healRequests.get() == 0 && clock.now().compareTo(end) < 0 && !injection.isDone()) {
+            Duration nextPoll = clock.now().plus(POLL_INTERVAL);
+            clock.awaitUninterruptibly(() -> healRequests.get() > 0, nextPoll.compareTo(end) < 0 ? nextPoll : end);
+            pollWitness(injection);
         }
     }
 
-    private void conclude(Injection on) {
-        // Some effects, a delay for one, can be counted in full only when they are over; others tell more then.
-        take(proof(on));
-        on.problem().ifPresent(words -> missed = words);
-        ended = elapsed.get();
-        write("end", outcome());
+    private void healAndEnd(Injection injection) {
+        Optional<String> healError = healWithRetries(injection);
+        // Some effects, such as a delay, can be counted in full only after the heal.
+        guarded(() -> pollWitness(injection));
+        guarded(() -> injection.problem().ifPresent(this::setProblem));
+        synchronized (this) {
+            error = healError.orElse(error);
+            recordEnd();
+        }
     }
 
-    /** What went wrong is an error, except that a fault that the run can do without may miss. */
-    private Map<String, Object> outcome() {
-        Map<String, Object> outcome = new LinkedHashMap<>();
-        Optional.ofNullable(witness).ifPresent(words -> outcome.put("witness", words));
-        Optional.ofNullable(missed).ifPresent(words -> outcome.put(spec.optional() ? "note" : "error", words));
-        Optional.ofNullable(unhealed).ifPresent(words -> outcome.put("error", words));
-        return outcome;
+    /** Returns the last failure if the fault was abandoned before a heal succeeded. */
+    private Optional<String> healWithRetries(Injection injection) {
+        while (true) {
+            int requests = healRequests.get();
+            try {
+                injection.heal();
+                return Optional.empty();
+            } catch (RuntimeException | Error e) {
+                if (e instanceof SunderException || e instanceof KafkaException) {
+                    LOG.warn("fault {} could not be healed", spec.id(), e);
+                } else {
+                    fail(e);
+                }
+                failedHealRequests = requests;
+                setState(State.ACTIVE);
+                BooleanSupplier requested = () -> abandoned || healRequests.get() > requests;
+                clock.awaitUninterruptibly(requested, clock.now().plus(HEAL_RETRY_BACKOFF));
+                if (stopped) {
+                    // An automatic retry could race with the end of the run, which restarts nodes.
+                    clock.awaitUninterruptibly(requested, NemesisClock.NO_DEADLINE);
+                }
+                if (abandoned) {
+                    return Optional.of("could not be healed: " + e.getMessage());
+                }
+            }
+        }
     }
 
-    private void heal(Injection on) {
+    private void pollWitness(Injection injection) {
+        poll("witness", injection::witness).ifPresent(this::recordWitness);
+    }
+
+    private Optional<String> poll(String what, Supplier<Optional<String>> source) {
         try {
-            on.heal();
-            unhealed = null;
-            phase = Phase.OVER;
-        } catch (RuntimeException e) {
-            LOG.warn("the fault {} could not be healed", spec.id(), e);
-            unhealed = "could not be healed: " + e.getMessage();
-            phase = Phase.UNHEALED;
+            return source.get();
+        } catch (SunderException | KafkaException e) {
+            LOG.warn("could not poll the {} of fault {}", what, spec.id(), e);
+            return Optional.empty();
         }
     }
 
-    /** The fault as it was up to now; empty if it never began. */
-    Optional<StruckFault> struck() {
-        synchronized (telling) {
-            return snapshot;
+    private void guarded(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | Error e) {
+            fail(e);
         }
     }
 
-    private void publish() {
-        snapshot = Optional.of(new StruckFault(
+    private synchronized void fail(Throwable cause) {
+        LOG.error("fault {} failed unexpectedly", spec.id(), cause);
+        error = error == null ? "failed unexpectedly: " + cause : error;
+    }
+
+    /** Prevents the injection if it has not begun, and ends automatic heal retries. The caller signals the clock. */
+    synchronized void stop() {
+        stopped = true;
+    }
+
+    /** Returns whether the injection has completed, has failed or was skipped. */
+    boolean isInjectionOver() {
+        return state == State.ACTIVE || state == State.ENDED;
+    }
+
+    /** Returns whether the fault has ended, or at least one attempt to heal it has failed. */
+    boolean isHealAttempted() {
+        return state == State.ENDED || failedHealRequests >= 0;
+    }
+
+    /** Heals the fault now, and waits for the attempt. Does nothing if the injection has not begun. */
+    void heal() {
+        if (state != State.WAITING) {
+            int request = healRequests.incrementAndGet();
+            signalAndAwait(() -> state == State.ENDED || failedHealRequests >= request);
+        }
+    }
+
+    /** Ends a fault that {@link #heal} could not heal. Its end event reports the failure. */
+    void abandon() {
+        abandoned = true;
+        signalAndAwait(() -> state == State.ENDED || state == State.WAITING);
+    }
+
+    private void signalAndAwait(BooleanSupplier condition) {
+        clock.signal();
+        clock.awaitUninterruptibly(condition, NemesisClock.NO_DEADLINE);
+    }
+
+    void skipBecauseRunEnded() {
+        skip(
+                spec.anchor() instanceof Anchor.On on && trigger == null
+                        ? neverFired(on)
+                        : "the run ended before it began");
+    }
+
+    /** Records a fault that is still waiting as one without effects. */
+    private synchronized void skip(String reason) {
+        if (state == State.WAITING) {
+            began = clock.now();
+            problem = reason;
+            write("begin", Map.of("effects", FaultEffects.NONE.json()));
+            recordEnd();
+        }
+    }
+
+    /** Ends a fault that is still waiting, without an event. Returns whether it was waiting. */
+    synchronized boolean cancel() {
+        if (state != State.WAITING) {
+            return false;
+        }
+        began = clock.now();
+        ended = began;
+        problem = "the run was stopped before it began";
+        setState(State.ENDED);
+        return true;
+    }
+
+    /** Returns whether the fault may be injected: the run has not ended, and the event was recorded. */
+    private synchronized boolean recordBegin(Prepared ready, List<String> resolvedTargets, FaultEffects effects) {
+        if (stopped || state != State.WAITING) {
+            return false;
+        }
+        Map<String, Object> details = new LinkedHashMap<>(Map.of("effects", effects.json()));
+        Optional.ofNullable(trigger).ifPresent(text -> details.put("trigger", text));
+        prepared = ready;
+        targets = resolvedTargets;
+        began = clock.now();
+        state = State.INJECTING;
+        write("begin", details);
+        return logFailure == null;
+    }
+
+    private synchronized void recordWitness(String text) {
+        if (witness == null) {
+            write("witness", Map.of("witness", text));
+        }
+        witness = text;
+    }
+
+    private synchronized void recordEnd() {
+        Map<String, Object> details = new LinkedHashMap<>();
+        Optional.ofNullable(witness).ifPresent(text -> details.put("witness", text));
+        Optional.ofNullable(problem)
+                .filter(text -> !text.equals(error))
+                .ifPresent(text -> details.put(spec.optional() ? "note" : "error", text));
+        Optional.ofNullable(error).ifPresent(text -> details.put("error", text));
+        ended = prepared == null ? began : clock.now();
+        write("end", details);
+        setState(State.ENDED);
+    }
+
+    private synchronized void write(String phase, Map<String, Object> details) {
+        Map<String, Object> value = YamlMapping.of(
+                "id",
                 spec.id(),
-                spec.fault().word(),
-                Optional.ofNullable(trigger),
-                Optional.ofNullable(prepared).map(Prepared::fault),
-                targets(),
-                began,
-                Optional.ofNullable(ended),
-                Optional.ofNullable(witness),
-                Optional.ofNullable(unhealed == null ? missed : unhealed)));
-    }
-
-    private @Nullable Injection injection() {
-        return prepared == null ? null : prepared.injection();
-    }
-
-    private List<String> targets() {
-        Injection striking = injection();
-        return striking == null ? List.of() : striking.targets();
-    }
-
-    private void write(String step, Map<String, Object> more) {
-        Map<String, Object> value = new LinkedHashMap<>();
-        value.put("id", spec.id());
-        value.put("targets", targets());
-        value.put("phase", step);
-        if (spec.optional()) {
-            value.put("optional", true);
+                "targets",
+                targets,
+                "phase",
+                phase,
+                "optional",
+                YamlMapping.unless(false, spec.optional()));
+        value.putAll(details);
+        try {
+            log.record(spec.fault().name(), value);
+        } catch (RuntimeException e) {
+            LOG.error("could not record the {} of fault {}", phase, spec.id(), e);
+            logFailure = e;
         }
-        value.putAll(more);
-        synchronized (telling) {
-            publish();
-            log.record(spec.fault().word(), value);
-        }
+    }
+
+    /** Returns and clears the exception of an event that could not be recorded. */
+    synchronized Optional<RuntimeException> takeLogFailure() {
+        Optional<RuntimeException> failure = Optional.ofNullable(logFailure);
+        logFailure = null;
+        return failure;
+    }
+
+    private synchronized void setProblem(String text) {
+        problem = text;
+    }
+
+    private void setState(State next) {
+        state = next;
+        clock.signal();
+    }
+
+    /** Returns the fault's current state, or empty while it is waiting. */
+    synchronized Optional<InjectedFault> snapshot() {
+        return state == State.WAITING
+                ? Optional.empty()
+                : Optional.of(new InjectedFault(
+                        spec.id(),
+                        spec.fault().name(),
+                        Optional.ofNullable(trigger),
+                        Optional.ofNullable(prepared).map(Prepared::fault),
+                        targets,
+                        began,
+                        Optional.ofNullable(ended),
+                        Optional.ofNullable(witness),
+                        Optional.ofNullable(error == null ? problem : error)));
     }
 }

@@ -1,84 +1,81 @@
 package io.sunder.harness.nemesis;
 
 import io.sunder.harness.fault.FaultContext.Prepared;
+import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.LinkFault;
-import io.sunder.harness.yaml.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/**
- * The faults of a schedule that are on while the nodes start. There is no history yet, so their events are kept until there is one.
- */
+/** The faults that are active while the nodes start. Their events are buffered, because the history is not open yet. */
 public final class StartFaults implements AutoCloseable {
-    private final List<ScheduledFault> faults;
     private final List<Map.Entry<String, Map<String, Object>>> events = new CopyOnWriteArrayList<>();
-    private final ScheduledThreadPoolExecutor healer = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "nemesis");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final List<ScheduledFault> faults;
+    private final NemesisClock clock;
 
     /**
-     * @param schedule all faults of a run
-     * @param injection makes one ready to strike; empty if the cluster has no such links
+     * Selects the faults with {@code at: start} from a schedule.
+     *
+     * @param injection prepares a fault; returns empty if the cluster has no such links
      */
     public StartFaults(List<FaultSpec> schedule, Function<LinkFault, Optional<Injection>> injection) {
+        this(clockFrom(System.nanoTime()), schedule, injection);
+    }
+
+    StartFaults(NemesisClock clock, List<FaultSpec> schedule, Function<LinkFault, Optional<Injection>> injection) {
+        this.clock = clock;
         this.faults = schedule.stream()
                 .filter(FaultSpec::atStart)
                 .map(spec -> new ScheduledFault(
                         spec,
-                        (fault, random) -> injection.apply((LinkFault) fault).map(ready -> new Prepared(fault, ready)),
+                        () -> Optional.of(new Prepared(
+                                spec.fault(),
+                                injection
+                                        .apply((LinkFault) spec.fault())
+                                        .orElseThrow(() -> new FaultException("the cluster has no such links")))),
+                        Optional.empty(),
                         (kind, value) -> events.add(Map.entry(kind, value)),
-                        () -> Duration.ZERO,
-                        () -> new SplittableRandom(0)))
+                        clock))
                 .toList();
     }
 
-    /** Returns when all are on. Each is healed when its time is over. */
+    private static NemesisClock clockFrom(long originNanos) {
+        return new NemesisClock(() -> Duration.ofNanos(System.nanoTime() - originNanos));
+    }
+
+    /** Injects the faults, and returns when all are active. Each is healed when its duration has elapsed. */
     public void begin() {
         for (ScheduledFault fault : faults) {
-            fault.triggeredBy("the start of the nodes, for "
-                    + DurationText.format(fault.spec().lasts()));
-            if (fault.strike()) {
-                var unused = healer.schedule(fault::end, fault.spec().lasts().toMillis(), TimeUnit.MILLISECONDS);
-            } else {
-                fault.giveUp("the cluster has no such links");
-            }
+            fault.start();
+            clock.awaitUninterruptibly(fault::isInjectionOver, NemesisClock.NO_DEADLINE);
         }
-        healer.shutdown();
     }
 
-    /** Waits at most so long for the time of all to be over, and says whether it is. */
-    public boolean awaitOver(Duration limit) throws InterruptedException {
-        return healer.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS);
+    /** Waits until the duration of every fault has elapsed. Returns false if the timeout expires first. */
+    public boolean awaitOver(Duration timeout) throws InterruptedException {
+        return clock.await(
+                () -> faults.stream().allMatch(ScheduledFault::isHealAttempted),
+                clock.now().plus(timeout));
     }
 
-    /** Writes down what they did. */
-    public void tell(FaultScheduler.EventLog log) {
+    /** Writes the buffered events to the history. */
+    public void writeTo(FaultScheduler.EventLog log) {
         events.forEach(event -> log.record(event.getKey(), event.getValue()));
     }
 
-    /** All that have begun; their times are zero, since a run's time begins later. */
-    public List<StruckFault> struck() {
-        return faults.stream()
-                .map(ScheduledFault::struck)
-                .flatMap(Optional::stream)
-                .toList();
+    /** Returns the faults that were injected or skipped. Their times do not refer to the run's clock, which starts later. */
+    public List<InjectedFault> injected() {
+        return faults.stream().flatMap(fault -> fault.snapshot().stream()).toList();
     }
 
-    /** Heals whatever is still on; the end of a fault that can't be healed says so. */
+    /** Heals the active faults. If a heal fails, the fault's end event reports the failure. */
     @Override
     public void close() {
-        faults.forEach(ScheduledFault::end);
+        faults.forEach(ScheduledFault::heal);
         faults.forEach(ScheduledFault::abandon);
-        healer.shutdownNow();
     }
 }

@@ -1,6 +1,6 @@
 /**
- * When faults begin and end: schedules as people write them and as chance draws them, and what carries them out, so that each fault
- * has a witness and is healed in any case.
+ * Decides when faults are injected and healed. Contains written and random schedules, and the scheduler, which records
+ * each fault's witness and always heals it.
  */
 @NullMarked
 package io.sunder.harness.nemesis;

@@ -15,33 +15,33 @@ import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
- * Reads settings by Kafka's names and holds them against what Kafka knows, so that a slip of the pen is found before anything is
- * started. Kafka's clients would ignore a name that they don't know, and the run would try something else than was meant.
+ * Parses Kafka settings and validates them against Kafka's definitions before anything starts. Kafka's clients ignore
+ * unknown names, so a typo would silently change the test.
  */
 final class KafkaSettings {
-    private static final Set<String> OF_TOPICS = Arrays.stream(TopicConfig.class.getFields())
+    private static final Set<String> TOPIC_SETTINGS = Arrays.stream(TopicConfig.class.getFields())
             .filter(field -> field.getName().endsWith("_CONFIG"))
             .map(KafkaSettings::value)
             .collect(Collectors.toUnmodifiableSet());
 
     private KafkaSettings() {}
 
-    /** The properties of producers, whose transactional ids are up to workloads. */
+    /** Parses producer properties. The transactional id is rejected, because workloads set it. */
     static Map<String, String> ofProducer(YamlValue properties) {
         if (properties.map().containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)) {
-            throw properties.key(ProducerConfig.TRANSACTIONAL_ID_CONFIG).error("is not for a scenario to set");
+            throw properties.key(ProducerConfig.TRANSACTIONAL_ID_CONFIG).error("cannot be set in a scenario");
         }
         return ofClient(properties, ProducerConfig.configDef(), "producer");
     }
 
-    /** The properties of consumers. */
+    /** Parses consumer properties. */
     static Map<String, String> ofConsumer(YamlValue properties) {
         return ofClient(properties, ConsumerConfig.configDef(), "consumer");
     }
 
     private static Map<String, String> ofClient(YamlValue properties, ConfigDef known, String client) {
         Map<String, String> given = properties.strings();
-        requireNoSlip(properties, given.keySet(), known.names(), "no setting of Kafka's " + client);
+        requireNoTypo(properties, given.keySet(), known.names(), "not a setting of Kafka's " + client);
         for (ConfigValue value : known.validate(given)) {
             if (given.containsKey(value.name()) && !value.errorMessages().isEmpty()) {
                 throw properties
@@ -53,19 +53,19 @@ final class KafkaSettings {
         return given;
     }
 
-    /** The settings of a topic. */
+    /** Parses a topic configuration. */
     static Map<String, String> ofTopic(YamlValue config) {
         Map<String, String> given = config.strings();
-        requireNoSlip(config, given.keySet(), OF_TOPICS, "no setting of topics");
+        requireNoTypo(config, given.keySet(), TOPIC_SETTINGS, "not a topic setting");
         return given;
     }
 
-    /** Plug-ins, other versions and builds may know other names, so only what looks like a slip is refused. */
-    private static void requireNoSlip(YamlValue settings, Set<String> given, Set<String> known, String problem) {
+    /** Rejects only likely typos, because plug-ins and other versions may define other names. */
+    private static void requireNoTypo(YamlValue settings, Set<String> given, Set<String> known, String problem) {
         for (String name : given) {
-            Optional<String> meant = known.contains(name) ? Optional.empty() : Suggestion.nearest(name, known);
-            if (meant.isPresent()) {
-                throw settings.key(name).error(problem + "; did you mean '" + meant.get() + "'?");
+            Optional<String> suggestion = known.contains(name) ? Optional.empty() : Suggestion.nearest(name, known);
+            if (suggestion.isPresent()) {
+                throw settings.key(name).error(problem + "; did you mean '" + suggestion.get() + "'?");
             }
         }
     }
@@ -74,7 +74,7 @@ final class KafkaSettings {
         try {
             return String.valueOf(field.get(null));
         } catch (IllegalAccessException e) {
-            throw new IllegalStateException("public fields can be read", e);
+            throw new IllegalStateException("cannot read a public field", e);
         }
     }
 }

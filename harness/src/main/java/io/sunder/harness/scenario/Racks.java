@@ -7,21 +7,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The racks that brokers stand in, as node properties: {@code racks: [a, b, c]} gives broker 1 the rack a, and so on. */
+/** Converts racks to node properties: {@code racks: [a, b, c]} puts broker 1 in rack a, and so on. */
 public final class Racks {
     private static final String RACK = "broker.rack";
     private static final String SELECTOR = "replica.selector.class";
 
     private Racks() {}
 
-    /** The properties, with the racks of a scenario's key {@code racks} in them; what the scenario sets itself wins. */
-    static Map<String, String> in(Map<String, String> properties, Optional<YamlValue> racks, int brokers) {
+    /** Returns the properties with the scenario's {@code racks} added. Explicit properties take precedence. */
+    static Map<String, String> addTo(Map<String, String> properties, Optional<YamlValue> racks, int brokers) {
         if (racks.isEmpty()) {
             return properties;
         }
         List<String> names = racks.get().list().stream().map(YamlValue::text).toList();
         if (names.isEmpty() || names.stream().anyMatch(String::isBlank)) {
-            throw racks.get().error("a list of racks was expected, as in [a, b, c]; brokers get them in turn");
+            throw racks.get()
+                    .error("a list of racks was expected, as in [a, b, c]; they are assigned to brokers round-robin");
         }
         Map<String, String> more = new LinkedHashMap<>();
         more.put(SELECTOR, "org.apache.kafka.common.replica.RackAwareReplicaSelector");
@@ -32,7 +33,7 @@ public final class Racks {
         return more;
     }
 
-    /** The rack of each broker from broker 1 on; an empty text for none. */
+    /** Returns the rack of each broker, starting with broker 1. A broker without a rack has an empty string. */
     public static List<String> of(Scenario scenario) {
         Map<String, String> properties = scenario.cluster().properties();
         return IntStream.rangeClosed(1, scenario.cluster().brokers())

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * The {@code schedule.yaml} of a run: a scenario in which everything is settled, with a record of how it went.
+ * The {@code schedule.yaml} of a run: the fully resolved scenario and a record of its execution.
  *
- * @param concrete with the faults as they were: at the times at which they struck, on ids, as long as they lasted
- * @param planned with the same faults in the words in which they were planned: after events, on roles
- * @param run what the run was told besides its scenario
+ * @param concrete the scenario with the actual injection times, node ids and durations
+ * @param planned the scenario with the same faults as they were planned, with triggers and roles
+ * @param run the run's settings outside the scenario
  */
 public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, String> run) {
     public RecordedSchedule {
@@ -19,16 +19,16 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
     }
 
     /**
-     * Reads it.
+     * Parses a recorded schedule.
      *
-     * @param source names the file in errors
-     * @throws ScenarioException if it can't be used
+     * @param source the file name for error messages
+     * @throws ScenarioException if the text is invalid
      */
     public static RecordedSchedule read(String source, String text) {
         YamlValue root = YamlValue.parse(source, text);
         YamlValue run = root.map().get("run");
         if (run == null) {
-            throw root.error("the key 'run' is missing: this is no schedule of a run that can be replayed");
+            throw root.error("the key 'run' is missing: this is not a recorded schedule that can be replayed");
         }
         return new RecordedSchedule(
                 ScenarioFile.scenario(root, UnaryOperator.identity(), false),
@@ -36,7 +36,7 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
                 run.strings());
     }
 
-    /** The same with further node properties, such as the secrets that its file does not keep. */
+    /** Returns a copy with additional node properties, such as the secrets that the file omits. */
     public RecordedSchedule withProperties(Map<String, String> more) {
         return new RecordedSchedule(over(concrete, more), over(planned, more), run);
     }
@@ -48,11 +48,11 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
     }
 
     /**
-     * Writes it.
+     * Returns the YAML of a recorded schedule.
      *
-     * @param scenario what was run
-     * @param faults its faults, each as {@link FaultSpec#yaml} makes them, with a record of how they went
-     * @param more further entries, {@code run} among them
+     * @param scenario the scenario that was run
+     * @param faults the faults in the form of {@link FaultSpec#yaml}, with their outcomes
+     * @param more additional entries, including {@code run}
      */
     public static String text(Scenario scenario, List<Map<String, Object>> faults, Map<String, Object> more) {
         return ScenarioWriter.text(scenario.withoutNemesis(), faults, more);

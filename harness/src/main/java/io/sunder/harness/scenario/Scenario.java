@@ -18,20 +18,20 @@ import java.util.random.RandomGenerator;
 import org.apache.kafka.common.config.types.Password;
 
 /**
- * One experiment as data.
+ * The immutable definition of one test.
  *
- * @param name names the run's folder in the store
- * @param about one paragraph on what it is for
- * @param target the broker under test, as {@code --target} takes it
- * @param cluster numbers and settings of the nodes
- * @param topics the topics that the run creates
- * @param workload what the clients do
- * @param limits times and least amounts
- * @param seed where all chance in the run comes from
- * @param claim contract fields that are claimed although the configuration gives less; empty for none
+ * @param name the name, which is also the scenario's directory in the store
+ * @param about a one-paragraph description
+ * @param target the system under test, in the syntax of {@code --target}
+ * @param cluster the numbers and settings of the nodes
+ * @param topics the topics that the run uses
+ * @param workload the settings of the clients
+ * @param limits the time limits and thresholds
+ * @param seed the seed of all randomness in the run
+ * @param claim contract fields to check even though the configuration does not guarantee them
  * @param faults the schedule
- * @param nemesis what draws more faults from the seed, if anything does
- * @param expect the verdict that the scenario's author expects: {@code valid}, {@code invalid} or {@code unknown}
+ * @param nemesis the generator of additional random faults, if any
+ * @param expect the expected verdict: {@code valid}, {@code invalid} or {@code unknown}
  */
 public record Scenario(
         String name,
@@ -53,13 +53,13 @@ public record Scenario(
     }
 
     /**
-     * The nodes.
+     * The numbers and settings of the nodes.
      *
      * @param brokers number of brokers
      * @param controllers number of controllers
-     * @param properties node properties by Kafka's names, over the harness's own
-     * @param images container images by {@code kafka}, {@code target-broker} or {@code toxiproxy}; empty for those that are found
-     * @param features levels by feature, such as {@code transaction.version}; the others stay as the release has them
+     * @param properties Kafka node properties, which override the harness's defaults
+     * @param images overrides of the container images {@code kafka}, {@code target-broker} and {@code toxiproxy}
+     * @param features levels of features such as {@code transaction.version}; others keep the release's default
      */
     public record ClusterSettings(
             int brokers,
@@ -67,7 +67,7 @@ public record Scenario(
             Map<String, String> properties,
             Map<String, String> images,
             Map<String, Integer> features) {
-        /** With the feature levels of the release. */
+        /** Creates settings with the release's default feature levels. */
         public ClusterSettings(
                 int brokers, int controllers, Map<String, String> properties, Map<String, String> images) {
             this(brokers, controllers, properties, images, Map.of());
@@ -79,52 +79,53 @@ public record Scenario(
             features = Map.copyOf(features);
         }
 
-        /** The same with other node properties. */
+        /** Returns a copy with other node properties. */
         public ClusterSettings withProperties(Map<String, String> newProperties) {
             return new ClusterSettings(brokers, controllers, newProperties, images, features);
         }
     }
 
     /**
-     * Times and least amounts.
+     * The time limits and thresholds of a run.
      *
-     * @param time how long workload and faults go on
-     * @param recovery how long healing, and then the final read, may take
-     * @param minAcknowledged acknowledged sends below which the verdict is unknown
-     * @param unavailable a gap between acknowledgements of one partition from which it is reported
+     * @param time the duration of the workload and the faults
+     * @param recovery the maximum time for recovery, and again for the final read
+     * @param minAcknowledged the number of acknowledged sends below which the verdict is unknown
+     * @param unavailable the minimum gap between a partition's acknowledgements that is reported as unavailability
      */
     public record Limits(Duration time, Duration recovery, int minAcknowledged, Duration unavailable) {
-        /** The same with another time limit. */
+        /** Returns a copy with another time limit. */
         public Limits withTime(Duration newTime) {
             return new Limits(newTime, recovery, minAcknowledged, unavailable);
         }
     }
 
-    /** All keys ({@code topic-partition}) of the run. */
-    public List<String> keys() {
-        return topics.stream().flatMap(TopicSpec::keys).toList();
+    /** Returns all partitions of the run, as {@code topic-number}. */
+    public List<String> partitions() {
+        return topics.stream().flatMap(TopicSpec::partitionNames).toList();
     }
 
-    /** What its faults may name. */
+    /** Returns the nodes and partitions that faults may refer to. */
     public ClusterNames names() {
-        return new ClusterNames(keys(), workload.kind().coordinatorTopics(), cluster.brokers(), cluster.controllers());
+        return new ClusterNames(
+                partitions(), workload.kind().coordinatorTopics(), cluster.brokers(), cluster.controllers());
     }
 
     /**
-     * With what its random nemesis draws among its faults, and without the nemesis; the same scenario if it has none.
+     * Returns a copy in which the random nemesis, if any, is replaced by the faults that it generates.
      *
-     * @param random where the draws come from; the same scenario and source give the same faults
+     * @param random the same scenario and generator state yield the same faults
      */
     public Scenario withRandomFaults(RandomGenerator random) {
         if (nemesis.isEmpty()) {
             return this;
         }
         List<FaultSpec> all = new ArrayList<>(faults);
-        all.addAll(RandomSchedule.draw(nemesis.get(), keys(), cluster.brokers(), limits.time(), random));
+        all.addAll(RandomSchedule.draw(nemesis.get(), partitions(), cluster.brokers(), limits.time(), random));
         return withFaults(all).withoutNemesis();
     }
 
-    /** Without its secrets ({@link SecretSettings}); equal to it if it has none. */
+    /** Returns a copy with {@link SecretSettings} masked. */
     public Scenario withoutSecrets() {
         return withCluster(cluster.withProperties(SecretSettings.masked(cluster.properties())))
                 .withWorkload(workload.with(Workload.PRODUCER, SecretSettings.masked(workload.get(Workload.PRODUCER)))
@@ -133,9 +134,9 @@ public record Scenario(
     }
 
     /**
-     * Sees to it that no secret is missing.
+     * Checks that no secret is masked.
      *
-     * @throws ScenarioException if the scenario was read from a file that was written without them; names each
+     * @throws ScenarioException listing the secrets that were omitted from the scenario's file
      */
     public void requireSecrets() {
         List<String> missing = new ArrayList<>();
@@ -156,8 +157,8 @@ public record Scenario(
                     name,
                     0,
                     0,
-                    "a run's files don't keep secrets, so these have to be given anew in place of " + Password.HIDDEN
-                            + ": " + String.join(", ", missing));
+                    "a run's files do not contain secrets, so these must be provided again in place of "
+                            + Password.HIDDEN + ": " + String.join(", ", missing));
         }
     }
 
@@ -181,7 +182,7 @@ public record Scenario(
                 name, about, target, cluster, topics, workload, newLimits, seed, claim, faults, nemesis, expect);
     }
 
-    /** With another time limit, beyond which no fault waits for its event. */
+    /** Returns a copy with another time limit, which also caps how long faults wait for their triggers. */
     public Scenario withTimeLimit(Duration limit) {
         return withLimits(limits.withTime(limit))
                 .withFaults(faults.stream()
@@ -204,17 +205,12 @@ public record Scenario(
                 newName, about, target, cluster, topics, workload, limits, seed, claim, faults, nemesis, expect);
     }
 
-    public Scenario withExpect(String newExpect) {
-        return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, claim, faults, nemesis, newExpect);
-    }
-
     public Scenario withSeed(long newSeed) {
         return new Scenario(
                 name, about, target, cluster, topics, workload, limits, newSeed, claim, faults, nemesis, expect);
     }
 
-    /** With a random nemesis besides the schedule. */
+    /** Returns a copy with a random nemesis in addition to the schedule. */
     public Scenario withNemesis(NemesisSpec newNemesis) {
         return new Scenario(
                 name,
@@ -231,7 +227,7 @@ public record Scenario(
                 expect);
     }
 
-    /** With nothing that would draw more faults. */
+    /** Returns a copy without a random nemesis. */
     public Scenario withoutNemesis() {
         return new Scenario(
                 name, about, target, cluster, topics, workload, limits, seed, claim, faults, Optional.empty(), expect);

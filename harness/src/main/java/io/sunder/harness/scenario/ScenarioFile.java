@@ -5,7 +5,7 @@ import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.nemesis.ScheduleReader;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
-import io.sunder.harness.yaml.Mistakes;
+import io.sunder.harness.yaml.ParseErrors;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Reads a {@link Scenario} from YAML; what the file leaves out has the values of {@code docs/reference/scenario-file.md}. */
+/** Parses a {@link Scenario} from YAML. The defaults are documented in {@code docs/reference/scenario-file.md}. */
 public final class ScenarioFile {
     private static final Set<String> KEYS = Set.of(
             "name",
@@ -48,9 +48,9 @@ public final class ScenarioFile {
             "faults",
             "nemesis",
             "expect",
-            // Of a run's schedule.yaml only.
+            // These occur only in a run's schedule.yaml.
             "run",
-            "never-struck");
+            "not-injected");
     private static final Set<String> CLAIM_KEYS = Set.of(
             "acks",
             "idempotence",
@@ -66,14 +66,14 @@ public final class ScenarioFile {
     private ScenarioFile() {}
 
     /**
-     * The file's text, for {@link #parse(String, String)}.
+     * Reads a file for {@link #parse(String, String)}.
      *
-     * @throws ScenarioException if it is missing, unreadable, or no text
+     * @throws ScenarioException if the file is missing, unreadable or not UTF-8 text
      */
     public static String text(Path file) {
         try {
             if (Files.isDirectory(file)) {
-                throw new ScenarioException(file.toString(), 0, 0, "is a folder; a scenario file was expected");
+                throw new ScenarioException(file.toString(), 0, 0, "is a directory; a scenario file was expected");
             }
             return Files.readString(file);
         } catch (NoSuchFileException e) {
@@ -81,46 +81,46 @@ public final class ScenarioFile {
         } catch (CharacterCodingException e) {
             throw new ScenarioException(file.toString(), 0, 0, "not UTF-8 text");
         } catch (IOException e) {
-            throw new ScenarioException(file.toString(), 0, 0, "can't be read: " + IoReason.of(e));
+            throw new ScenarioException(file.toString(), 0, 0, "cannot be read: " + IoReason.of(e));
         }
     }
 
-    /** Reads a scenario from text; {@code source} names it in errors. */
+    /** Parses a scenario. {@code source} is the file name for error messages. */
     public static Scenario parse(String source, String text) {
         return parse(source, text, UnaryOperator.identity());
     }
 
-    /** The same on a cluster that is changed first, so that topics and faults are held against what there will be. */
-    public static Scenario parse(String source, String text, UnaryOperator<ClusterSettings> changed) {
-        return scenario(YamlValue.parse(source, text), changed, false);
+    /** Parses a scenario with overrides of its cluster settings. Topics and faults are validated against the result. */
+    public static Scenario parse(String source, String text, UnaryOperator<ClusterSettings> overrides) {
+        return scenario(YamlValue.parse(source, text), overrides, false);
     }
 
     /**
-     * What the document tells.
+     * Converts a YAML document to a scenario.
      *
-     * @param asPlanned whether faults are taken as they were planned, where a run's schedule tells that besides what they were
+     * @param asPlanned whether to read the {@code planned} form of the faults in a recorded schedule
      */
-    static Scenario scenario(YamlValue root, UnaryOperator<ClusterSettings> changed, boolean asPlanned) {
-        Mistakes mistakes = new Mistakes();
-        Map<String, YamlValue> entries = mistakes.entries(root, KEYS);
+    static Scenario scenario(YamlValue root, UnaryOperator<ClusterSettings> overrides, boolean asPlanned) {
+        ParseErrors errors = new ParseErrors();
+        Map<String, YamlValue> entries = errors.entries(root, KEYS);
         Entries file = new Entries(root, entries);
-        var name = mistakes.read(() -> name(root, entries));
-        var about = mistakes.read(() -> file.find("about").map(YamlValue::text).orElse(""));
-        var target = mistakes.read(
-                () -> file.find("target").map(ScenarioFile::target).orElse("kafka"));
-        var cluster = mistakes.read(() -> changed.apply(cluster(entries)));
-        var topics = cluster.flatMap(nodes -> mistakes.read(() -> TopicSpec.parse(root, file.find("topics"), nodes)));
-        var limits = mistakes.read(() -> limits(entries));
-        var expect = mistakes.read(() -> expect(entries));
-        var workload = mistakes.read(() -> workload(file, expect.orElse("invalid")));
-        var seed = file.find("seed").flatMap(one -> mistakes.read(() -> one.number(Long.MIN_VALUE, Long.MAX_VALUE)));
-        var claim = file.find("claim").flatMap(one -> mistakes.read(() -> claim(one)));
+        var name = errors.read(() -> name(root, entries));
+        var about = errors.read(() -> file.find("about").map(YamlValue::text).orElse(""));
+        var target =
+                errors.read(() -> file.find("target").map(ScenarioFile::target).orElse("kafka"));
+        var cluster = errors.read(() -> overrides.apply(cluster(entries)));
+        var topics = cluster.flatMap(nodes -> errors.read(() -> TopicSpec.parse(root, file.find("topics"), nodes)));
+        var limits = errors.read(() -> limits(entries));
+        var expect = errors.read(() -> expect(entries));
+        var workload = errors.read(() -> workload(file, expect.orElse("invalid")));
+        var seed = file.find("seed").flatMap(one -> errors.read(() -> one.number(Long.MIN_VALUE, Long.MAX_VALUE)));
+        var claim = file.find("claim").flatMap(one -> errors.read(() -> claim(one)));
         var names = topics.map(all -> names(all, workload, cluster.orElseThrow()));
         var schedule = names.flatMap(all -> limits.map(limit -> new ScheduleReader(all, limit.time(), asPlanned)));
-        var faults = file.find("faults").flatMap(list -> schedule.flatMap(one -> mistakes.read(() -> one.read(list))));
+        var faults = file.find("faults").flatMap(list -> schedule.flatMap(one -> errors.read(() -> one.read(list))));
         var nemesis = file.find("nemesis")
-                .flatMap(one -> limits.flatMap(limit -> mistakes.read(() -> NemesisSpec.read(one, limit.time()))));
-        mistakes.throwAny();
+                .flatMap(one -> limits.flatMap(limit -> errors.read(() -> NemesisSpec.read(one, limit.time()))));
+        errors.throwAny();
         return new Scenario(
                 name.orElseThrow(),
                 about.orElseThrow().strip(),
@@ -144,12 +144,15 @@ public final class ScenarioFile {
 
     private static ClusterNames names(
             List<TopicSpec> topics, Optional<WorkloadSettings> workload, ClusterSettings cluster) {
-        // A mistake in the workload must not show as mistakes in faults too.
+        // An error in the workload must not cause follow-up errors in the faults.
         List<String> internal = workload.map(one -> List.of(one.kind())).orElseGet(Workload::all).stream()
                 .flatMap(kind -> kind.coordinatorTopics().stream())
                 .toList();
         return new ClusterNames(
-                topics.stream().flatMap(TopicSpec::keys).toList(), internal, cluster.brokers(), cluster.controllers());
+                topics.stream().flatMap(TopicSpec::partitionNames).toList(),
+                internal,
+                cluster.brokers(),
+                cluster.controllers());
     }
 
     private static String name(YamlValue root, Map<String, YamlValue> entries) {
@@ -158,11 +161,11 @@ public final class ScenarioFile {
             throw root.error("the key 'name' is missing");
         }
         if (!name.text().matches("[A-Za-z0-9][A-Za-z0-9._-]{0,99}")) {
-            throw name.error(
-                    "'" + name.text() + "' can't name a folder; letters, digits, '.', '_' and '-' were expected");
+            throw name.error("'" + name.text()
+                    + "' is not a valid directory name; letters, digits, '.', '_' and '-' were expected");
         }
         if (name.text().matches("latest|[0-9]{8}T[0-9]{6}\\.[0-9]{3}Z")) {
-            throw name.error("'" + name.text() + "' is what a store calls runs; give the scenario another name");
+            throw name.error("'" + name.text() + "' is reserved for run directories; give the scenario another name");
         }
         return name.text();
     }
@@ -182,7 +185,7 @@ public final class ScenarioFile {
             return "valid";
         }
         if (!Set.of("valid", "invalid", "unknown").contains(expect.text())) {
-            throw expect.error("'" + expect.text() + "' is no verdict; valid, invalid or unknown was expected");
+            throw expect.error("'" + expect.text() + "' is not a verdict; valid, invalid or unknown was expected");
         }
         return expect.text();
     }
@@ -191,7 +194,7 @@ public final class ScenarioFile {
         int brokers = entries.containsKey("brokers") ? entries.get("brokers").integer(1, 99) : 3;
         Map<String, String> properties = new HashMap<>();
         Optional.ofNullable(entries.get("properties")).map(YamlValue::strings).ifPresent(properties::putAll);
-        // A cluster that runs already takes no node properties; what logs in there stands in their place.
+        // An existing cluster has no node properties, so this map holds its client login properties instead.
         Optional.ofNullable(entries.get("target"))
                 .filter(YamlValue::isMap)
                 .map(target -> target.map().get("client"))
@@ -200,7 +203,7 @@ public final class ScenarioFile {
         return new ClusterSettings(
                 brokers,
                 entries.containsKey("controllers") ? entries.get("controllers").integer(1, 9) : 1,
-                Racks.in(properties, Optional.ofNullable(entries.get("racks")), brokers),
+                Racks.addTo(properties, Optional.ofNullable(entries.get("racks")), brokers),
                 entries.containsKey("images") ? images(entries.get("images")) : Map.of(),
                 entries.containsKey("features") ? features(entries.get("features")) : Map.of());
     }
@@ -214,7 +217,7 @@ public final class ScenarioFile {
     private static Map<String, String> images(YamlValue images) {
         images.map(Set.of("kafka", "target-broker", "toxiproxy")).values().forEach(image -> {
             if (image.text().isBlank()) {
-                throw image.error("an image has a name, such as apache/kafka:4.4.0");
+                throw image.error("an image name was expected, such as apache/kafka:4.4.0");
             }
         });
         return images.strings();
@@ -230,8 +233,8 @@ public final class ScenarioFile {
                 duration(entries, "unavailable-limit", Duration.ofSeconds(1)));
     }
 
-    private static Duration duration(Map<String, YamlValue> entries, String key, Duration standard) {
-        return entries.containsKey(key) ? entries.get(key).duration() : standard;
+    private static Duration duration(Map<String, YamlValue> entries, String key, Duration defaultValue) {
+        return entries.containsKey(key) ? entries.get(key).duration() : defaultValue;
     }
 
     private static Map<String, String> claim(YamlValue claim) {

@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** The scenarios that come with Sunder, by name. */
+/** The scenarios that are bundled with Sunder. */
 public final class ScenarioLibrary {
-    private static final String FOLDER = "/scenarios/";
+    private static final String DIRECTORY = "/scenarios/";
 
     private ScenarioLibrary() {}
 
-    /** The names, in the order in which they are best read. */
+    /** Returns the names in the recommended reading order. */
     public static List<String> names() {
         return resource("index.txt")
                 .orElseThrow(() -> new IllegalStateException("the scenario library is missing from the class path"))
@@ -22,13 +22,13 @@ public final class ScenarioLibrary {
                 .toList();
     }
 
-    /** The YAML text of a scenario, empty if the library has none of that name. */
+    /** Returns the YAML of a scenario, or empty if the library has no scenario with this name. */
     public static Optional<String> text(String name) {
         return names().contains(name) ? resource(name + ".yaml") : Optional.empty();
     }
 
     private static Optional<String> resource(String name) {
-        try (InputStream in = ScenarioLibrary.class.getResourceAsStream(FOLDER + name)) {
+        try (InputStream in = ScenarioLibrary.class.getResourceAsStream(DIRECTORY + name)) {
             return in == null ? Optional.empty() : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,12 +1,12 @@
 package io.sunder.harness.scenario;
 
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
-import io.sunder.workloads.client.EffectiveContract.TopicPromise;
+import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 /**
  * A topic of a run.
  *
- * @param name its name
- * @param partitions number of partitions
- * @param replicationFactor replicas of each
- * @param replicas which brokers have each partition's replicas, the preferred leader first; empty if the cluster may choose
- * @param config topic configurations by Kafka's names
- * @param given whether a cluster that runs already has it; else the run creates it
+ * @param name the topic's name
+ * @param partitions the number of partitions
+ * @param replicationFactor the number of replicas of each partition
+ * @param replicas the brokers of each partition, preferred leader first; empty to let the cluster choose
+ * @param config the Kafka topic configuration
+ * @param existing whether the topic is already in an existing cluster; otherwise the run creates it
  */
 public record TopicSpec(
         String name,
@@ -31,13 +31,13 @@ public record TopicSpec(
         int replicationFactor,
         List<List<Integer>> replicas,
         Map<String, String> config,
-        boolean given) {
+        boolean existing) {
     private static final Set<String> KEYS =
-            Set.of("name", "partitions", "replication-factor", "replicas", "config", "given");
-    private static final TopicSpec STANDARD =
+            Set.of("name", "partitions", "replication-factor", "replicas", "config", "existing");
+    private static final TopicSpec DEFAULT_TOPIC =
             new TopicSpec("orders", 2, 3, List.of(), Map.of("min.insync.replicas", "2"));
 
-    /** What a topic has of its brokers where its own configuration is silent: node property, topic configuration. */
+    /** Maps broker properties to the topic settings for which they are the default. */
     private static final Map<String, String> INHERITED = Map.of(
             "min.insync.replicas", "min.insync.replicas",
             "unclean.leader.election.enable", "unclean.leader.election.enable",
@@ -45,7 +45,7 @@ public record TopicSpec(
             "log.retention.ms", "retention.ms",
             "log.retention.bytes", "retention.bytes");
 
-    /** One that the run creates. */
+    /** Defines a topic that the run creates. */
     public TopicSpec(
             String name,
             int partitions,
@@ -60,44 +60,46 @@ public record TopicSpec(
         config = Map.copyOf(config);
     }
 
-    /** The keys of the topic's partitions: {@code orders-0}, {@code orders-1}.. */
-    public Stream<String> keys() {
+    /** Returns the names of the topic's partitions: {@code orders-0}, {@code orders-1} and so on. */
+    public Stream<String> partitionNames() {
         return IntStream.range(0, partitions).mapToObj(partition -> name + "-" + partition);
     }
 
-    /** The same with its replicas placed. */
+    /** Returns a copy with an explicit replica assignment. */
     public TopicSpec withReplicas(List<List<Integer>> newReplicas) {
-        return new TopicSpec(name, partitions, replicationFactor, newReplicas, config, given);
+        return new TopicSpec(name, partitions, replicationFactor, newReplicas, config, existing);
     }
 
-    /** The same with another number of replicas, which the cluster places; it asks for no more of them to be in sync than there are. */
+    /**
+     * Returns a copy with another replication factor, no explicit assignment, and {@code min.insync.replicas} capped.
+     */
     public TopicSpec withReplicationFactor(int factor) {
         Map<String, String> fitting = new HashMap<>(config);
         fitting.computeIfPresent(
                 "min.insync.replicas",
-                (key, least) -> Integer.toString(Math.min(factor, Integer.parseInt(least.strip()))));
-        return new TopicSpec(name, partitions, factor, List.of(), fitting, given);
+                (key, minIsr) -> Integer.toString(Math.min(factor, Integer.parseInt(minIsr.strip()))));
+        return new TopicSpec(name, partitions, factor, List.of(), fitting, existing);
     }
 
     /**
-     * Reads the {@code topics} of a scenario, and sees to it that the cluster can have them and that they promise the same.
+     * Parses the {@code topics} of a scenario, and checks that they fit the cluster and have the same guarantees.
      *
-     * @param root the whole scenario
-     * @param list its topics; without any there is a standard one
+     * @param root the entire scenario
+     * @param list the topics; if empty, a default topic is used
      */
     static List<TopicSpec> parse(YamlValue root, Optional<YamlValue> list, ClusterSettings cluster) {
         if (list.isEmpty()) {
-            return List.of(STANDARD.fitting(cluster, root));
+            return List.of(DEFAULT_TOPIC.fitting(cluster, root));
         }
         List<TopicSpec> topics = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (YamlValue item : list.get().list()) {
             TopicSpec topic = parse(item, cluster).fitting(cluster, item);
             if (!names.add(topic.name())) {
-                throw item.error("the topic '" + topic.name() + "' stands twice");
+                throw item.error("the topic '" + topic.name() + "' appears twice");
             }
             if (!topics.isEmpty()) {
-                topic.requireSamePromises(topics.get(0), cluster, item);
+                topic.requireSameGuarantees(topics.get(0), cluster, item);
             }
             topics.add(topic);
         }
@@ -107,22 +109,21 @@ public record TopicSpec(
         return topics;
     }
 
-    /** As {@link #parse} reads it back equal. */
+    /** Returns the mapping that {@link #parse} reads back as an equal topic. */
     Map<String, Object> entries() {
-        Map<String, Object> entries = new LinkedHashMap<>();
-        entries.put("name", name);
-        entries.put("partitions", partitions);
-        entries.put("replication-factor", replicationFactor);
-        if (!replicas.isEmpty()) {
-            entries.put("replicas", replicas);
-        }
-        if (given) {
-            entries.put("given", true);
-        }
-        if (!config.isEmpty()) {
-            entries.put("config", new TreeMap<>(config));
-        }
-        return entries;
+        return YamlMapping.of(
+                "name",
+                name,
+                "partitions",
+                partitions,
+                "replication-factor",
+                replicationFactor,
+                "replicas",
+                YamlMapping.unless(List.of(), replicas),
+                "existing",
+                YamlMapping.unless(false, existing),
+                "config",
+                YamlMapping.unless(Map.of(), new TreeMap<>(config)));
     }
 
     private static TopicSpec parse(YamlValue item, ClusterSettings cluster) {
@@ -132,7 +133,7 @@ public record TopicSpec(
         }
         String name = topic.get("name").text();
         if (!name.matches("[A-Za-z0-9._-]{1,249}") || name.equals(".") || name.equals("..")) {
-            throw topic.get("name").error("'" + name + "' can't name a topic");
+            throw topic.get("name").error("'" + name + "' is not a valid topic name");
         }
         TopicSpec spec = new TopicSpec(
                 name,
@@ -142,11 +143,11 @@ public record TopicSpec(
                         : 3,
                 List.of(),
                 topic.containsKey("config") ? KafkaSettings.ofTopic(topic.get("config")) : Map.of(),
-                topic.containsKey("given") && topic.get("given").truth());
+                topic.containsKey("existing") && topic.get("existing").bool());
         return topic.containsKey("replicas") ? spec.placed(topic.get("replicas"), cluster) : spec;
     }
 
-    /** With its replicas on one list of brokers for each partition, as in {@code [[1, 2, 3], [2, 3, 1]]}. */
+    /** Parses a replica assignment with one list of brokers per partition, such as {@code [[1, 2, 3], [2, 3, 1]]}. */
     private TopicSpec placed(YamlValue value, ClusterSettings cluster) {
         List<List<Integer>> placed = new ArrayList<>();
         for (YamlValue partition : value.list()) {
@@ -173,29 +174,31 @@ public record TopicSpec(
         return this;
     }
 
-    /** One contract judges a run: the weakest of several would excuse in one topic what only another allows. */
-    private void requireSamePromises(TopicSpec first, ClusterSettings cluster, YamlValue at) {
+    /**
+     * A run is checked against one contract. Using the weakest of several would hide violations in the stronger topics.
+     */
+    private void requireSameGuarantees(TopicSpec first, ClusterSettings cluster, YamlValue at) {
         Optional<String> difference;
         try {
-            difference = first.promise(cluster).differenceFrom(promise(cluster));
+            difference = first.guarantees(cluster).differenceFrom(guarantees(cluster));
         } catch (IllegalArgumentException e) {
             throw at.error(e.getMessage());
         }
         difference.ifPresent(found -> {
-            throw at.error("the topics '" + first.name + "' and '" + name + "' promise different things (" + found
-                    + "), and one contract judges a run; run them as scenarios of their own");
+            throw at.error("the topics '" + first.name + "' and '" + name + "' have different guarantees (" + found
+                    + "), but a run is checked against one contract; use separate scenarios");
         });
     }
 
-    private TopicPromise promise(ClusterSettings cluster) {
-        Map<String, String> inForce = new HashMap<>();
+    private TopicGuarantees guarantees(ClusterSettings cluster) {
+        Map<String, String> effective = new HashMap<>();
         INHERITED.forEach((property, own) -> {
             String value = cluster.properties().get(property);
             if (value != null) {
-                inForce.put(own, value);
+                effective.put(own, value);
             }
         });
-        inForce.putAll(config);
-        return TopicPromise.of(replicationFactor, inForce);
+        effective.putAll(config);
+        return TopicGuarantees.of(replicationFactor, effective);
     }
 }

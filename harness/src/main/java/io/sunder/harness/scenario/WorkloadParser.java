@@ -14,16 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Reads the {@code workload} of a scenario, and writes it so that it is read back equal. Which settings there are, {@link Workload}s
- * say.
- */
+/** Parses and writes the {@code workload} of a scenario. Each {@link Workload} defines its own settings. */
 final class WorkloadParser {
     private static final String NAME = "name";
 
     private WorkloadParser() {}
 
-    /** @param expected the verdict that the scenario's author expects */
+    /** Parses a workload. {@code expected} is the scenario's expected verdict. */
     static WorkloadSettings parse(YamlValue value, String expected) {
         YamlValue word = value.map().get(NAME);
         WorkloadSettings settings =
@@ -39,13 +36,13 @@ final class WorkloadParser {
         if (!settings.get(Workload.PRODUCER_ACKS).isEmpty()
                 && settings.get(Workload.PRODUCER).containsKey("acks")) {
             throw entries.get(Workload.PRODUCER_ACKS.key())
-                    .error("'producer' gives all producers the same acks already");
+                    .error("conflicts with 'acks' in 'producer', which applies to all producers");
         }
-        // Whoever runs the scenario should not take the broker for the culprit.
+        // Prevents a deliberate client error from being mistaken for a broker bug.
         if (settings.kind().mistake(settings).filter(Mistake::makesRunsInvalid).isPresent()
                 && !expected.equals("invalid")) {
             throw entries.get("misbehave")
-                    .error("clients that make mistakes on purpose make a run invalid; 'expect: invalid' was expected");
+                    .error("clients that misbehave on purpose make a run invalid; 'expect: invalid' was expected");
         }
         return settings;
     }
@@ -66,8 +63,8 @@ final class WorkloadParser {
 
     private record Source(YamlValue value) implements Setting.Source {
         @Override
-        public int number(int least, int most) {
-            return value.integer(least, most);
+        public int number(int min, int max) {
+            return value.integer(min, max);
         }
 
         @Override
@@ -84,21 +81,21 @@ final class WorkloadParser {
         }
 
         @Override
-        public String word(String kind, List<String> known) {
+        public String keyword(String kind, List<String> known) {
             return word(value, kind, known);
         }
 
         private static String word(YamlValue value, String kind, List<String> known) {
             if (!known.contains(value.text())) {
                 int last = known.size() - 1;
-                throw value.error("'" + value.text() + "' is no " + kind + "; "
+                throw value.error("'" + value.text() + "' is not a valid " + kind + "; "
                         + String.join(", ", known.subList(0, last)) + " or " + known.get(last) + " was expected");
             }
             return value.text();
         }
 
         @Override
-        public List<String> words(String kind, List<String> known, String example) {
+        public List<String> keywords(String kind, List<String> known, String example) {
             if (value.list().isEmpty()) {
                 throw value.error("a list was expected, " + example);
             }

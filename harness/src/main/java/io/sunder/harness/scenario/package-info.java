@@ -1,6 +1,6 @@
 /**
- * Scenarios as data: target, topology, topics, workload, schedule and limits of a run, read from one YAML
- * file. Every mistake in the file is reported with its line and column.
+ * Scenarios: the target, topology, topics, workload, schedule and limits of a run, read from one YAML file. Every error
+ * in the file is reported with its line and column.
  */
 @NullMarked
 package io.sunder.harness.scenario;

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as people write them in scenarios and flags: {@code 500ms}, {@code 5s}, {@code 1.5s}, {@code 2m}, {@code 1h}. */
+/** Parses and formats durations such as {@code 500ms}, {@code 5s}, {@code 1.5s}, {@code 2m} and {@code 1h}. */
 public final class DurationText {
     private static final Pattern FORM = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?)\\s*(ms|s|m|h)");
 
     private DurationText() {}
 
-    /** The duration that the text names, or empty if it names none; a bare number has no unit and names none. */
+    /** Parses a duration. Returns empty for invalid text, including a number without a unit. */
     public static Optional<Duration> parse(String text) {
         Matcher form = FORM.matcher(text.trim());
         if (!form.matches()) {
@@ -28,7 +28,7 @@ public final class DurationText {
         return Optional.of(Duration.ofMillis(Math.round(millis)));
     }
 
-    /** The shortest exact form: {@code 1500ms} prints as {@code 1.5s}. */
+    /** Formats a duration to the millisecond, in seconds from one second up: 1500 ms is {@code 1.5s}. */
     public static String format(Duration duration) {
         long millis = duration.toMillis();
         if (millis < 1_000) {

@@ -1,21 +1,22 @@
 package io.sunder.harness.yaml;
 
 import io.sunder.histories.history.SunderException;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A scenario that can't be used: a usage error. The message says file, line, column and what was expected. */
+/** A usage error caused by an invalid scenario. The message gives the file, line, column and expected value. */
 public final class ScenarioException extends SunderException {
     private static final long serialVersionUID = 1L;
 
     private final int line;
 
     /**
-     * @param source name of the file
-     * @param line 1-based line, 0 where none is known
-     * @param column 1-based column
+     * Creates an exception for one error.
+     *
+     * @param source the file name
+     * @param line the 1-based line, or 0 if unknown
+     * @param column the 1-based column
      * @param problem what is wrong and what was expected
      */
     public ScenarioException(String source, int line, int column, String problem) {
@@ -23,7 +24,7 @@ public final class ScenarioException extends SunderException {
         this.line = line;
     }
 
-    /** Several mistakes, one below the other; the indent is as wide as the {@code sunder: } before the first. */
+    /** Combines several errors, one per line, indented to align after the {@code sunder: } prefix of the first. */
     ScenarioException(List<ScenarioException> all) {
         super(all.stream()
                 .sorted(Comparator.comparingInt(one -> one.line))

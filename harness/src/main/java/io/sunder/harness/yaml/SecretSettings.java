@@ -15,11 +15,11 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.types.Password;
 
 /**
- * Settings whose values are secrets: passwords, keys, logins. What a run leaves to read is copied to CI servers and into issues,
- * so there it has {@code [hidden]} in their place, as Kafka's own logs have; a run from such a file needs them anew.
+ * Masks secret settings such as passwords and keys. A run's files are copied to CI servers and issue trackers, so they
+ * contain {@code [hidden]} instead, as Kafka's logs do. To run such a file, the user must provide the secrets again.
  */
 public final class SecretSettings {
-    /** Of clients, and so of brokers, which have these names as they are or behind {@code listener.name.NAME.}. */
+    /** The password settings of clients. Brokers use the same names, optionally after {@code listener.name.NAME.}. */
     private static final Set<String> KNOWN = Stream.of(
                     ProducerConfig.configDef(), ConsumerConfig.configDef(), AdminClientConfig.configDef())
             .flatMap(settings -> settings.configKeys().values().stream())
@@ -27,11 +27,11 @@ public final class SecretSettings {
             .map(key -> key.name)
             .collect(Collectors.toUnmodifiableSet());
 
-    /** What a broker's other settings, those of plug-ins and those of librdkafka end in. */
-    private static final Pattern USUAL = Pattern.compile(
+    /** Common suffixes of other secrets in brokers, plug-ins and librdkafka. */
+    private static final Pattern SECRET_SUFFIX = Pattern.compile(
             "(.*[._-])?(password|passphrase|token|secret|secret[._-]key|key\\.pem|oauthbearer\\.config)");
 
-    /** {@code ${env:NAME}}: Kafka looks the value up where a configuration provider has it. */
+    /** A reference such as {@code ${env:NAME}}, which Kafka resolves through a configuration provider. */
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{[^{}]+}");
 
     private static final Pattern ASSIGNMENT = Pattern.compile("((?:--[a-z-]+=)?([^=]+)=)(.*)", Pattern.DOTALL);
@@ -40,28 +40,30 @@ public final class SecretSettings {
 
     private static boolean isSecret(String name) {
         String plain = name.replaceFirst("@\\d+$", "");
-        return USUAL.matcher(plain).matches()
+        return SECRET_SUFFIX.matcher(plain).matches()
                 || KNOWN.stream().anyMatch(known -> plain.equals(known) || plain.endsWith("." + known));
     }
 
-    private static String shown(String name, String value) {
+    private static String maskedValue(String name, String value) {
         return isSecret(name) && !REFERENCE.matcher(value).matches() ? Password.HIDDEN : value;
     }
 
-    /** The settings without their secrets. */
+    /** Returns the settings with their secrets masked. */
     public static Map<String, String> masked(Map<String, String> settings) {
         Map<String, String> masked = new LinkedHashMap<>(settings);
-        masked.replaceAll(SecretSettings::shown);
+        masked.replaceAll(SecretSettings::maskedValue);
         return masked;
     }
 
-    /** A word of a command line, where it may be {@code NAME=VALUE} or {@code --property=NAME=VALUE}. */
-    public static String masked(String word) {
-        Matcher assignment = ASSIGNMENT.matcher(word);
-        return assignment.matches() ? assignment.group(1) + shown(assignment.group(2), assignment.group(3)) : word;
+    /** Masks a command-line argument of the form {@code NAME=VALUE} or {@code --property=NAME=VALUE}. */
+    public static String masked(String argument) {
+        Matcher assignment = ASSIGNMENT.matcher(argument);
+        return assignment.matches()
+                ? assignment.group(1) + maskedValue(assignment.group(2), assignment.group(3))
+                : argument;
     }
 
-    /** The names of secrets that were left out, so that they have to be given anew. */
+    /** Returns the names of the masked secrets, which the user must provide again. */
     public static List<String> missing(Map<String, String> settings) {
         return settings.keySet().stream()
                 .filter(name -> isSecret(name) && Password.HIDDEN.equals(settings.get(name)))

@@ -5,19 +5,19 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
-/** What somebody probably meant who typed a word that nobody knows. */
+/** Suggests corrections for misspelled names. */
 public final class Suggestion {
     private static final int LETTERS_PER_EDIT = 4;
-    private static final int MOST_EDITS = 3;
+    private static final int MAX_EDITS = 3;
 
     private Suggestion() {}
 
     /**
-     * A question to go before whatever else an error's message says.
+     * Returns a suggestion to insert before the rest of an error message.
      *
-     * @param typed what nobody knows
-     * @param known all that there is
-     * @return {@code did you mean 'quickstart'? }, or the empty text where no word is near
+     * @param typed the unknown name
+     * @param known all valid names
+     * @return {@code did you mean 'quickstart'? }, or an empty string if no name is similar
      */
     public static String of(String typed, Collection<String> known) {
         return nearest(typed, known)
@@ -26,19 +26,20 @@ public final class Suggestion {
     }
 
     /**
-     * The end of an error's message: the question alone where a word is near, since a long list would hide it.
+     * Returns the end of an error message: a suggestion if a name is similar, and otherwise all valid names.
      *
      * @return {@code did you mean 'kill'?}, or {@code known: kill, stop, pause}
      */
     public static String orAll(String typed, Collection<String> known) {
-        String question = of(typed, known).strip();
-        return question.isEmpty() ? "known: " + String.join(", ", known) : question;
+        String suggestion = of(typed, known).strip();
+        return suggestion.isEmpty() ? "known: " + String.join(", ", known) : suggestion;
     }
 
-    /** The word that is the fewest characters added, removed or replaced away; the longer a word, the more may differ. */
+    /**
+     * Returns the name with the smallest edit distance, if it is within a threshold that grows with the input's length.
+     */
     public static Optional<String> nearest(String typed, Collection<String> known) {
-        LevenshteinDistance edits =
-                new LevenshteinDistance(Math.min(MOST_EDITS, 1 + typed.length() / LETTERS_PER_EDIT));
+        LevenshteinDistance edits = new LevenshteinDistance(Math.min(MAX_EDITS, 1 + typed.length() / LETTERS_PER_EDIT));
         return known.stream()
                 .filter(word -> edits.apply(typed, word) >= 0)
                 .min(Comparator.<String>comparingInt(word -> edits.apply(typed, word))

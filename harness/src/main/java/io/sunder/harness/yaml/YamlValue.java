@@ -1,5 +1,6 @@
 package io.sunder.harness.yaml;
 
+import io.sunder.histories.history.LegacyNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +21,7 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** A value in a YAML file that knows where it stands, so that a wrong one can be pointed at. */
+/** A YAML value with its position in the file, for error messages. */
 public final class YamlValue {
     private static final int MAX_CODE_POINTS = 4 * 1024 * 1024;
 
@@ -34,24 +35,24 @@ public final class YamlValue {
         this.node = node;
     }
 
-    /** The one document in the text. */
+    /** Parses a scenario document. */
     public static YamlValue parse(String source, String text) {
         return parse(source, "scenario", text);
     }
 
-    /** The same of another kind than a scenario, such as {@code target}. */
+    /** Parses a document of another kind, such as {@code target}. */
     public static YamlValue parse(String source, String kind, String text) {
         return parse(source, kind, text, true);
     }
 
-    /** A short text that stands in no file: errors show it whole, not a place in it. */
-    public static YamlValue parseShown(String path, String text) {
+    /** Parses a short inline text. Errors quote the text instead of giving a position. */
+    public static YamlValue parseInline(String path, String text) {
         return parse("in \"" + text.strip() + "\"", path, text, false);
     }
 
-    private static YamlValue parse(String source, String path, String text, boolean places) {
+    private static YamlValue parse(String source, String path, String text, boolean withPositions) {
         LoadSettings settings = LoadSettings.builder()
-                .setUseMarks(places)
+                .setUseMarks(withPositions)
                 .setLabel(source)
                 .setAllowDuplicateKeys(false)
                 .setMaxAliasesForCollections(50)
@@ -63,8 +64,8 @@ public final class YamlValue {
                     .orElseThrow(() ->
                             new ScenarioException(source, 1, 1, "the file is empty; a " + path + " was expected"));
             return new YamlValue(source, path, root);
-        } catch (StackOverflowError e) { // the parser recurs for each level
-            throw new ScenarioException(source, 0, 0, "is nested too deep for a " + path);
+        } catch (StackOverflowError e) { // the parser recurses for each nesting level
+            throw new ScenarioException(source, 0, 0, "is nested too deeply for a " + path);
         } catch (MarkedYamlEngineException e) {
             int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
             int column = e.getProblemMark().map(mark -> mark.getColumn() + 1).orElse(0);
@@ -92,7 +93,7 @@ public final class YamlValue {
         return node instanceof SequenceNode;
     }
 
-    /** The entries of a mapping, in the file's order. */
+    /** Returns the entries of a mapping in file order. */
     public Map<String, YamlValue> map() {
         if (!(node instanceof MappingNode mapping)) {
             throw error("a mapping (key: value) was expected");
@@ -102,24 +103,36 @@ public final class YamlValue {
             YamlValue key = new YamlValue(source, path, tuple.getKeyNode());
             String name = key.text();
             if (entries.put(name, new YamlValue(source, path + "." + name, tuple.getValueNode())) != null) {
-                throw key.error("the key '" + name + "' stands twice");
+                throw key.error("the key '" + name + "' appears twice");
             }
         }
         return entries;
     }
 
-    /** The entries of a mapping that may have these keys only. */
+    /** Returns the entries of a mapping under their current names, and rejects unknown keys. */
     public Map<String, YamlValue> map(Set<String> known) {
-        Map<String, YamlValue> entries = map();
-        for (String name : entries.keySet()) {
-            if (!known.contains(name)) {
+        Map<String, YamlValue> entries = mapWithCurrentKeys();
+        for (String name : map().keySet()) {
+            if (!known.contains(LegacyNames.SCENARIO.current(name))) {
                 throw key(name).unknownKey(known);
             }
         }
         return entries;
     }
 
-    /** One of a mapping's keys itself, to point at; the mapping has it. */
+    /** Returns the entries of a mapping, with keys of earlier versions replaced by their current names. */
+    public Map<String, YamlValue> mapWithCurrentKeys() {
+        Map<String, YamlValue> entries = new LinkedHashMap<>();
+        map().forEach((name, value) -> {
+            String current = LegacyNames.SCENARIO.current(name);
+            if (entries.put(current, value) != null) {
+                throw key(name).error("the key '" + current + "' appears twice, once under its old name");
+            }
+        });
+        return entries;
+    }
+
+    /** Returns an existing key of a mapping as a value, to report an error at its position. */
     public YamlValue key(String name) {
         return ((MappingNode) node)
                 .getValue().stream()
@@ -129,7 +142,7 @@ public final class YamlValue {
                         .orElseThrow();
     }
 
-    /** The error of a key that nobody knows. */
+    /** Returns the error for this value as an unknown key. */
     public ScenarioException unknownKey(Set<String> known) {
         return error("unknown key '" + text() + "'; "
                 + Suggestion.orAll(text(), known.stream().sorted().toList()));
@@ -153,23 +166,23 @@ public final class YamlValue {
         return scalar.getValue();
     }
 
-    public int integer(int least, int most) {
-        return Math.toIntExact(number(least, most));
+    public int integer(int min, int max) {
+        return Math.toIntExact(number(min, max));
     }
 
-    public long number(long least, long most) {
+    public long number(long min, long max) {
         try {
             long number = Long.parseLong(text());
-            if (number >= least && number <= most) {
+            if (number >= min && number <= max) {
                 return number;
             }
         } catch (NumberFormatException e) {
-            throw error("'" + text() + "' is not a whole number; one from " + least + " to " + most + " was expected");
+            throw error("'" + text() + "' is not an integer; one from " + min + " to " + max + " was expected");
         }
-        throw error(text() + " is out of range; " + least + " to " + most + " was expected");
+        throw error(text() + " is out of range; " + min + " to " + max + " was expected");
     }
 
-    public boolean truth() {
+    public boolean bool() {
         return switch (text()) {
             case "true" -> true;
             case "false" -> false;
@@ -182,46 +195,52 @@ public final class YamlValue {
                 .orElseThrow(() -> error("'" + text() + "' is not a duration; 500ms, 5s or 2m was expected"));
     }
 
-    /** A mapping of plain values, such as properties. */
+    /** Returns a mapping of scalars, such as properties. */
     public Map<String, String> strings() {
         Map<String, String> strings = new LinkedHashMap<>();
         map().forEach((key, value) -> strings.put(key, value.text()));
         return strings;
     }
 
-    /** The entries of a mapping that may have these keys only, to be asked for one by one. */
+    /** Returns the entries of a mapping for lookup by key, and rejects unknown keys. */
     public Entries entries(String... known) {
         return new Entries(this, map(Set.of(known)));
     }
 
-    /** The same, where a value that is no mapping stands for one with the key {@code bare} alone. */
-    public Entries entriesOr(String bare, String... others) {
+    /** Like {@link #entries}, but a value that is not a mapping is shorthand for the single key {@code bare}. */
+    public Entries entriesOr(String defaultKey, String... others) {
         Set<String> known = new HashSet<>(Set.of(others));
-        known.add(bare);
-        return new Entries(this, isMap() ? map(known) : Map.of(bare, this));
+        known.add(defaultKey);
+        return new Entries(this, isMap() ? map(known) : Map.of(defaultKey, this));
     }
 
     /**
-     * One of these, by its {@link #word}.
+     * Returns the choice whose {@link #keyword} equals this value.
      *
-     * @param isNot what any other text is not, for the message: {@code is no direction}
+     * @param isNot the error text for any other value, such as {@code is not a direction}
      */
     public <E extends Enum<E>> E oneOf(List<E> choices, String isNot) {
-        List<String> words = choices.stream().map(YamlValue::word).toList();
-        if (words.contains(text())) {
-            return choices.get(words.indexOf(text()));
-        }
-        int last = words.size() - 1;
-        throw error("'" + text() + "' " + isNot + "; " + String.join(", ", words.subList(0, last)) + " or "
-                + words.get(last) + " was expected");
+        return oneOf(choices, isNot, LegacyNames.SCENARIO);
     }
 
-    /** How a constant is written in YAML: {@code slow-close} for {@code SLOW_CLOSE}. */
-    public static String word(Enum<?> constant) {
+    /** Like {@link #oneOf(List, String)}, with the old names of the choices taken from {@code aliases}. */
+    public <E extends Enum<E>> E oneOf(List<E> choices, String isNot, LegacyNames aliases) {
+        List<String> keywords = choices.stream().map(YamlValue::keyword).toList();
+        int index = keywords.indexOf(keywords.contains(text()) ? text() : aliases.current(text()));
+        if (index >= 0) {
+            return choices.get(index);
+        }
+        int last = keywords.size() - 1;
+        throw error("'" + text() + "' " + isNot + "; " + String.join(", ", keywords.subList(0, last)) + " or "
+                + keywords.get(last) + " was expected");
+    }
+
+    /** Returns the YAML keyword of a constant: {@code slow-close} for {@code SLOW_CLOSE}. */
+    public static String keyword(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Entries of one mapping by their keys. */
+    /** The entries of one mapping, by key. */
     public record Entries(YamlValue owner, Map<String, YamlValue> byKey) {
         public Entries {
             byKey = Collections.unmodifiableMap(new LinkedHashMap<>(byKey));
@@ -235,7 +254,7 @@ public final class YamlValue {
             return Optional.ofNullable(byKey.get(key));
         }
 
-        /** The value of a key that the mapping can't do without. */
+        /** Returns the value of a required key. */
         public YamlValue required(String key) {
             return find(key).orElseThrow(() -> owner.error("the key '" + key + "' is missing"));
         }

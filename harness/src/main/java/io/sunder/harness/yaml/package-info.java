@@ -1,6 +1,6 @@
 /**
- * What all YAML that people write for Sunder shares: values that know where they stand, so that a wrong one can be pointed at, the
- * words for durations, a guess at what was meant by a slip of the pen, and which settings are secrets that no file keeps.
+ * Support for Sunder's YAML files: values with positions for error messages, duration syntax, suggestions for
+ * misspelled names, and masking of secrets.
  */
 @NullMarked
 package io.sunder.harness.yaml;

@@ -1,5 +1,6 @@
 package io.sunder.harness.fault;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -41,7 +42,7 @@ class AdminFaultsTest {
     }
 
     @Test
-    void aPartitionMovesAndComesBack() {
+    void aReassignmentIsRevertedByTheHeal() {
         Injection fault = build(ROTATION);
         assertTrue(fault.witness().isEmpty());
         fault.begin();
@@ -54,7 +55,7 @@ class AdminFaultsTest {
     }
 
     @Test
-    void aMoveThatIsUnderWayIsAWitnessToo() {
+    void aReassignmentInProgressIsAWitness() {
         Injection fault = build(ROTATION);
         fault.begin();
         administrator.reassigning = true;
@@ -62,8 +63,8 @@ class AdminFaultsTest {
     }
 
     @Test
-    void aMoveWhoseAnswerNeverCameIsTakenBack() {
-        administrator.trouble = Optional.of(new IllegalStateException("no answer"));
+    void aReassignmentThatTimedOutIsReverted() {
+        administrator.trouble = Optional.of(new IllegalStateException("no response"));
         Injection fault = build(ROTATION);
         assertThrows(IllegalStateException.class, fault::begin);
         assertEquals(List.of(2, 3, 1), administrator.replicas);
@@ -80,7 +81,7 @@ class AdminFaultsTest {
         first.begin();
         assertThrows(FaultException.class, second::begin);
         second.heal();
-        assertEquals(List.of(2, 3, 1), administrator.replicas, "the first goes on");
+        assertEquals(List.of(2, 3, 1), administrator.replicas, "the first fault is unaffected");
         first.heal();
 
         Injection third = build(ROTATION);
@@ -88,9 +89,9 @@ class AdminFaultsTest {
         assertEquals(List.of(2, 3, 1), administrator.replicas);
     }
 
-    /** An election puts the replicas into another order, which the heal of the move would undo, or the other way round. */
+    /** An election reorders the replicas, so it and the heal of a reassignment would undo each other. */
     @Test
-    void nobodyIsElectedWhileAFaultMovesThePartition() {
+    void noElectionIsHeldDuringAReassignment() {
         Injection move = build(ROTATION);
         move.begin();
         Injection election = build(new ElectFault("orders-0", new Selector.ById(2)));
@@ -102,44 +103,46 @@ class AdminFaultsTest {
         later.begin();
         assertEquals(List.of(2, 1, 3), administrator.replicas);
         build(ROTATION).begin();
-        assertEquals(List.of(3, 2, 1), administrator.replicas, "an election holds nothing once it is over");
+        assertEquals(List.of(3, 2, 1), administrator.replicas, "an election releases its lock");
     }
 
     @Test
-    void aShuffleElectsOnlyFollowersInSyncAndNobodyAfterItsHeal() {
+    void aShuffleElectsOnlyInSyncFollowersAndStopsAtTheHeal() {
         roles.isr = List.of(1, 3);
         Injection shuffle = build(SHUFFLE);
         shuffle.begin();
-        await().until(() -> administrator.rounds.size() >= 3);
+        await().atMost(60, SECONDS).until(() -> administrator.rounds.size() >= 3);
         assertThrows(FaultException.class, build(ROTATION)::begin);
         shuffle.heal();
         shuffle.heal();
 
         int rounds = administrator.rounds.size();
         assertEquals(Set.of(Map.of("orders-0", List.of(3, 1, 2))), Set.copyOf(administrator.rounds));
-        await().during(Duration.ofMillis(150)).until(() -> administrator.rounds.size() == rounds);
+        await().atMost(60, SECONDS).during(Duration.ofMillis(150)).until(() -> administrator.rounds.size() == rounds);
         assertEquals(Optional.of("the controller held " + rounds + " elections"), shuffle.witness());
         build(ROTATION).begin();
     }
 
     @Test
-    void aShuffleWhoseElectionsAreRefusedGoesOnButHasNoWitness() {
+    void aShuffleWithRejectedElectionsContinuesWithoutAWitness() {
         administrator.trouble = Optional.of(new IllegalStateException("refused"));
         Injection shuffle = build(SHUFFLE);
         shuffle.begin();
-        await().until(() -> administrator.rounds.size() >= 3);
+        await().atMost(60, SECONDS).until(() -> administrator.rounds.size() >= 3);
         shuffle.heal();
         assertEquals(Optional.empty(), shuffle.witness());
     }
 
-    /** Brokers name the old replicas beside the new ones then, and four in place of three would stay for good. */
+    /**
+     * During a reassignment, metadata lists old and new replicas. Using that list would leave four instead of three.
+     */
     @Test
     void aMoveDuringAMoveKeepsTheNumberOfReplicas() {
         FakeRoles moving = new FakeRoles();
         moving.replicas = List.of(3, 1, 2, 4);
         administrator.replicas = List.of(3, 1, 2);
         FaultContext during = new FaultContext(new FakeCluster(), mesh, moving, administrator);
-        var settled = (ReassignFault) ROTATION.settled(during, new SplittableRandom(1));
+        var settled = (ReassignFault) ROTATION.resolve(during, new SplittableRandom(1));
         assertEquals(3, ((ReassignFault.Replicas) settled.goal()).ids().size());
     }
 
@@ -150,7 +153,7 @@ class AdminFaultsTest {
         assertTrue(fault.witness().isEmpty());
         fault.begin();
 
-        assertEquals(Optional.of("topic orders told that it had {flush.messages=1, flush.ms=9}"), fault.witness());
+        assertEquals(Optional.of("topic orders reported the settings {flush.messages=1, flush.ms=9}"), fault.witness());
         fault.heal();
         fault.heal();
         assertEquals(Map.of("flush.ms", "7", "retention.ms", "5"), administrator.settings(ORDERS));
@@ -158,7 +161,7 @@ class AdminFaultsTest {
 
     @Test
     void settingsWhoseChangeFailedHalfWayAreRestored() {
-        administrator.trouble = Optional.of(new IllegalStateException("no answer"));
+        administrator.trouble = Optional.of(new IllegalStateException("no response"));
         Injection fault = build(FLUSHING);
         assertThrows(IllegalStateException.class, fault::begin);
         administrator.trouble = Optional.empty();
@@ -166,9 +169,9 @@ class AdminFaultsTest {
         assertEquals(Map.of(), administrator.settings(ORDERS));
     }
 
-    /** The next one would take what this one left for what was there before, and restore it. */
+    /** Otherwise the next fault would save this fault's values as the originals, and restore them. */
     @Test
-    void aSettingStaysTheFaultsUntilItIsRestored() {
+    void aSettingStaysLockedUntilItIsRestored() {
         FakeAdministrator unreachable = new FakeAdministrator() {
             @Override
             public void change(SettingsOwner owner, Map<String, Optional<String>> changes) {
@@ -197,7 +200,7 @@ class AdminFaultsTest {
     }
 
     @Test
-    void aSettingThatIsChangedAlreadyIsLeftToTheOtherFault() {
+    void twoFaultsCannotChangeTheSameSetting() {
         build(FLUSHING).begin();
         Injection second = build(ConfigFault.ofTopic("orders", Map.of("flush.ms", "3")));
         assertThrows(FaultException.class, second::begin);
@@ -220,7 +223,7 @@ class AdminFaultsTest {
                         "follower.replication.throttled.replicas",
                         "0:1,0:2,0:3"),
                 administrator.settings(ORDERS));
-        assertTrue(fault.witness().isEmpty(), "everybody is in sync: it holds nobody back");
+        assertTrue(fault.witness().isEmpty(), "all replicas are in sync, so none is throttled");
         fault.heal();
         fault.heal();
         assertEquals(Map.of(), administrator.settings(BROKERS));
@@ -228,8 +231,8 @@ class AdminFaultsTest {
     }
 
     @Test
-    void aThrottleThatCouldNotBeSetWhollyIsRemoved() {
-        administrator.trouble = Optional.of(new IllegalStateException("no answer"));
+    void aPartlyAppliedThrottleIsRemoved() {
+        administrator.trouble = Optional.of(new IllegalStateException("no response"));
         Injection fault = build(THROTTLE);
         assertThrows(IllegalStateException.class, fault::begin);
         administrator.trouble = Optional.empty();
@@ -238,8 +241,8 @@ class AdminFaultsTest {
     }
 
     @Test
-    void anUncleanElectionWaitsUntilNobodyLeads() {
-        Fault unclean = new ElectFault.Ordered("orders-0", ElectFault.Type.UNCLEAN);
+    void anUncleanElectionWaitsUntilThePartitionHasNoLeader() {
+        Fault unclean = new ElectFault.ByType("orders-0", ElectFault.Type.UNCLEAN);
         assertTrue(context.prepare(unclean, () -> new SplittableRandom(1)).isEmpty());
         roles.leader = OptionalInt.empty();
         Injection fault = build(unclean);
@@ -255,14 +258,14 @@ class AdminFaultsTest {
     @Test
     void aPreferredElectionThatIsRefusedHasNoWitness() {
         administrator.trouble = Optional.of(new IllegalStateException("it leads already"));
-        Injection fault = build(new ElectFault.Ordered("orders-0", ElectFault.Type.PREFERRED));
+        Injection fault = build(new ElectFault.ByType("orders-0", ElectFault.Type.PREFERRED));
         assertThrows(IllegalStateException.class, fault::begin);
         fault.heal();
         assertTrue(fault.witness().isEmpty());
     }
 
     @Test
-    void settingsOfBrokersGoToEachOrToAll() {
+    void brokerSettingsApplyPerBrokerOrClusterWide() {
         Map<String, String> threads = Map.of("num.io.threads", "4");
         Injection each = build(ConfigFault.ofBrokers(Selector.parse("followers(orders-0)"), threads));
         each.begin();

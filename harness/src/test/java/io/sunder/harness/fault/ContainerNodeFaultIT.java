@@ -2,7 +2,7 @@ package io.sunder.harness.fault;
 
 import org.junit.jupiter.api.Tag;
 
-/** Faults of nodes, with nodes in containers. */
+/** Node faults, with nodes in containers. */
 @Tag("docker")
 class ContainerNodeFaultIT extends KafkaNodeFaults {
     ContainerNodeFaultIT() {

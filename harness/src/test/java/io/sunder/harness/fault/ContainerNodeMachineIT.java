@@ -2,7 +2,7 @@ package io.sunder.harness.fault;
 
 import org.junit.jupiter.api.Tag;
 
-/** Faults of the machine under a node, with nodes in containers. */
+/** Disk and clock faults, with nodes in containers. */
 @Tag("docker")
 class ContainerNodeMachineIT extends KafkaMachineFaults {
     ContainerNodeMachineIT() {

@@ -70,7 +70,7 @@ class CorruptionTest {
                 .orElseThrow();
     }
 
-    /** The first offsets of batches whose checksum holds no more. */
+    /** Returns the base offsets of the batches with an invalid checksum. */
     private List<Long> broken() throws IOException {
         List<Long> broken = new ArrayList<>();
         for (long base : List.of(0L, 4L, 10L)) {
@@ -95,12 +95,12 @@ class CorruptionTest {
         assertEquals(done.position(), Arrays.mismatch(before, after));
         assertEquals(1, Integer.bitCount((before[(int) done.position()] ^ after[(int) done.position()]) & 0xff));
         assertEquals("t-0", done.key());
-        assertTrue(done.what().endsWith(", in the batch of offsets 12 to 14"), done.what());
-        assertTrue(done.what().startsWith("byte " + done.position() + " of " + file(10, ".log") + " was 0x"));
+        assertTrue(done.description().endsWith(", in the batch of offsets 12 to 14"), done.description());
+        assertTrue(done.description().startsWith("byte " + done.position() + " of " + file(10, ".log") + " was 0x"));
     }
 
     @Test
-    void aTruncationTearsTheLastBatchApart() throws IOException {
+    void aTruncationSplitsTheLastBatch() throws IOException {
         long before = Files.size(path(10, ".log"));
         Corruption done = corrupt(How.TRUNCATE, Where.TAIL, 1);
 
@@ -109,7 +109,7 @@ class CorruptionTest {
         assertEquals(
                 file(10, ".log") + " had " + before + " bytes and has " + done.position()
                         + ", in the batch of offsets 12 to 14",
-                done.what());
+                done.description());
     }
 
     @Test
@@ -145,7 +145,7 @@ class CorruptionTest {
     }
 
     @Test
-    void withoutSuchBytesNothingIsDone() throws IOException {
+    void nothingChangesIfNoBytesMatch() throws IOException {
         DataDirectory disk = new DataDirectory(data);
         assertTrue(disk.corrupt("t-0", How.FLIP, Where.FLUSHED, new SplittableRandom(1))
                 .isEmpty());

@@ -88,7 +88,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void keepsWhatLiesBeforeTheRecoveryPoint() throws IOException {
+    void keepsRecordsBeforeTheRecoveryPoint() throws IOException {
         segment("my-topic-7", 0, 2, 2);
         segment("my-topic-7", 4, 3, 3);
         segment("my-topic-7", 10, 1);
@@ -105,7 +105,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aBatchIsKeptWholeOrNotAtAll() throws IOException {
+    void aBatchIsNeverKeptPartially() throws IOException {
         segment("t-0", 0, 2, 4);
         recoveryPoints("t 0 3");
 
@@ -126,7 +126,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aLogThatBeganLaterDoesNotBeginAtZeroAgain() throws IOException {
+    void anEmptiedLogKeepsItsStartOffset() throws IOException {
         segment("t-0", 50, 5);
 
         assertEquals(50, new DataDirectory(data).loseUnflushed().get(0).from());
@@ -154,7 +154,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void forgetsEpochsAndProducersOfLostRecords() throws IOException {
+    void removesEpochsAndSnapshotsOfLostRecords() throws IOException {
         segment("t-0", 0, 4, 4);
         recoveryPoints("t 0 4");
         Path partition = data.resolve("t-0");
@@ -197,7 +197,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void wipesEverythingAndTellsWhatWasThere() throws IOException {
+    void wipesEverythingAndReportsTheLoss() throws IOException {
         segment("t-0", 0, 4);
         segment("t-1", 0);
         Files.createFile(data.resolve("meta.properties"));

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** One partition and settings, in memory. What a test puts into {@code trouble} is what every order fails with, once taken. */
+/** One partition and its settings in memory. If {@code trouble} is set, changes are applied and then throw it. */
 public class FakeAdministrator implements Administrator {
     final List<String> elections = new ArrayList<>();
     final List<Map<String, List<Integer>>> rounds = new CopyOnWriteArrayList<>();

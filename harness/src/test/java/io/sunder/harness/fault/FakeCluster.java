@@ -1,64 +1,63 @@
 package io.sunder.harness.fault;
 
 import io.sunder.harness.cluster.BrokerCluster;
-import io.sunder.harness.cluster.ClusterNode.DataChange;
-import io.sunder.harness.cluster.ClusterNode.NodeLife;
+import io.sunder.harness.cluster.ClusterNode;
+import io.sunder.harness.cluster.ClusterNode.Incarnation;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.LoopbackAddresses;
 import io.sunder.harness.cluster.MeshCheck;
+import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.target.Topology;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** A cluster of states alone. */
+/** A cluster that only tracks node states. */
 public final class FakeCluster extends BrokerCluster {
+    private static final ClusterSpec SPEC = ClusterSpec.of(Target.parse("kafka:4.3.1"))
+            .withFaultSupport(
+                    new ClusterSpec.FaultSupport(List.of(Target.parse("kafka:4.4.0")), OptionalLong.empty(), true));
+
     public FakeCluster() {
-        super(
-                ClusterSpec.of(Target.parse("kafka:4.3.1")),
-                new LoopbackAddresses(2, 9092, Topology.ofKafka(List.of())),
-                List.of());
+        super(SPEC, new LoopbackAddresses(2, 9092, Topology.ofKafka(List.of())), List.of());
     }
 
-    final Map<Integer, NodeState> states = new HashMap<>(
+    final Map<Integer, NodeState> states = new ConcurrentHashMap<>(
             Map.of(1, NodeState.RUNNING, 2, NodeState.RUNNING, 3, NodeState.RUNNING, 101, NodeState.RUNNING));
 
-    /** How often each node was started, and with which status it last ended. */
-    private final Map<Integer, Integer> lives = new HashMap<>();
+    private final Map<Integer, FakeNode> fakeNodes = new ConcurrentHashMap<>();
 
-    private final Map<Integer, Duration> skews = new HashMap<>();
-    private final Map<Integer, Target> targets = new HashMap<>();
-    private final Map<Integer, Integer> statuses = new HashMap<>();
-
-    /** With what a node ends that is asked to. */
+    /** The exit status after SIGTERM. */
     int stopStatus = 143;
 
-    /** What happens when a node starts. */
+    /** Runs when a node starts. */
     Runnable onStart = () -> {};
 
-    /** What happens while a node ends that is asked to. */
+    /** Runs when a node receives SIGTERM. */
     Runnable onStop = () -> {};
 
-    /** What happens when a node was told to die or to stand still. */
+    /** Runs after a node is killed or paused. */
     Runnable afterSignal = () -> {};
 
-    /** Whether the clocks stay right whatever they are set to. */
+    /** Whether clocks ignore skew. */
     boolean clocksStick;
 
-    /** Where every node's log is, if there is one. */
+    /** The directory of every node's log. */
     Optional<Path> directory = Optional.empty();
 
-    /** The only disk, if there is one. */
+    /** The data directory of every node. */
     Optional<Path> data = Optional.empty();
 
     List<Node> nodes = List.of(Node.broker(1), Node.broker(2), Node.broker(3), Node.controller(101));
@@ -79,40 +78,17 @@ public final class FakeCluster extends BrokerCluster {
     }
 
     @Override
-    public void start(int id) {
-        states.put(id, NodeState.RUNNING);
-        lives.merge(id, 2, (lived, unused) -> lived + 1);
-        onStart.run();
-    }
-
-    @Override
     public void awaitBrokerReady(int id, Duration limit) {
-        // Nothing of it has to get ready.
+        // Fake nodes are always ready.
     }
 
     @Override
-    public void kill(int id) {
-        states.put(id, NodeState.STOPPED);
-        statuses.put(id, NodeLife.KILLED);
-        afterSignal.run();
-    }
-
-    @Override
-    public void stop(int id) {
-        states.put(id, NodeState.STOPPED);
-        statuses.put(id, stopStatus);
-        onStop.run();
-    }
-
-    @Override
-    public void pause(int id) {
-        states.put(id, NodeState.PAUSED);
-        afterSignal.run();
-    }
-
-    @Override
-    public void resume(int id) {
-        states.put(id, NodeState.RUNNING);
+    public ClusterNode node(int id) {
+        return fakeNodes.computeIfAbsent(id, unused -> {
+            FakeNode node = new FakeNode(id);
+            node.start();
+            return node;
+        });
     }
 
     @Override
@@ -122,65 +98,19 @@ public final class FakeCluster extends BrokerCluster {
 
     @Override
     public String bootstrapServers() {
-        throw new UnsupportedOperationException("nobody listens");
+        throw new UnsupportedOperationException("fake nodes have no listeners");
     }
 
     @Override
     public InetSocketAddress directAddress(int brokerId) {
-        throw new UnsupportedOperationException("nobody listens");
-    }
-
-    @Override
-    public NodeLife life(int id) {
-        NodeState state = states.get(id);
-        boolean ended = state == NodeState.STOPPED || state == NodeState.CRASHED;
-        return new NodeLife(
-                lives.getOrDefault(id, 1),
-                targets.getOrDefault(id, Target.parse("kafka:4.3.1")),
-                "life " + lives.getOrDefault(id, 1),
-                ended ? OptionalInt.of(statuses.getOrDefault(id, NodeLife.KILLED)) : OptionalInt.empty());
-    }
-
-    @Override
-    public void become(int id, Target target) {
-        targets.put(id, target);
-    }
-
-    @Override
-    public void skewClock(int id, Duration by) {
-        skews.put(id, clocksStick ? Duration.ZERO : by);
-    }
-
-    @Override
-    public Duration clockSkew(int id) {
-        return skews.getOrDefault(id, Duration.ZERO).plusMillis(3);
-    }
-
-    @Override
-    public void fillDisk(int id) {
-        // Of no size.
-    }
-
-    @Override
-    public void relieveDisk(int id) {
-        // It was never full.
-    }
-
-    @Override
-    public <T> T changeData(int id, DataChange<T> change) throws IOException {
-        return change.to(data.orElseThrow());
-    }
-
-    @Override
-    public Path nodeDirectory(int id) {
-        return directory.orElse(Path.of("nowhere"));
+        throw new UnsupportedOperationException("fake nodes have no listeners");
     }
 
     @Override
     protected void requireLinks() {}
 
     @Override
-    protected List<MeshCheck.NodeConnections> look() {
+    protected List<MeshCheck.NodeConnections> connections() {
         return List.of();
     }
 
@@ -190,5 +120,103 @@ public final class FakeCluster extends BrokerCluster {
     @Override
     public void close() {
         states.replaceAll((id, state) -> NodeState.STOPPED);
+    }
+
+    /** A disk that never becomes full. */
+    private static final class FakeDisk implements ClusterNode.NodeDisk {
+        @Override
+        public void fill() {}
+
+        @Override
+        public void free() {}
+    }
+
+    /** A node whose process is only an entry in {@link #states}. */
+    private final class FakeNode extends ClusterNode {
+        private final int id;
+        private int status = Incarnation.KILLED;
+        private Duration skew = Duration.ZERO;
+
+        FakeNode(int id) {
+            super(new Node(id, Node.Role.of(id)), new NodeFiles(Path.of("nowhere")), SPEC, Optional.of(new FakeDisk()));
+            this.id = id;
+        }
+
+        @Override
+        public NodeFiles files() {
+            return directory.map(NodeFiles::new).orElseGet(super::files);
+        }
+
+        @Override
+        protected NodeState processState() {
+            return states.get(id);
+        }
+
+        @Override
+        protected void launch() {
+            // The first start only creates the node, in the state that the test has chosen.
+            if (startCount() > 0) {
+                states.put(id, NodeState.RUNNING);
+                onStart.run();
+            }
+        }
+
+        @Override
+        protected void sendKill() {
+            states.put(id, NodeState.STOPPED);
+            status = Incarnation.KILLED;
+            afterSignal.run();
+        }
+
+        @Override
+        protected void sendTerminate() {
+            states.put(id, NodeState.STOPPED);
+            status = stopStatus;
+            onStop.run();
+        }
+
+        @Override
+        protected void freeze() {
+            states.put(id, NodeState.PAUSED);
+            afterSignal.run();
+        }
+
+        @Override
+        protected void thaw() {
+            states.put(id, NodeState.RUNNING);
+        }
+
+        @Override
+        protected String process() {
+            return "process " + startCount();
+        }
+
+        @Override
+        protected OptionalInt exitStatus() {
+            return OptionalInt.of(status);
+        }
+
+        @Override
+        protected <T> T change(DataChange<T> change) throws IOException {
+            return change.apply(data.orElseThrow());
+        }
+
+        @Override
+        protected void setClock(Duration by) {
+            skew = clocksStick ? Duration.ZERO : by;
+        }
+
+        @Override
+        protected Duration reportedClockSkew() {
+            return skew.plusMillis(3);
+        }
+
+        @Override
+        protected Optional<NodeRecipe> recipe() {
+            return Optional.empty();
+        }
+
+        @Override
+        protected void release() {}
     }
 }

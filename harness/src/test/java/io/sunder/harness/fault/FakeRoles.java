@@ -36,7 +36,7 @@ public final class FakeRoles implements Roles {
     }
 
     @Override
-    public List<String> keys() {
+    public List<String> partitions() {
         return List.of("orders-0");
     }
 

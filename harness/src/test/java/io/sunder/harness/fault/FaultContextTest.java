@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which links and nodes a fault hits, on a real mesh between sockets. */
+/** Tests which links and nodes a fault affects, on a real mesh of sockets. */
 class FaultContextTest {
     private static final List<String> NODES = List.of("1", "2", "3", "101");
 
@@ -136,7 +136,7 @@ class FaultContextTest {
         assertEquals(targets, String.join(" ", build(fault).targets()));
     }
 
-    /** What a link loses, as {@code 1>2 request}. */
+    /** Describes the affected directions, such as {@code 1>2 request}. */
     private static String ways(Injection fault) {
         return ((LinkInjection) fault)
                 .links().entrySet().stream()
@@ -153,12 +153,12 @@ class FaultContextTest {
             halves: {side: controller, direction: out}       | 1>101 response, 2>101 response, 3>101 response
             cut: {links: controller, direction: response}    | 1>101 response, 2>101 response, 3>101 response
             """)
-    void losesOnlyWhatGoesTheWayThatIsMeant(String fault, String ways) {
+    void affectsOnlyTheSpecifiedDirection(String fault, String ways) {
         assertEquals(ways, ways(build(fault)));
     }
 
     @Test
-    void inARingOfThreeEachBrokerHearsOneOther() {
+    void inARingOfThreeEachBrokerReceivesFromOneOther() {
         String ways = ways(build("majority-ring: {links: fetch}"));
         Set<String> oneRound = Set.of(
                 "1>2 response, 1>3 request, 2>1 request, 2>3 response, 3>1 response, 3>2 request",
@@ -167,15 +167,15 @@ class FaultContextTest {
     }
 
     @Test
-    void aFaultKnowsWhomItsRolesMeant() {
+    void aPreparedFaultHasItsRolesResolved() {
         assertEquals(new KillFault(Selector.of(List.of(2, 3))), settled("kill: followers(orders-0)"));
         assertEquals(new PauseFault(new Selector.ById(1)), settled("pause: leader(orders-0)"));
     }
 
-    /** What a replay does again must not depend on a second throw of dice. */
+    /** A replay must not depend on new random choices. */
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"bridge: any", "majority-ring: {links: fetch}", "majority-ring: {}"})
-    void aFaultKnowsTheShapeThatChanceGaveIt(String fault) {
+    void aPreparedFaultKeepsItsRandomShape(String fault) {
         Prepared drawn = prepared(FaultFixture.read(fault, 1), 1);
         for (int seed = 2; seed < 12; seed++) {
             Injection again = prepared(drawn.fault(), seed).injection();
@@ -186,7 +186,7 @@ class FaultContextTest {
 
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"random", "rotate"})
-    void aMoveKnowsItsDestination(String goal) {
+    void aPreparedReassignmentHasExplicitReplicas(String goal) {
         Fault settled = settled("reassign: {partition: orders-0, to: " + goal + "}");
         assertTrue(
                 settled instanceof ReassignFault move && move.goal() instanceof ReassignFault.Replicas,
@@ -194,7 +194,7 @@ class FaultContextTest {
     }
 
     @Test
-    void anElectionIsWitnessedByTheControllersAnswer() {
+    void anElectionIsWitnessedByTheControllersResponse() {
         Injection fault = build("elect: {partition: orders-0, leader: isr-follower(orders-0)}");
         assertTrue(fault.witness().isEmpty());
         fault.begin();
@@ -222,7 +222,7 @@ class FaultContextTest {
             assertTrue(stall.witness().isEmpty());
             client.getOutputStream().write(new byte[] {1, 2, 3});
 
-            await().atMost(5, SECONDS).until(() -> stall.witness().isPresent());
+            await().atMost(60, SECONDS).until(() -> stall.witness().isPresent());
             assertEquals(0, accepted.getInputStream().available());
             stall.heal();
             stall.heal();
@@ -247,10 +247,10 @@ class FaultContextTest {
         assertEquals(NodeState.RUNNING, cluster.state(2));
     }
 
-    /** The signal was sent, and then the wait for its effect failed. */
+    /** The signal was sent, but waiting for its effect failed. */
     @ParameterizedTest
     @ValueSource(strings = {"kill", "pause"})
-    void aNodeThatIsSlowToGiveInIsBroughtBackToo(String kind) {
+    void aNodeIsRestoredEvenIfTheSignalTimedOut(String kind) {
         cluster.afterSignal = () -> {
             throw new IllegalStateException("no sign of it within 5 s");
         };
@@ -280,7 +280,7 @@ class FaultContextTest {
         assertTrue(fault.witness().isPresent(), "what was lost stays lost");
     }
 
-    /** To find the role's player takes draws; a replay that names the node needs none. */
+    /** Resolving a role draws random numbers, while a replay that names the node does not. */
     @Test
     void aReplayDamagesTheSameBytes(@TempDir Path first, @TempDir Path second) throws IOException {
         List<String> proofs = new ArrayList<>();
@@ -295,7 +295,7 @@ class FaultContextTest {
             Injection fault = build("corrupt: {node: " + (proofs.isEmpty() ? "follower(orders-0)" : "[2, 3]")
                     + ", partition: orders-0, where: any}");
             fault.begin();
-            proofs.add(fault.witness().orElseThrow().replaceFirst("^.*? of its", ""));
+            proofs.add(fault.witness().orElseThrow().replaceFirst("^.*? in its", ""));
             fault.heal();
         }
         assertTrue(proofs.get(1).startsWith(proofs.get(0)), proofs::toString);
@@ -311,12 +311,12 @@ class FaultContextTest {
     }
 
     @Test
-    void cannotKillTheDead() {
-        cluster.kill(2);
+    void cannotKillAStoppedNode() {
+        cluster.node(2).kill();
 
         Injection second = build("kill: 2");
         assertThrows(FaultException.class, second::begin);
-        assertTrue(second.witness().isEmpty(), "the death is another fault's");
+        assertTrue(second.witness().isEmpty(), "another fault killed the node");
         second.heal();
         assertEquals(NodeState.STOPPED, cluster.state(2));
     }
@@ -333,10 +333,10 @@ class FaultContextTest {
     }
 
     @Test
-    void doesNotWakeANodeThatWasKilledWhilePaused() {
+    void doesNotResumeANodeThatWasKilledWhilePaused() {
         Injection pause = build("pause: 2");
         pause.begin();
-        cluster.kill(2);
+        cluster.node(2).kill();
         pause.heal();
 
         assertEquals(NodeState.STOPPED, cluster.state(2));

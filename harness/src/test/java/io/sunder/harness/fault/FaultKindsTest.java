@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 
-/** Walks over all faults: one that is only half made, or that nobody is told of, fails here. */
+/** Checks that every fault is completely implemented and registered. */
 class FaultKindsTest {
     static List<FaultKind> kinds() {
         return FaultKinds.ALL;
@@ -27,7 +30,7 @@ class FaultKindsTest {
     /** The examples of all kinds, and their other forms. */
     static Stream<Fault> faults() {
         return Stream.concat(
-                        kinds().stream().map(kind -> kind.word() + ": " + kind.example()),
+                        kinds().stream().map(kind -> kind.name() + ": " + kind.example()),
                         FaultEffectsTest.ALL_KINDS.stream().map(line -> line.substring(0, line.indexOf('|'))))
                 .map(text -> FaultFixture.read(text.strip(), 3));
     }
@@ -36,33 +39,31 @@ class FaultKindsTest {
     @MethodSource("kinds")
     void eachReadsItsOwnExample(FaultKind kind) {
         assertEquals(
-                kind, FaultFixture.read(kind.word() + ": " + kind.example(), 3).kind());
+                kind, FaultFixture.read(kind.name() + ": " + kind.example(), 3).kind());
     }
 
     @ParameterizedTest
     @MethodSource("faults")
     void whatIsWrittenIsReadBackEqual(Fault fault) {
-        Map<String, Object> entry = Map.of(fault.kind().word(), fault.yaml());
+        Map<String, Object> entry = Map.of(fault.kind().name(), fault.yaml());
         String written = new Dump(DumpSettings.builder().build()).dumpToString(entry);
         assertEquals(fault, FaultFixture.read(written, 3));
     }
 
     @ParameterizedTest
     @MethodSource("faults")
-    void everyNodeThatItAimsAtCanBeReplaced(Fault fault) {
-        AtomicBoolean aims = new AtomicBoolean();
-        Fault replaced = fault.aimedAt(selector -> {
-            aims.set(true);
-            return new Selector.ById(7);
-        });
-        assertEquals(aims.get(), !replaced.equals(fault));
-        assertEquals(replaced, replaced.aimedAt(selector -> selector));
+    void everySelectorCanBeReplaced(Fault fault) throws ReflectiveOperationException {
+        Selector seven = new Selector.ById(7);
+
+        assertEquals(
+                Collections.nCopies(selectorsIn(fault).size(), seven), selectorsIn(fault.mapSelectors(old -> seven)));
+        assertEquals(fault, fault.mapSelectors(selector -> selector));
     }
 
     @ParameterizedTest
     @MethodSource("kinds")
     void eachIsDescribedInOneLine(FaultKind kind) {
-        assertFalse(kind.about().isBlank() || kind.about().contains("\n"));
+        assertFalse(kind.description().isBlank() || kind.description().contains("\n"));
     }
 
     @Test
@@ -75,5 +76,21 @@ class FaultKindsTest {
         assertEquals(
                 classes,
                 faults().map(fault -> fault.getClass().getName()).collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    /** Finds selectors by reflection, so that a fault cannot inherit the default mapping by mistake. */
+    private static List<Object> selectorsIn(Object value) throws ReflectiveOperationException {
+        if (value instanceof Selector) {
+            return List.of(value);
+        } else if (value instanceof Optional<?> optional && optional.isPresent()) {
+            return selectorsIn(optional.get());
+        }
+        List<Object> found = new ArrayList<>();
+        if (value instanceof Fault || value instanceof LinkFault.Links) {
+            for (RecordComponent component : value.getClass().getRecordComponents()) {
+                found.addAll(selectorsIn(component.getAccessor().invoke(value)));
+            }
+        }
+        return found;
     }
 }

@@ -27,7 +27,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Faults of the machine under a real node. */
+/** Disk and clock faults on real nodes. */
 abstract class KafkaMachineFaults {
     private static final int BYTES = 32 << 20;
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -43,7 +43,7 @@ abstract class KafkaMachineFaults {
     }
 
     @Test
-    void aFullDiskEndsABrokerAndAFastClockStampsItsRecords() throws Exception {
+    void aFullDiskStopsABrokerAndAFastClockShiftsItsTimestamps() throws Exception {
         try (RunningKafka running = start()) {
             BrokerCluster cluster = running.cluster();
             assertTrue(!cluster.checkMesh().isEmpty());
@@ -55,7 +55,7 @@ abstract class KafkaMachineFaults {
                         admin,
                         new NewTopic("orders", Map.of(0, List.of(1, 2, 3)))
                                 .configs(Map.of("message.timestamp.type", "LogAppendTime")));
-                AskedRoles roles = new AskedRoles(admin, "orders");
+                AdminRoles roles = new AdminRoles(admin, "orders");
                 await().atMost(SOON).until(() -> roles.isr("orders-0").size() == 3);
                 send(producer, 20);
                 Injection full =
@@ -70,7 +70,7 @@ abstract class KafkaMachineFaults {
                 full.heal();
 
                 assertEquals(NodeState.RUNNING, cluster.state(3));
-                assertTrue(full.witness().orElseThrow().startsWith("the disk of broker-3 was filled to its last byte"));
+                assertTrue(full.witness().orElseThrow().startsWith("the disk of broker-3 was filled completely"));
                 await().atMost(SOON).until(() -> roles.isr("orders-0").size() == 3);
                 send(producer, 5);
                 assumeTrue(clocked, "there is no libfaketime, see .ci/install");
@@ -80,9 +80,9 @@ abstract class KafkaMachineFaults {
         assertTrue(Files.exists(directory.resolve("nodes/broker-3/data/orders-0")), "its data were copied out");
     }
 
-    /** The broker itself stamps the records of a topic with LogAppendTime, by its own clock. */
+    /** With LogAppendTime, a broker timestamps records by its own clock. */
     private static void aFastClockStampsRecords(
-            RunningKafka running, AskedRoles roles, KafkaProducer<String, String> producer) throws Exception {
+            RunningKafka running, AdminRoles roles, KafkaProducer<String, String> producer) throws Exception {
         int leader = roles.leader("orders-0").orElseThrow();
         assertTrue(Math.abs(aheadMs(producer)) < 5000, "it begins with the true time");
         Injection skew = running.prepare(
@@ -92,13 +92,13 @@ abstract class KafkaMachineFaults {
 
         assertTrue(Math.abs(aheadMs(producer) - 600_000) < 5000, "ten minutes fast");
         String witness = skew.witness().orElseThrow();
-        assertTrue(witness.matches("broker-" + leader + " told a time (599|600)\\d{3} ms ahead"), witness);
+        assertTrue(witness.matches("broker-" + leader + " reported a time (599|600)\\d{3} ms ahead"), witness);
         skew.heal();
         skew.heal();
         await().atMost(SOON).until(() -> Math.abs(aheadMs(producer)) < 5000);
     }
 
-    /** Where there is no libfaketime, the run is refused before anything is started. */
+    /** Without libfaketime, the run is rejected before anything starts. */
     private RunningKafka start() {
         try {
             return starter.start(

@@ -31,7 +31,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Faults of real nodes: each bites, and what was written survives it. */
+/** Node faults on real nodes: each takes effect, and the written records survive. */
 abstract class KafkaNodeFaults {
     private static final int RECORDS = 50;
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
@@ -50,9 +50,9 @@ abstract class KafkaNodeFaults {
         this.starter = starter;
     }
 
-    /** One cluster for all, since its start costs more than most of them. */
+    /** All cases share one cluster, because starting it takes longer than most of them. */
     @Test
-    void anOlderKafkaIsUpgradedAndItsNodesAreStoppedDamagedAndRestartedInTurn() throws Exception {
+    void anOlderKafkaSurvivesAnUpgradeStopsCorruptionAndARollingRestart() throws Exception {
         Target latest = Target.parse("kafka:4.4.0");
         ClusterSpec spec = ClusterSpec.of(Target.parse("kafka:4.3.1"))
                 .withFaultSupport(new FaultSupport(List.of(latest), OptionalLong.empty(), false));
@@ -63,7 +63,7 @@ abstract class KafkaNodeFaults {
             aCorruptedFollowerFindsItAndCopiesAgain("flip");
             aCorruptedFollowerFindsItAndCopiesAgain("truncate");
             aBrokerLosesItsDisk();
-            allNodesRestartInTurn();
+            allNodesRestartOneByOne();
         });
     }
 
@@ -88,14 +88,14 @@ abstract class KafkaNodeFaults {
         assertFalse(Files.exists(running.data().apply(2).resolve("meta.properties")));
         copiesAllAgain(fault, 2);
         assertNotEquals(
-                before, Files.readString(running.data().apply(2).resolve("meta.properties")), "it was formatted anew");
+                before, Files.readString(running.data().apply(2).resolve("meta.properties")), "it was formatted again");
     }
 
     private void copiesAllAgain(Injection fault, int broker) throws Exception {
         fault.heal();
         fault.heal();
         cluster.awaitBrokerReady(broker, SOON);
-        awaitWhole();
+        awaitFullyReplicated();
         assertTrue(logBytes(broker) > written, "it copied the records again");
         assertEquals(written, end());
     }
@@ -110,8 +110,7 @@ abstract class KafkaNodeFaults {
 
     private void allAreUpgradedTo(Target latest) throws Exception {
         assertTrue(cluster.checkMesh().containsKey(LinkId.parse("1>101")));
-        assertTrue(
-                Files.readString(cluster.nodeDirectory(1).resolve("server.log")).contains("Kafka version: 4.3.1"));
+        assertTrue(Files.readString(cluster.node(1).files().log()).contains("Kafka version: 4.3.1"));
         short before = metadataVersion();
         Injection upgrade = build("upgrade: {to: kafka:4.4.0, finalize: true}");
         upgrade.begin();
@@ -120,8 +119,8 @@ abstract class KafkaNodeFaults {
         assertEquals(Optional.empty(), upgrade.problem());
         String witness = upgrade.witness().orElseThrow();
         for (int id : List.of(101, 1, 2, 3)) {
-            assertTrue(witness.contains(NodeInjection.name(id) + " was asked to end"), witness);
-            assertEquals(latest, cluster.life(id).target());
+            assertTrue(witness.contains(NodeInjection.name(id) + " received SIGTERM"), witness);
+            assertEquals(latest, cluster.node(id).incarnation().target());
         }
         assertTrue(witness.contains("Kafka version: 4.4.0"), witness);
         assertTrue(metadataVersion() > before, witness);
@@ -137,11 +136,11 @@ abstract class KafkaNodeFaults {
         assertEquals(NodeState.STOPPED, cluster.state(leader));
         assertNotEquals(leader, leader());
         String witness = stop.witness().orElseThrow();
-        assertTrue(witness.contains("ended by itself after its leaderships had moved, with status 143"), witness);
+        assertTrue(witness.contains("exited after its leaderships had moved, with status 143"), witness);
         write();
         stop.heal();
         stop.heal();
-        awaitWhole();
+        awaitFullyReplicated();
     }
 
     private void aCorruptedFollowerFindsItAndCopiesAgain(String how) throws Exception {
@@ -154,24 +153,24 @@ abstract class KafkaNodeFaults {
         corrupt.heal();
         cluster.awaitBrokerReady(follower, SOON);
         String witness = corrupt.witness().orElseThrow();
-        assertTrue(witness.contains("it says: WARN"), witness);
+        assertTrue(witness.contains("it logged: WARN"), witness);
         assertTrue(witness.contains("in the batch of offsets "), witness);
-        awaitWhole();
+        awaitFullyReplicated();
         assertEquals(written, end());
     }
 
-    private void allNodesRestartInTurn() throws Exception {
-        int before = cluster.life(2).number();
+    private void allNodesRestartOneByOne() throws Exception {
+        int before = cluster.node(2).incarnation().number();
         Injection rolling = build("rolling-restart: all");
         rolling.begin();
         await().atMost(SOON.multipliedBy(2)).until(rolling::isDone);
 
         assertEquals(Optional.empty(), rolling.problem());
         assertTrue(rolling.witness().isPresent());
-        assertEquals(before + 1, cluster.life(2).number());
-        assertEquals(3, cluster.life(101).number());
+        assertEquals(before + 1, cluster.node(2).incarnation().number());
+        assertEquals(3, cluster.node(101).incarnation().number());
         rolling.heal();
-        awaitWhole();
+        awaitFullyReplicated();
         assertEquals(written, end());
     }
 
@@ -186,7 +185,7 @@ abstract class KafkaNodeFaults {
             try (Admin opened = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
                 admin = opened;
                 RunningCluster.create(admin, new NewTopic("orders", Map.of(0, List.of(1, 2, 3))));
-                awaitWhole();
+                awaitFullyReplicated();
                 write();
                 body.run();
             }
@@ -196,7 +195,7 @@ abstract class KafkaNodeFaults {
     private Injection build(String fault) {
         return running.prepare(
                 FaultFixture.read(fault, 1),
-                new AskedRoles(admin, "orders"),
+                new AdminRoles(admin, "orders"),
                 new KafkaAdministrator(admin, List.of(1, 2, 3), System::nanoTime));
     }
 
@@ -221,11 +220,11 @@ abstract class KafkaNodeFaults {
     }
 
     private int leader() {
-        return new AskedRoles(admin, "orders").leader("orders-0").orElseThrow();
+        return new AdminRoles(admin, "orders").leader("orders-0").orElseThrow();
     }
 
-    private void awaitWhole() {
-        AskedRoles roles = new AskedRoles(admin, "orders");
+    private void awaitFullyReplicated() {
+        AdminRoles roles = new AdminRoles(admin, "orders");
         await().atMost(SOON).until(() -> roles.isr("orders-0").size() == 3);
     }
 

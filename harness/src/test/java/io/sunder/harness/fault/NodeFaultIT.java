@@ -1,6 +1,9 @@
 package io.sunder.harness.fault;
 
-/** Faults of nodes, with nodes as local processes. */
+import org.junit.jupiter.api.Tag;
+
+/** Node faults, with nodes as local processes. */
+@Tag("ci")
 class NodeFaultIT extends KafkaNodeFaults {
     NodeFaultIT() {
         super(RunningKafka::asProcesses);

@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Faults of nodes as a scenario says them. */
+/** Tests the parsing of node faults. */
 class NodeFaultsReadTest {
     private static FaultSpec read(String fault) {
         return ScenarioFile.parse("s", "name: s\ncontrollers: 3\nfaults: [{at: 1s, " + fault + "}]")
@@ -40,13 +40,13 @@ class NodeFaultsReadTest {
     void isRead(String fault, String action) {
         Fault read = read(fault).fault();
         assertEquals(action, read.toString());
-        assertTrue(fault.startsWith(read.word() + ":"));
+        assertTrue(fault.startsWith(read.name() + ":"));
     }
 
     @ParameterizedTest
     @CsvSource({"'stop: 2, restart-after: 4s'", "'stop: 2, for: 4s'"})
     void lasts(String fault) {
-        assertEquals(Duration.ofSeconds(4), read(fault).lasts());
+        assertEquals(Duration.ofSeconds(4), read(fault).duration());
     }
 
     @ParameterizedTest
@@ -57,15 +57,15 @@ class NodeFaultsReadTest {
             corrupt: 2                                    | the key 'partition' is missing
             corrupt: {node: 2, partition: orders-7}       | no topic of this scenario has a partition 'orders-7'
             corrupt: {node: controller, partition: orders-0} | 'controller' is a controller
-            corrupt: {node: 2, partition: orders-0, how: melt}   | 'melt' is no damage
-            corrupt: {node: 2, partition: orders-0, where: here} | 'here' is no place
+            corrupt: {node: 2, partition: orders-0, how: melt}   | 'melt' is not a type of corruption
+            corrupt: {node: 2, partition: orders-0, where: here} | 'here' is not a location
             upgrade: pulsar                               | unknown target 'pulsar'
-            clock-skew: {nodes: 1, by: 0s}                | '0s' is no skew
-            clock-skew: {nodes: 1, by: fast}              | 'fast' is no skew
+            clock-skew: {nodes: 1, by: 0s}                | '0s' is not a clock offset
+            clock-skew: {nodes: 1, by: fast}              | 'fast' is not a clock offset
             disk-full: controller                         | 'controller' is a controller
             disk-full: {nodes: 1, megabytes: 1}           | 1 is out of range
-            rolling-restart: everybody                    | 'everybody' names no node
-            rolling-restart: brokers, restart-after: 2s   | belongs to kill and other
+            rolling-restart: everybody                    | 'everybody' is not a node
+            rolling-restart: brokers, restart-after: 2s   | applies only to kill and other
             """)
     void isRefused(String fault, String why) {
         ScenarioException refused = assertThrows(ScenarioException.class, () -> read(fault));

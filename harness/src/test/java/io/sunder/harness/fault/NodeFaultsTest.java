@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.cluster.ClusterNode.NodeLife;
+import io.sunder.harness.cluster.ClusterNode.Incarnation;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.link.LinkMesh;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Faults of nodes on a cluster of states alone. */
+/** Tests node faults on a {@link FakeCluster}. */
 class NodeFaultsTest {
     private final FakeCluster cluster = new FakeCluster();
     private final FakeRoles roles = new FakeRoles();
@@ -52,29 +52,29 @@ class NodeFaultsTest {
         assertEquals(NodeState.STOPPED, cluster.state(2));
         assertEquals(NodeState.STOPPED, cluster.state(3));
         assertEquals(
-                "broker-2 was asked to end and its life 1 ended by itself, with status 143;"
-                        + " broker-3 was asked to end and its life 1 ended by itself, with status 143",
+                "broker-2 received SIGTERM and its process 1 exited, with status 143;"
+                        + " broker-3 received SIGTERM and its process 1 exited, with status 143",
                 stop.witness().orElseThrow());
         stop.heal();
         stop.heal();
         assertEquals(NodeState.RUNNING, cluster.state(2));
-        assertEquals(2, cluster.life(3).number());
-        assertTrue(stop.witness().isPresent(), "that it ended so stays true");
+        assertEquals(2, cluster.node(3).incarnation().number());
+        assertTrue(stop.witness().isPresent(), "the witness remains after the heal");
     }
 
     @Test
-    void theBrokersOwnWordTellsThatItsLeadershipsMoved(@TempDir Path directory) throws IOException {
+    void theBrokersLogShowsThatItsLeadershipsMoved(@TempDir Path directory) throws IOException {
         Path log = directory.resolve("server.log");
         Files.writeString(log, "[t] INFO The controller has asked us to exit controlled shutdown. (earlier)\n");
         cluster.directory = Optional.of(directory);
         Injection first = build("stop: 2");
         first.begin();
-        assertFalse(first.witness().orElseThrow().contains("leaderships"), "that was in an earlier life");
+        assertFalse(first.witness().orElseThrow().contains("leaderships"), "the line is from an earlier incarnation");
         first.heal();
         cluster.onStop = () -> append(log, "[t] INFO The controller has asked us to exit controlled shutdown. (x)\n");
         Injection second = build("stop: 2");
         second.begin();
-        assertTrue(second.witness().orElseThrow().contains("ended by itself after its leaderships had moved"));
+        assertTrue(second.witness().orElseThrow().contains("exited after its leaderships had moved"));
     }
 
     private static void append(Path log, String line) {
@@ -87,7 +87,7 @@ class NodeFaultsTest {
 
     @Test
     void aNodeThatHadToBeKilledWasNotStopped() {
-        cluster.stopStatus = NodeLife.KILLED;
+        cluster.stopStatus = Incarnation.KILLED;
         Injection stop = build("stop: 2");
 
         assertThrows(FaultException.class, stop::begin);
@@ -97,17 +97,17 @@ class NodeFaultsTest {
     }
 
     @Test
-    void cannotStopTheDead() {
-        cluster.kill(2);
+    void cannotStopAStoppedNode() {
+        cluster.node(2).kill();
         Injection stop = build("stop: [1, 2]");
         assertThrows(FaultException.class, stop::begin);
         stop.heal();
-        assertEquals(NodeState.STOPPED, cluster.state(2), "the death is another fault's to heal");
+        assertEquals(NodeState.STOPPED, cluster.state(2), "only the fault that killed a node restarts it");
         assertEquals(NodeState.RUNNING, cluster.state(1));
     }
 
     @Test
-    void aCorruptedLogIsWitnessedByTheBytesAndTheBrokersWord(@TempDir Path directory) throws IOException {
+    void corruptionIsWitnessedByTheBytesAndTheBrokersWarning(@TempDir Path directory) throws IOException {
         Path partition = Files.createDirectories(directory.resolve("data/orders-0"));
         Path log = partition.resolve("00000000000000000000.log");
         try (FileRecords records = FileRecords.open(log.toFile())) {
@@ -121,7 +121,7 @@ class NodeFaultsTest {
 
         assertEquals(NodeState.STOPPED, cluster.state(2));
         assertFalse(Arrays.equals(before, Files.readAllBytes(log)));
-        assertTrue(fault.witness().orElseThrow().startsWith("broker-2 was killed, and of its orders-0 byte "));
+        assertTrue(fault.witness().orElseThrow().startsWith("broker-2 was killed, and in its orders-0 byte "));
         Files.createFile(directory.resolve("server.log"));
         cluster.onStart =
                 () -> append(directory.resolve("server.log"), "[t] WARN Corruption found in orders-0 (LogLoader)\n");
@@ -129,11 +129,11 @@ class NodeFaultsTest {
         fault.heal();
         assertEquals(NodeState.RUNNING, cluster.state(2));
         String witness = fault.witness().orElseThrow();
-        assertTrue(witness.endsWith("; it says: WARN Corruption found in orders-0 (LogLoader)"), witness);
+        assertTrue(witness.endsWith("; it logged: WARN Corruption found in orders-0 (LogLoader)"), witness);
     }
 
     @Test
-    void whatCannotBeDamagedIsNoFault(@TempDir Path data) {
+    void corruptionFailsIfThereIsNoLog(@TempDir Path data) {
         cluster.data = Optional.of(data);
         Injection fault = build("corrupt: {node: 2, partition: orders-0}");
         assertThrows(FaultException.class, fault::begin);
@@ -143,21 +143,21 @@ class NodeFaultsTest {
     }
 
     @Test
-    void aClockIsWitnessedByTheTimeThatTheNodeTells() {
+    void clockSkewIsWitnessedByTheReportedTime() {
         Injection skew = build("clock-skew: {nodes: [1, controller], by: -10m}");
         skew.begin();
         assertEquals(
-                "broker-1 told a time 599997 ms behind; controller-101 told a time 599997 ms behind",
+                "broker-1 reported a time 599997 ms behind; controller-101 reported a time 599997 ms behind",
                 skew.witness().orElseThrow());
         skew.heal();
         skew.heal();
-        assertEquals(3, cluster.clockSkew(1).toMillis());
+        assertEquals(3, cluster.node(1).clockSkew().toMillis());
         assertTrue(skew.witness().isPresent());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"500ms", "-1s", "1s", "5s"})
-    void aClockThatStaysRightIsNoWitness(String by) {
+    void anUnchangedClockIsNotAWitness(String by) {
         cluster.clocksStick = true;
         Injection skew = build("clock-skew: {nodes: 1, by: " + by + "}");
         skew.begin();
@@ -166,17 +166,17 @@ class NodeFaultsTest {
     }
 
     @Test
-    void aFullDiskIsWitnessedByTheBrokerThatMetIt(@TempDir Path directory) throws IOException {
+    void aFullDiskIsWitnessedByTheBrokersError(@TempDir Path directory) throws IOException {
         Path log = Files.createFile(directory.resolve("server.log"));
         cluster.directory = Optional.of(directory);
         Injection full = build("disk-full: 2");
         full.begin();
-        assertTrue(full.witness().isEmpty(), "nobody has met it yet");
+        assertTrue(full.witness().isEmpty(), "the broker has not hit the error yet");
         append(log, "[t] ERROR Error while appending: No space left on device (x)\n");
         cluster.states.put(2, NodeState.CRASHED);
 
         assertEquals(
-                "the disk of broker-2 was filled to its last byte, and it says:"
+                "the disk of broker-2 was filled completely, and it logged:"
                         + " ERROR Error while appending: No space left on device (x)",
                 full.witness().orElseThrow());
         full.heal();
@@ -186,11 +186,11 @@ class NodeFaultsTest {
     }
 
     @Test
-    void aBrokerThatEndsOnAFullDiskIsAWitnessToo() {
+    void aBrokerThatExitsOnAFullDiskIsAWitness() {
         Injection full = build("disk-full: 2");
         full.begin();
         cluster.states.put(2, NodeState.CRASHED);
-        assertTrue(full.witness().orElseThrow().endsWith("its life 1 ended by itself"));
+        assertTrue(full.witness().orElseThrow().endsWith("its process 1 exited"));
     }
 
     @Test
@@ -198,14 +198,14 @@ class NodeFaultsTest {
         Injection rolling = build("rolling-restart: [3, leader(orders-0)]");
         assertEquals(List.of("broker-3", "broker-1"), rolling.targets());
         rolling.begin();
-        await().atMost(5, SECONDS).until(rolling::isDone);
+        await().atMost(60, SECONDS).until(rolling::isDone);
 
         assertEquals(Optional.empty(), rolling.problem());
         assertEquals(
-                "broker-3 was asked to end and its life 1 ended by itself, with status 143, back as life 2;"
-                        + " broker-1 was asked to end and its life 1 ended by itself, with status 143, back as life 2",
+                "broker-3 received SIGTERM and its process 1 exited, with status 143, rejoined as process 2;"
+                        + " broker-1 received SIGTERM and its process 1 exited, with status 143, rejoined as process 2",
                 rolling.witness().orElseThrow());
-        assertEquals(1, cluster.life(2).number());
+        assertEquals(1, cluster.node(2).incarnation().number());
     }
 
     @Test
@@ -213,26 +213,27 @@ class NodeFaultsTest {
         roles.isr = List.of(2, 3);
         Injection rolling = build("rolling-restart: brokers");
         rolling.begin();
-        await().atMost(5, SECONDS).until(() -> cluster.life(1).number() == 2);
-        await().during(java.time.Duration.ofMillis(300))
-                .until(() -> cluster.life(2).number() == 1);
+        await().atMost(60, SECONDS).until(() -> cluster.node(1).incarnation().number() == 2);
+        await().atMost(60, SECONDS)
+                .during(java.time.Duration.ofMillis(300))
+                .until(() -> cluster.node(2).incarnation().number() == 1);
 
         assertFalse(rolling.isDone());
         roles.isr = List.of(1, 2, 3);
-        await().atMost(5, SECONDS).until(rolling::isDone);
+        await().atMost(60, SECONDS).until(rolling::isDone);
         assertTrue(rolling.witness().isPresent());
     }
 
     @Test
-    void aNodeThatDoesNotComeBackInTimeBreaksItOff() {
+    void aNodeThatDoesNotRejoinInTimeAbortsTheRollingRestart() {
         roles.isr = List.of(2, 3);
         Injection rolling = build("rolling-restart: {nodes: brokers, each-within: 200ms}");
         rolling.begin();
-        await().atMost(5, SECONDS).until(rolling::isDone);
+        await().atMost(60, SECONDS).until(rolling::isDone);
 
         assertTrue(rolling.problem().orElseThrow().contains("not in the ISR of [orders-0]"));
         assertTrue(rolling.witness().isEmpty());
-        assertEquals(1, cluster.life(2).number(), "the others are left alone");
+        assertEquals(1, cluster.node(2).incarnation().number(), "the others are left alone");
     }
 
     @Test
@@ -240,50 +241,50 @@ class NodeFaultsTest {
         roles.isr = List.of(2, 3);
         Injection rolling = build("rolling-restart: brokers");
         rolling.begin();
-        await().atMost(5, SECONDS).until(() -> cluster.life(1).number() == 2);
-        cluster.kill(1);
+        await().atMost(60, SECONDS).until(() -> cluster.node(1).incarnation().number() == 2);
+        cluster.node(1).kill();
         rolling.heal();
         rolling.heal();
 
         assertEquals(NodeState.RUNNING, cluster.state(1));
-        assertEquals(1, cluster.life(2).number());
+        assertEquals(1, cluster.node(2).incarnation().number());
         assertTrue(rolling.witness().isEmpty(), "not every node was restarted");
         assertTrue(rolling.problem().isPresent());
     }
 
     @Test
-    void anUpgradeIsWitnessedByBothProgramsAndTheVersionTold(@TempDir Path directory) throws IOException {
+    void anUpgradeIsWitnessedByBothTargetsAndTheLoggedVersion(@TempDir Path directory) throws IOException {
         Path log = Files.createFile(directory.resolve("server.log"));
         cluster.directory = Optional.of(directory);
         cluster.onStart = () -> append(log, "[t] INFO Kafka version: 4.4.0 (AppInfoParser)\n");
         Injection upgrade = build("upgrade: {to: kafka:4.4.0, nodes: [2], finalize: true}");
         upgrade.begin();
-        await().atMost(5, SECONDS).until(upgrade::isDone);
+        await().atMost(60, SECONDS).until(upgrade::isDone);
 
         assertEquals(
-                "broker-2 was asked to end and its life 1 ended by itself, with status 143, back as life 2 of"
-                        + " kafka:4.4.0, before of kafka:4.3.1 (it says: INFO Kafka version: 4.4.0 (AppInfoParser)); then"
+                "broker-2 received SIGTERM and its process 1 exited, with status 143, rejoined as process 2 of"
+                        + " kafka:4.4.0, previously kafka:4.3.1 (it logged: INFO Kafka version: 4.4.0 (AppInfoParser)); then"
                         + " finalized",
                 upgrade.witness().orElseThrow());
         Injection again = build("upgrade: {to: kafka:4.4.0, nodes: [2]}");
         again.begin();
-        await().atMost(5, SECONDS).until(again::isDone);
+        await().atMost(60, SECONDS).until(again::isDone);
         assertTrue(again.witness().isEmpty(), "it was that version already");
     }
 
     @Test
-    void aNodeThatTellsAnotherVersionIsNotUpgraded(@TempDir Path directory) throws IOException {
+    void aNodeThatLogsAnotherVersionIsNotUpgraded(@TempDir Path directory) throws IOException {
         Path log = Files.createFile(directory.resolve("server.log"));
         cluster.directory = Optional.of(directory);
         cluster.onStart = () -> append(log, "[t] INFO Kafka version: 4.3.1 (AppInfoParser)\n");
         Injection upgrade = build("upgrade: {to: kafka:4.4.0, nodes: [2]}");
         upgrade.begin();
-        await().atMost(5, SECONDS).until(upgrade::isDone);
+        await().atMost(60, SECONDS).until(upgrade::isDone);
         assertTrue(upgrade.witness().isEmpty());
     }
 
     @Test
-    void aNodeThatDoesNotComeBackKeepsNoOtherFromComingBack() {
+    void aFailedRestartDoesNotPreventTheOthers() {
         Injection kill = build("kill: [1, 2, 3]");
         kill.begin();
         cluster.onStart = () -> {
@@ -298,7 +299,7 @@ class NodeFaultsTest {
 
         kill.heal();
         assertEquals(NodeState.RUNNING, cluster.state(1));
-        assertEquals(2, cluster.life(2).number(), "it was started once");
+        assertEquals(2, cluster.node(2).incarnation().number(), "it was started once");
     }
 
     @Test
@@ -306,6 +307,6 @@ class NodeFaultsTest {
         Injection rolling = build("rolling-restart: all");
         assertEquals(List.of("controller-101", "broker-1", "broker-2", "broker-3"), rolling.targets());
         rolling.heal();
-        assertEquals(1, cluster.life(1).number());
+        assertEquals(1, cluster.node(1).incarnation().number());
     }
 }

@@ -1,6 +1,9 @@
 package io.sunder.harness.fault;
 
-/** Faults of the machine under a node, with nodes as local processes. */
+import org.junit.jupiter.api.Tag;
+
+/** Disk and clock faults, with nodes as local processes. */
+@Tag("nodes")
 class NodeMachineIT extends KafkaMachineFaults {
     NodeMachineIT() {
         super(RunningKafka::asProcesses);

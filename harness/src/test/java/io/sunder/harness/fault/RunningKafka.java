@@ -12,8 +12,7 @@ import java.util.function.IntFunction;
 /**
  * A started cluster on one of the runtimes.
  *
- * @param data a node's log directory, or a copy of it, by the node's id
- * @param end closes all of it
+ * @param end closes the cluster and its links
  */
 record RunningKafka(BrokerCluster cluster, IntFunction<Path> data, Runnable end) implements AutoCloseable {
     /** Starts one on a runtime. */
@@ -26,8 +25,8 @@ record RunningKafka(BrokerCluster cluster, IntFunction<Path> data, Runnable end)
         ProcessCluster cluster = ProcessCluster.create(spec, directory, ClusterProgress.silent());
         LinkMesh mesh = LinkMesh.embedded();
         mesh.add(cluster.links());
-        return started(new RunningKafka(
-                cluster, id -> cluster.nodeDirectory(id).resolve("data"), () -> closeBoth(cluster, mesh)));
+        return started(
+                new RunningKafka(cluster, id -> cluster.node(id).files().data(), () -> closeBoth(cluster, mesh)));
     }
 
     static RunningKafka inContainers(ClusterSpec spec, Path directory) {
@@ -45,7 +44,7 @@ record RunningKafka(BrokerCluster cluster, IntFunction<Path> data, Runnable end)
         }
     }
 
-    /** A fault of nodes, ready to strike; it needs no links. */
+    /** Prepares a node fault, which needs no links. */
     Injection prepare(Fault fault, Roles roles, Administrator administrator) {
         try (LinkMesh none = LinkMesh.embedded()) {
             return FaultFixture.prepare(new FaultContext(cluster, none, roles, administrator), fault);

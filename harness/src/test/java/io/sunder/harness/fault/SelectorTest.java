@@ -42,7 +42,7 @@ class SelectorTest {
             }
 
             @Override
-            public List<String> keys() {
+            public List<String> partitions() {
                 return List.of("orders-0");
             }
 
@@ -58,7 +58,7 @@ class SelectorTest {
         };
     }
 
-    /** Not {@code java.util.Random}: the first draws of its neighbouring seeds are all but equal. */
+    /** Avoids {@code java.util.Random}, whose first values are almost equal for adjacent seeds. */
     private static RandomGenerator chance(int seed) {
         return RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     }
@@ -94,7 +94,7 @@ class SelectorTest {
     }
 
     @Test
-    void isEmptyAsLongAsOnePartHasNobody() {
+    void isEmptyWhileOnePartIsUnresolved() {
         Selector both = new Selector.All(
                 List.of(new Selector.ById(1), Selector.parse("leader(orders-0)").orElseThrow()));
 
@@ -122,7 +122,7 @@ class SelectorTest {
     }
 
     @Test
-    void notIsAnyOtherBrokerAndNobodyWhileTheRoleIsVacant() {
+    void notSelectsAnotherBrokerOnlyWhileTheRoleIsResolved() {
         Selector other = Selector.parse("not(leader(orders-0))").orElseThrow();
         FakeRoles cluster = new FakeRoles();
         Set<List<Integer>> drawn = new HashSet<>();

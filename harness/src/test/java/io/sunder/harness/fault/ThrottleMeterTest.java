@@ -26,11 +26,11 @@ class ThrottleMeterTest {
 
     private Optional<String> at(long ms, long leader, long follower) {
         administrator.sizes = new ReplicaSizes(ms * 1_000_000, Map.of(1, leader, 2, leader, 3, follower));
-        return meter.look();
+        return meter.poll();
     }
 
     @Test
-    void aFollowerThatCopiesNoMoreThanItMayForTwoSecondsIsHeldBack() {
+    void aFollowerWithinTheLimitForTwoSecondsIsThrottled() {
         assertTrue(at(0, 500_000, 100_000).isEmpty());
         assertTrue(at(1000, 700_000, 120_000).isEmpty());
         assertEquals(
@@ -40,7 +40,7 @@ class ThrottleMeterTest {
     }
 
     @Test
-    void oneThatStandsStillAfterALeapIsHeldBackFromThenOn() {
+    void aBurstRestartsTheWindow() {
         assertTrue(at(0, 2_000_000, 100_000).isEmpty());
         assertTrue(at(1000, 2_200_000, 1_100_000).isEmpty(), "a leap");
         assertTrue(at(2500, 2_500_000, 1_100_000).isEmpty());
@@ -48,14 +48,14 @@ class ThrottleMeterTest {
     }
 
     @Test
-    void oneThatCopiesAsFastAsItCanIsNot() {
+    void aFollowerAboveTheLimitIsNotThrottled() {
         for (int second = 0; second < 10; second++) {
             assertTrue(at(second * 1000L, 5_000_000, 100_000 + second * 90_000L).isEmpty());
         }
     }
 
     @Test
-    void oneThatKeepsUpIsNot() {
+    void aFollowerThatKeepsUpIsNotThrottled() {
         for (int second = 0; second < 10; second++) {
             assertTrue(at(second * 1000L, 100_000 + second * 9_000L, 99_000 + second * 9_000L)
                     .isEmpty());
@@ -63,32 +63,32 @@ class ThrottleMeterTest {
     }
 
     @Test
-    void oneInTheIsrIsNot() {
+    void anInSyncFollowerIsNotThrottled() {
         roles.isr = List.of(1, 2, 3);
         assertTrue(at(0, 500_000, 100_000).isEmpty());
         assertTrue(at(9000, 500_000, 100_000).isEmpty());
     }
 
     @Test
-    void oneWhoseLinkSuffersProvesNothing() {
+    void aFollowerWithALinkFaultIsNotAWitness() {
         at(0, 500_000, 100_000);
         untouched = false;
         assertTrue(at(1500, 500_000, 100_000).isEmpty());
         untouched = true;
-        assertTrue(at(3000, 500_000, 100_000).isEmpty(), "it counts anew");
+        assertTrue(at(3000, 500_000, 100_000).isEmpty(), "the window restarts");
         assertTrue(at(5000, 500_000, 100_000).isPresent());
     }
 
     @Test
-    void oneThatDoesNotAnswerProvesNothing() {
+    void aFollowerThatDoesNotRespondIsNotAWitness() {
         at(0, 500_000, 100_000);
         administrator.sizes = new ReplicaSizes(1, Map.of(1, 500_000L));
-        assertTrue(meter.look().isEmpty());
+        assertTrue(meter.poll().isEmpty());
         assertTrue(at(3000, 500_000, 100_000).isEmpty());
     }
 
     @Test
-    void anotherLeaderLetsItCountAnew() {
+    void aLeaderChangeRestartsTheWindow() {
         at(0, 500_000, 100_000);
         roles.leader = OptionalInt.of(2);
         assertTrue(at(2500, 500_000, 100_000).isEmpty());

@@ -1,8 +1,8 @@
 package io.sunder.harness.nemesis;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.awaitility.Awaitility.await;
+import static java.time.Duration.ofMillis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,352 +18,388 @@ import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Direction;
 import io.sunder.histories.history.FaultEffects;
 import java.time.Duration;
-import java.util.Iterator;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+/** Runs in virtual time. Calls and events are logged with their time in milliseconds. */
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FaultSchedulerTest {
-    private static final Duration FOR_EVER = Duration.ofDays(1);
+    private static final long FOREVER = Duration.ofDays(1).toMillis();
+    private static final Fault KILL = new KillFault(new Selector.ById(1));
 
-    private final List<String> events = new CopyOnWriteArrayList<>();
-    private final List<String> reasons = new CopyOnWriteArrayList<>();
-    private final RecordedFault fault = new RecordedFault();
-    private volatile boolean diskFull;
-    private final AtomicLong acknowledged = new AtomicLong();
-    private final FakeRoles roles = new FakeRoles();
-    private final long origin = System.nanoTime();
-    private FaultScheduler nemesis = nemesis(List.of(), (action, chance) -> Optional.empty());
+    private final VirtualClock clock = new VirtualClock();
+    private final List<String> events = new ArrayList<>();
+    private final Map<String, Map<String, Object>> values = new HashMap<>();
+    private final List<String> calls = new ArrayList<>();
+    private final List<Long> draws = new ArrayList<>();
+    /** Runs when a fault calls the method of this name. */
+    private final Map<String, Runnable> hooks = new HashMap<>();
+
+    private boolean diskFull;
+    private boolean hasEffect;
+    private boolean done;
+    private boolean roleExists = true;
+    private long acknowledged;
+    private FaultScheduler nemesis = scheduler(List.of());
 
     @AfterEach
     void close() {
         nemesis.close();
+        clock.sleep(ofMillis(1));
     }
 
     @Test
-    void writesBeginWitnessAndEndInThisOrder() {
-        nemesis = nemesis(List.of(spec(Duration.ZERO, Duration.ofMillis(300))), (action, chance) -> prepared(fault));
-        fault.bites = true;
-        nemesis.start();
+    void recordsBeginWitnessAndEndInThisOrder() {
+        start(at("f1", 1000, 350));
+        clock.runUntilMs(1150);
+        hasEffect = true;
+        clock.runUntilMs(5000);
 
-        await().atMost(5, SECONDS).until(() -> events.size() == 3);
-        assertEquals(List.of("f1 begin", "f1 witness: it bit", "f1 end: it bit"), events);
-        assertEquals(List.of("begin", "heal"), fault.calls);
-    }
-
-    @Test
-    void healsAFaultWhoseBeginFailed() {
-        fault.beginFails = true;
-        nemesis = nemesis(List.of(spec(Duration.ZERO, Duration.ofMillis(50))), (action, chance) -> prepared(fault));
-        nemesis.start();
-
-        await().atMost(5, SECONDS).until(() -> fault.calls.contains("heal"));
-        StruckFault struck = nemesis.struck().get(0);
-        assertTrue(struck.witness().isEmpty());
-        assertEquals(Optional.of("could not strike: no such node"), struck.problem());
-    }
-
-    @Test
-    void healsWhatIsOnWhenTheRunEndsAndBeginsNothingAfterwards() {
-        FaultSpec later = new FaultSpec("later", Duration.ofHours(1), FOR_EVER, kill());
-        nemesis = nemesis(List.of(spec(Duration.ZERO, FOR_EVER), later), (action, chance) -> prepared(fault));
-        nemesis.start();
-        await().atMost(5, SECONDS).until(() -> fault.calls.contains("begin"));
-
-        nemesis.healAll();
-        nemesis.healAll();
-
-        assertEquals(List.of("begin", "heal"), fault.calls);
-        assertEquals(List.of("f1 begin", "f1 end", "later begin", "later end"), events);
-        assertEquals(
-                Optional.of("the run ended before it began"),
-                nemesis.struck().get(1).problem());
-    }
-
-    @Test
-    void whatHadNotBegunWhenSomebodyStoppedTheRunIsNoFaultOfItsHistory() {
-        FaultSpec later = new FaultSpec("later", Duration.ofHours(1), FOR_EVER, kill());
-        nemesis = nemesis(List.of(spec(Duration.ZERO, FOR_EVER), later), (action, chance) -> prepared(fault));
-        nemesis.start();
-        await().atMost(5, SECONDS).until(() -> fault.calls.contains("begin"));
-
-        assertEquals(List.of("later"), nemesis.callOff());
-        nemesis.healAll();
-        assertEquals(List.of("f1 begin", "f1 end"), events);
-    }
-
-    @Test
-    void aHealThatFailsIsTriedAgainAndOnlyThenIsTheFaultOver() {
-        fault.failingHeals = 1;
-        nemesis = nemesis(
-                List.of(
-                        spec(Duration.ZERO, Duration.ofMillis(50)),
-                        on("second", new Condition.Healed("f1"), Duration.ofHours(1))),
-                (action, chance) -> prepared(fault));
-        nemesis.start();
-        await().atMost(5, SECONDS).until(() -> fault.calls.contains("heal"));
-        assertEquals(List.of("f1 begin"), events);
-
-        await().atMost(10, SECONDS).until(() -> events.contains("second begin"));
-        assertEquals(List.of("begin", "heal", "heal", "begin"), fault.calls);
-        assertEquals(List.of("f1 begin", "f1 end", "second begin"), events);
-        assertEquals(Optional.empty(), nemesis.struck().get(0).problem());
-    }
-
-    @Test
-    void whatCannotBeHealedIsTriedInHealingAllAndLetBeAtTheEnd() {
-        fault.failingHeals = Integer.MAX_VALUE;
-        nemesis = nemesis(List.of(spec(Duration.ZERO, FOR_EVER)), (action, chance) -> prepared(fault));
-        nemesis.start();
-        await().atMost(5, SECONDS).until(() -> fault.calls.contains("begin"));
-
-        nemesis.healAll();
-        assertEquals(List.of("begin", "heal"), fault.calls);
-        assertEquals(List.of("f1 begin"), events);
-        nemesis.close();
-        nemesis.close();
-        assertEquals(List.of("begin", "heal", "heal"), fault.calls);
-        assertEquals(List.of("f1 begin", "f1 end"), events);
-        assertEquals(
-                Optional.of("could not be healed: no controller"),
-                nemesis.struck().get(0).problem());
-    }
-
-    @Test
-    void healsOnTimeAndInAnyCaseThoughTheWitnessCannotBeHad() {
-        fault.witnessFails = true;
-        nemesis = nemesis(List.of(spec(Duration.ZERO, Duration.ofMillis(200))), (action, chance) -> prepared(fault));
-        nemesis.start();
-
-        await().atMost(5, SECONDS).until(() -> fault.calls.contains("heal"));
-        await().atMost(5, SECONDS).until(() -> events.equals(List.of("f1 begin", "f1 end")));
-    }
-
-    @Test
-    void healsTheOthersThoughTheHistoryCannotBeWritten() {
-        RecordedFault other = new RecordedFault();
-        Iterator<Injection> faults = List.<Injection>of(fault, other).iterator();
-        nemesis = nemesis(
-                List.of(spec(Duration.ZERO, FOR_EVER), new FaultSpec("f2", Duration.ZERO, FOR_EVER, kill())),
-                (action, chance) -> next(faults));
-        nemesis.start();
-        await().atMost(5, SECONDS).until(() -> fault.calls.contains("begin") && other.calls.contains("begin"));
-        diskFull = true;
-
-        assertThrows(IllegalStateException.class, () -> nemesis.healAll());
-        assertTrue(fault.calls.contains("heal") && other.calls.contains("heal"));
-        diskFull = false;
-    }
-
-    @Test
-    void aFaultThatCannotBePreparedIsOverAtOnce() {
-        nemesis = nemesis(List.of(spec(Duration.ZERO, FOR_EVER)), (action, chance) -> {
-            throw new IllegalStateException("no such link");
-        });
-        nemesis.start();
-
-        await().atMost(5, SECONDS).until(() -> events.equals(List.of("f1 begin", "f1 end")));
-        assertEquals(
-                Optional.of("could not be prepared: no such link"),
-                nemesis.struck().get(0).problem());
-    }
-
-    @Test
-    void waitsUntilSomebodyPlaysTheRole() {
-        AtomicBoolean led = new AtomicBoolean();
-        nemesis = nemesis(
-                List.of(spec(Duration.ZERO, FOR_EVER)),
-                (action, chance) -> led.get() ? prepared(fault) : Optional.empty());
-        nemesis.start();
-        await().pollDelay(Duration.ofMillis(250)).until(() -> events.isEmpty());
-        led.set(true);
-
-        await().atMost(5, SECONDS).until(() -> fault.calls.contains("begin"));
-    }
-
-    @Test
-    void howOftenItHadToBeTriedChangesNoDraw() {
-        List<Long> draws = new CopyOnWriteArrayList<>();
-        nemesis = nemesis(List.of(spec(Duration.ZERO, FOR_EVER)), (action, chance) -> {
-            draws.add(chance.get().nextLong());
-            return draws.size() < 3 ? Optional.empty() : prepared(fault);
-        });
-        nemesis.start();
-
-        await().atMost(5, SECONDS).until(() -> fault.calls.contains("begin"));
-        assertEquals(List.of(draws.get(0), draws.get(0), draws.get(0)), draws);
+        assertEquals(List.of("1000 f1 begin", "1200 f1 witness", "1350 f1 end"), events);
+        assertEquals(List.of("1000 begin", "1350 heal"), calls);
+        assertEquals("observed", value("f1 end").get("witness"));
     }
 
     @Test
     void aFaultWithoutEffectHasNoWitness() {
-        nemesis = nemesis(List.of(spec(Duration.ZERO, Duration.ofMillis(250))), (action, chance) -> prepared(fault));
-        nemesis.start();
+        start(at("f1", 0, 250));
+        clock.runUntilMs(5000);
 
-        await().atMost(5, SECONDS).until(() -> events.size() == 2);
-        assertEquals(List.of("f1 begin", "f1 end"), events);
+        assertEquals(List.of("0 f1 begin", "250 f1 end"), events);
+        assertEquals(Map.of("id", "f1", "targets", List.of("broker-1"), "phase", "end"), value("f1 end"));
     }
 
     @Test
-    void beginsWhenItsTriggerComesAndSaysWhy() {
-        nemesis = nemesis(
-                List.of(on("f1", new Condition.Acked(500), Duration.ofHours(1))), (action, chance) -> prepared(fault));
-        nemesis.start();
-        acknowledged.set(499);
-        await().pollDelay(Duration.ofMillis(200)).until(() -> events.isEmpty());
-        acknowledged.set(512);
+    void aFaultThatIsDoneIsHealedEarly() {
+        start(at("f1", 0, FOREVER));
+        clock.runUntilMs(250);
+        done = true;
+        clock.runUntilMs(5000);
 
-        await().atMost(5, SECONDS).until(() -> fault.calls.contains("begin"));
-        assertTrue(reasons.get(0).startsWith("512 sends are acknowledged at "), reasons.toString());
+        assertEquals(List.of("0 begin", "300 heal"), calls);
     }
 
-    @Test
-    void givesUpWhenTheTriggerDoesNotComeInTime() {
-        nemesis = nemesis(
-                List.of(on("f1", new Condition.Acked(500), Duration.ofMillis(100))),
-                (action, chance) -> prepared(fault));
-        nemesis.start();
+    /** With the former pool of four threads, two slow heals delayed a fault from 1.5 s to 6.5 s. */
+    @ParameterizedTest
+    @ValueSource(strings = {"prepare", "begin", "witness", "heal"})
+    void slowFaultsDoNotDelayAnotherFault(String slowMethod) {
+        List<FaultSpec> schedule = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            schedule.add(at("slow" + i, 0, 500));
+        }
+        schedule.add(at("punctual", 1500, 200));
+        schedule.add(on("follower", new Condition.Healed("punctual"), FOREVER));
+        hooks.put(slowMethod, () -> clock.sleep(ofMillis(6000)));
+        start(schedule.toArray(FaultSpec[]::new));
+        clock.runUntilMs(1000);
+        hooks.clear();
+        clock.runUntilMs(2000);
 
-        await().atMost(5, SECONDS).until(() -> events.equals(List.of("f1 begin", "f1 end")));
         assertEquals(
-                Optional.of("its trigger never came: 500 acknowledged sends within 100ms"),
-                nemesis.struck().get(0).problem());
-        assertEquals(List.of(), fault.calls);
+                List.of("1500 punctual begin", "1700 punctual end", "1700 follower begin"),
+                events.stream().filter(event -> !event.contains("slow")).toList());
+        assertTrue(events.stream().noneMatch(event -> event.matches(".*slow.* end")), events.toString());
     }
 
-    @Test
-    void theEndOfTheRunIsTheEndOfWaitingForATrigger() {
-        nemesis = nemesis(
-                List.of(on("f1", new Condition.IsrShrunk("orders-0"), Duration.ofSeconds(45))),
-                (action, chance) -> prepared(fault));
-        nemesis.start();
+    @ParameterizedTest
+    @ValueSource(strings = {"begin", "witness", "isDone", "heal", "problem"})
+    void aBugInAnInjectedFaultIsAnErrorEvenIfTheFaultIsOptionalAndTheFaultIsHealed(String method) {
+        throwOnce(method, new IllegalStateException("bug"));
+        start(optional(at("f1", 0, 1000)));
+        clock.runUntilMs(5000);
+
+        assertEquals(
+                "failed unexpectedly: java.lang.IllegalStateException: bug",
+                value("f1 end").get("error"));
+        List<String> heals = switch (method) {
+            case "heal" -> List.of("1000 heal", "3000 heal");
+            case "problem" -> List.of("1000 heal");
+            default -> List.of("0 heal");
+        };
+        assertEquals(heals, calls.subList(1, calls.size()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"acknowledged", "prepare", "targets", "effects"})
+    void aBugBeforeTheInjectionIsAnErrorAndNothingIsInjected(String method) {
+        acknowledged = 1;
+        hooks.put(method, () -> {
+            throw new AssertionError("bug");
+        });
+        start(optional(on("f1", new Condition.Acked(1), FOREVER)));
+        clock.runUntilMs(5000);
+
+        assertEquals(List.of("0 f1 begin", "0 f1 end"), events);
+        assertEquals(
+                "failed unexpectedly: java.lang.AssertionError: bug",
+                value("f1 end").get("error"));
+        assertEquals(List.of(), calls);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"acknowledged", "witness"})
+    void aPollThatTheClusterFailsIsRetried(String method) {
+        acknowledged = 1;
+        hasEffect = true;
+        throwOnce(method, new FaultException("timeout"));
+        start(on("f1", new Condition.Acked(1), FOREVER));
+        clock.runUntilMs(1000);
         nemesis.healAll();
 
+        assertEquals(Optional.of("observed"), nemesis.injected().get(0).witness());
+        assertEquals(Optional.empty(), problem(0));
+    }
+
+    @Test
+    void healsOnTimeAlthoughTheWitnessAlwaysFails() {
+        throwAlways("witness", "no metrics");
+        start(at("f1", 0, 200));
+        clock.runUntilMs(5000);
+
+        assertEquals(List.of("0 begin", "200 heal"), calls);
+        assertEquals(List.of("0 f1 begin", "200 f1 end"), events);
+    }
+
+    @Test
+    void aFailedInjectionIsHealedAndIsAnErrorUnlessTheFaultIsOptional() {
+        throwAlways("begin", "no such node");
+        start(at("f1", 0, 50), optional(at("f2", 100, 50)));
+        clock.runUntilMs(5000);
+
+        assertEquals(List.of("0 begin", "50 heal", "100 begin", "150 heal"), calls);
+        assertEquals(Optional.of("could not be injected: no such node"), problem(0));
+        assertEquals("could not be injected: no such node", value("f1 end").get("error"));
+        assertEquals("could not be injected: no such node", value("f2 end").get("note"));
+        assertEquals(true, value("f2 end").get("optional"));
+        assertFalse(value("f2 end").containsKey("error"));
+    }
+
+    @Test
+    void theEndOfTheRunHealsInScheduleOrderAndInjectsNothingMore() {
+        start(at("later", 5000, FOREVER), at("f1", 100, FOREVER), at("f2", 0, FOREVER));
+        clock.runUntilMs(1000);
+        nemesis.healAll();
+        nemesis.healAll();
+        clock.runUntilMs(9000);
+
+        assertEquals(List.of("0 begin", "100 begin", "1000 heal", "1000 heal"), calls);
         assertEquals(
-                Optional.of("its trigger never came: a shrunk ISR of orders-0 within 45s"),
-                nemesis.struck().get(0).problem());
+                List.of("1000 f1 end", "1000 f2 end", "1000 later begin", "1000 later end"),
+                events.subList(2, events.size()));
+        assertEquals(Optional.of("the run ended before it began"), problem(0));
     }
 
     @Test
-    void beginsAfterTheHealOfAnother() {
-        nemesis = nemesis(
-                List.of(
-                        on("second", new Condition.Healed("f1"), Duration.ofHours(1)),
-                        spec(Duration.ZERO, Duration.ofMillis(100))),
-                (action, chance) -> prepared(fault));
-        nemesis.start();
+    void anInterruptedCallerStillWaitsForTheInjectionAndTheHeal() {
+        hooks.put("begin", () -> clock.sleep(ofMillis(3000)));
+        start(at("f1", 0, FOREVER));
+        clock.runUntilMs(1000);
+        Thread.currentThread().interrupt();
+        nemesis.healAll();
 
-        await().atMost(5, SECONDS).until(() -> events.equals(List.of("f1 begin", "f1 end", "second begin")));
-        assertEquals(List.of("begin", "heal", "begin"), fault.calls);
+        assertTrue(Thread.interrupted());
+        assertEquals(List.of("0 begin", "3000 heal"), calls);
     }
 
     @Test
-    void beginsWhenAnotherHasTakenEffectNotWhenThatBegins() {
-        nemesis = nemesis(
-                List.of(
-                        on("second", new Condition.Witnessed("f1"), Duration.ofHours(1)),
-                        spec(Duration.ZERO, FOR_EVER)),
-                (action, chance) -> prepared(fault));
-        nemesis.start();
-        await().during(Duration.ofMillis(300)).atMost(5, SECONDS).until(() -> events.equals(List.of("f1 begin")));
+    void aFaultThatIsBeingPreparedWhenTheRunEndsIsNotInjected() {
+        hooks.put("prepare", () -> clock.sleep(ofMillis(3000)));
+        start(at("f1", 0, FOREVER));
+        clock.runUntilMs(1000);
+        nemesis.healAll();
+        clock.runUntilMs(5000);
 
-        fault.bites = true;
-        await().atMost(5, SECONDS).until(() -> events.contains("second begin"));
-        assertEquals(
-                List.of("f1 begin", "f1 witness: it bit", "second begin"),
-                events.stream().limit(3).toList());
+        assertEquals(List.of(), calls);
+        assertEquals(List.of("1000 f1 begin", "1000 f1 end"), events);
     }
 
     @Test
-    void doesNotBeginAfterOneThatNeverBegan() {
-        nemesis = nemesis(
-                List.of(
-                        on("second", new Condition.Healed("f1"), Duration.ofHours(1)),
-                        on("f1", new Condition.Acked(1), Duration.ZERO)),
-                (action, chance) -> prepared(fault));
-        nemesis.start();
+    void cancelledFaultsAreNotRecorded() {
+        start(at("f1", 0, FOREVER), at("later", 5000, FOREVER), optional(at("optional", 5000, FOREVER)));
+        clock.runUntilMs(1000);
 
-        await().atMost(5, SECONDS).until(() -> events.size() == 4);
-        assertEquals(
-                Optional.of("its trigger never came: the heal of f1, which did not begin"),
-                nemesis.struck().get(0).problem());
-        assertEquals(List.of(), fault.calls);
+        assertEquals(List.of("later"), nemesis.cancelPending());
+        nemesis.healAll();
+        assertEquals(List.of("0 f1 begin", "1000 f1 end"), events);
     }
 
     @Test
-    void aConditionIsNotLookedAtBeforeItsTime() {
-        acknowledged.set(5);
-        Duration soon = Duration.ofNanos(System.nanoTime() - origin).plusMillis(400);
-        FaultSpec waiting = new FaultSpec(
-                "f1",
-                new Anchor.On(new Condition.Acked(1), soon, Duration.ZERO, Duration.ofHours(1)),
-                FOR_EVER,
-                kill());
-        nemesis = nemesis(List.of(waiting), (action, chance) -> prepared(fault));
-        nemesis.start();
+    void aFailedHealIsRetriedAndTheFaultEndsOnlyWhenItSucceeds() {
+        throwOnce("heal", new FaultException("no controller"));
+        start(at("f1", 0, 50), on("second", new Condition.Healed("f1"), FOREVER));
+        clock.runUntilMs(5000);
 
-        await().atMost(5, SECONDS).until(() -> fault.calls.contains("begin"));
-        assertTrue(nemesis.struck().get(0).began().compareTo(soon) >= 0);
+        assertEquals(List.of("0 begin", "50 heal", "2050 heal", "2050 begin"), calls);
+        assertEquals(List.of("0 f1 begin", "2050 f1 end", "2050 second begin"), events);
+        assertEquals(Optional.empty(), problem(0));
     }
 
     @Test
-    void anOptionalFaultMayMissButItsHealMayNot() {
-        fault.beginFails = true;
-        FaultSpec missed = new FaultSpec("f1", Duration.ZERO, Duration.ofMillis(50), kill());
-        List<Map<String, Object>> ends = new CopyOnWriteArrayList<>();
-        for (boolean optional : List.of(true, false)) {
-            FaultSpec spec = new FaultSpec("f1", missed.anchor(), missed.lasts(), missed.fault(), optional);
-            try (FaultScheduler one = nemesis(List.of(spec), (action, chance) -> prepared(fault), ends::add)) {
-                one.start();
-                await().atMost(5, SECONDS).until(() -> !one.struck().isEmpty());
-            }
+    void aFaultThatCannotBeHealedIsRetriedOnCloseAndIsAnErrorEvenIfOptional() {
+        throwAlways("heal", "no controller");
+        start(optional(at("f1", 0, FOREVER)));
+        clock.runUntilMs(1000);
+        nemesis.healAll();
+        clock.runUntilMs(9000);
+        assertEquals(List.of("0 f1 begin"), events);
+
+        nemesis.close();
+        nemesis.close();
+        assertEquals(List.of("0 begin", "1000 heal", "9000 heal"), calls);
+        assertEquals(List.of("0 f1 begin", "9000 f1 end"), events);
+        assertEquals("could not be healed: no controller", value("f1 end").get("error"));
+    }
+
+    @Test
+    void healsAllFaultsAlthoughTheHistoryCannotBeWritten() {
+        start(at("f1", 0, FOREVER), at("f2", 0, FOREVER));
+        clock.runUntilMs(1000);
+        diskFull = true;
+
+        assertThrows(IllegalStateException.class, () -> nemesis.healAll());
+        assertEquals(List.of("0 begin", "0 begin", "1000 heal", "1000 heal"), calls);
+    }
+
+    @Test
+    void aFaultThatCannotBePreparedEndsAtOnce() {
+        throwAlways("prepare", "no such link");
+        start(at("f1", 0, FOREVER));
+        clock.runUntilMs(1000);
+
+        assertEquals(List.of("0 f1 begin", "0 f1 end"), events);
+        assertEquals(Optional.of("could not be prepared: no such link"), problem(0));
+    }
+
+    @Test
+    void waitsForARoleWithTheSameRandomNumbersInEachAttempt() {
+        roleExists = false;
+        start(at("f1", 0, FOREVER));
+        clock.runUntilMs(150);
+        roleExists = true;
+        clock.runUntilMs(1000);
+
+        assertEquals(List.of("200 begin"), calls);
+        assertEquals(List.of(draws.get(0), draws.get(0), draws.get(0)), draws);
+    }
+
+    @Test
+    void givesUpWhenNoNodeGetsTheRole() {
+        roleExists = false;
+        start(at("f1", 0, FOREVER));
+        clock.runUntilMs(20_000);
+
+        assertEquals(List.of("10100 f1 begin", "10100 f1 end"), events);
+        assertEquals(Optional.of("found no node with the targeted role within 10s"), problem(0));
+    }
+
+    @Test
+    void injectsAfterTheTriggerAndItsDelayAndRecordsTheTrigger() {
+        Anchor anchor = new Anchor.On(new Condition.Acked(500), ofMillis(300), ofMillis(FOREVER));
+        acknowledged = 499;
+        start(at("f1", 0, FOREVER).withAnchor(anchor));
+        clock.runUntilMs(220);
+        acknowledged = 512;
+        clock.runUntilMs(1000);
+
+        assertEquals(List.of("550 begin"), calls);
+        assertEquals("512 sends are acknowledged at 250ms", value("f1 begin").get("trigger"));
+    }
+
+    @Test
+    void aConditionIsNotPolledBeforeItsTime() {
+        Anchor anchor = new Anchor.On(new Condition.Acked(1), ofMillis(400), Duration.ZERO, ofMillis(FOREVER));
+        acknowledged = 5;
+        start(at("f1", 0, FOREVER).withAnchor(anchor));
+        clock.runUntilMs(1000);
+
+        assertEquals(List.of("400 begin"), calls);
+    }
+
+    @Test
+    void aTriggerThatDoesNotFireInTimeSkipsTheFaultAndItsDependents() {
+        start(on("second", new Condition.Healed("f1"), FOREVER), on("f1", new Condition.Acked(500), 100));
+        clock.runUntilMs(1000);
+
+        assertEquals(List.of("150 f1 begin", "150 f1 end", "200 second begin", "200 second end"), events);
+        assertEquals(Optional.of("its trigger never fired: the heal of f1, which was not injected"), problem(0));
+        assertEquals(Optional.of("its trigger never fired: 500 acknowledged sends within 100ms"), problem(1));
+        assertEquals(List.of(), calls);
+    }
+
+    @Test
+    void theEndOfTheRunEndsTheWaitForATrigger() {
+        start(on("f1", new Condition.IsrShrunk("orders-0"), 45_000));
+        clock.runUntilMs(1000);
+        nemesis.healAll();
+
+        assertEquals(Optional.of("its trigger never fired: a shrunk ISR of orders-0 within 45s"), problem(0));
+    }
+
+    @Test
+    void aFaultCanWaitForTheWitnessOfAnother() {
+        start(on("second", new Condition.Witnessed("f1"), FOREVER), at("f1", 0, FOREVER));
+        clock.runUntilMs(320);
+        hasEffect = true;
+        clock.runUntilMs(1000);
+
+        assertEquals(List.of("0 f1 begin", "400 f1 witness", "400 second begin"), events.subList(0, 3));
+    }
+
+    @Test
+    void aStartFaultIsHealedOnTimeRecordedLaterAndNotInjectedAgain() throws InterruptedException {
+        hasEffect = true;
+        try (StartFaults early = new StartFaults(clock, List.of(atStart(50)), link -> Optional.of(new Recorded()))) {
+            early.begin();
+            assertFalse(early.awaitOver(ofMillis(49)));
+            assertTrue(early.awaitOver(ofMillis(2)));
+            early.writeTo((kind, value) -> events.add(kind + " " + value.get("phase")));
         }
+        start(atStart(50));
+        clock.runUntilMs(1000);
 
-        List<Map<String, Object>> over =
-                ends.stream().filter(value -> "end".equals(value.get("phase"))).toList();
-        assertEquals("could not strike: no such node", over.get(0).get("note"));
-        assertEquals(true, over.get(0).get("optional"));
-        assertEquals("could not strike: no such node", over.get(1).get("error"));
+        assertEquals(List.of("cut begin", "cut witness", "cut end"), events);
+        assertEquals(List.of("0 begin", "50 heal"), calls);
     }
 
-    /** Two may be struck at the same time. */
-    private static synchronized Optional<Prepared> next(Iterator<Injection> faults) {
-        return prepared(faults.next());
+    @Test
+    void aStartFaultIsActiveAtOnceAndIsHealedIfTheStartFails() {
+        try (StartFaults early =
+                new StartFaults(clock, List.of(atStart(FOREVER)), link -> Optional.of(new Recorded()))) {
+            early.begin();
+            assertEquals(List.of("0 begin"), calls);
+        }
+        assertEquals(List.of("0 begin", "0 heal"), calls);
     }
 
-    private static Optional<Prepared> prepared(Injection injection) {
-        return Optional.of(new Prepared(kill(), injection));
+    private void start(FaultSpec... schedule) {
+        nemesis = scheduler(List.of(schedule));
+        nemesis.start();
     }
 
-    private static FaultSpec on(String id, Condition condition, Duration within) {
-        return new FaultSpec(id, new Anchor.On(condition, Duration.ZERO, within), FOR_EVER, kill());
-    }
-
-    private FaultScheduler nemesis(
-            List<FaultSpec> schedule, BiFunction<Fault, Supplier<RandomGenerator>, Optional<Prepared>> builder) {
-        return nemesis(schedule, builder, this::write);
-    }
-
-    private FaultScheduler nemesis(
-            List<FaultSpec> schedule,
-            BiFunction<Fault, Supplier<RandomGenerator>, Optional<Prepared>> builder,
-            Consumer<Map<String, Object>> log) {
+    private FaultScheduler scheduler(List<FaultSpec> schedule) {
         return new FaultScheduler(
+                clock,
                 schedule,
-                builder,
-                roles,
-                acknowledged::get,
-                (kind, value) -> log.accept(value),
-                () -> Duration.ofNanos(System.nanoTime() - origin),
+                (fault, random) -> {
+                    hook("prepare");
+                    draws.add(random.get().nextLong());
+                    return roleExists ? Optional.of(new Prepared(fault, new Recorded())) : Optional.empty();
+                },
+                new FakeRoles(),
+                () -> {
+                    hook("acknowledged");
+                    return acknowledged;
+                },
+                (kind, value) -> write(value),
                 id -> new SplittableRandom(1));
     }
 
@@ -371,94 +407,94 @@ class FaultSchedulerTest {
         if (diskFull) {
             throw new IllegalStateException("disk full");
         }
-        if (value.containsKey("trigger")) {
-            reasons.add(value.get("trigger").toString());
-        }
-        String words = value.containsKey("witness") ? ": " + value.get("witness") : "";
-        events.add(value.get("id") + " " + value.get("phase") + words);
+        String event = value.get("id") + " " + value.get("phase");
+        events.add(clock.now().toMillis() + " " + event);
+        values.put(event, value);
     }
 
-    private FaultSpec spec(Duration at, Duration lasts) {
-        return new FaultSpec("f1", at.plusNanos(System.nanoTime() - origin), lasts, kill());
+    private Map<String, Object> value(String event) {
+        return values.getOrDefault(event, Map.of());
     }
 
-    private static Fault kill() {
-        return new KillFault(new Selector.ById(1));
+    private Optional<String> problem(int index) {
+        return nemesis.injected().get(index).problem();
     }
 
-    private static final class RecordedFault implements Injection {
-        final List<String> calls = new CopyOnWriteArrayList<>();
-        volatile boolean bites;
-        volatile boolean beginFails;
-        volatile boolean witnessFails;
-        volatile int failingHeals;
+    private void hook(String method) {
+        hooks.getOrDefault(method, () -> {}).run();
+    }
 
+    private void throwOnce(String method, RuntimeException exception) {
+        hooks.put(method, () -> {
+            hooks.remove(method);
+            throw exception;
+        });
+    }
+
+    private void throwAlways(String method, String message) {
+        hooks.put(method, () -> {
+            throw new FaultException(message);
+        });
+    }
+
+    private static FaultSpec at(String id, long timeMs, long durationMs) {
+        return new FaultSpec(id, ofMillis(timeMs), ofMillis(durationMs), KILL);
+    }
+
+    private static FaultSpec on(String id, Condition condition, long withinMs) {
+        return new FaultSpec(id, new Anchor.On(condition, Duration.ZERO, ofMillis(withinMs)), ofMillis(FOREVER), KILL);
+    }
+
+    private static FaultSpec optional(FaultSpec spec) {
+        return new FaultSpec(spec.id(), spec.anchor(), spec.duration(), spec.fault(), true);
+    }
+
+    private static FaultSpec atStart(long durationMs) {
+        Fault cut = LinkFault.fromClients(new Cut(), Direction.BOTH, new Selector.ById(1));
+        return new FaultSpec("early", new Anchor.Start(), ofMillis(durationMs), cut);
+    }
+
+    private final class Recorded implements Injection {
         @Override
         public List<String> targets() {
+            hook("targets");
             return List.of("broker-1");
         }
 
         @Override
-        public FaultEffects does() {
+        public FaultEffects effects() {
+            hook("effects");
             return FaultEffects.NONE;
         }
 
         @Override
         public void begin() {
-            calls.add("begin");
-            if (beginFails) {
-                throw new FaultException("no such node");
-            }
+            calls.add(clock.now().toMillis() + " begin");
+            hook("begin");
         }
 
         @Override
         public Optional<String> witness() {
-            if (witnessFails) {
-                throw new IllegalStateException("no metrics");
-            }
-            return bites ? Optional.of("it bit") : Optional.empty();
+            hook("witness");
+            return hasEffect ? Optional.of("observed") : Optional.empty();
+        }
+
+        @Override
+        public boolean isDone() {
+            hook("isDone");
+            return done;
+        }
+
+        @Override
+        public Optional<String> problem() {
+            hook("problem");
+            return Optional.empty();
         }
 
         @Override
         public void heal() {
-            calls.add("heal");
-            if (calls.stream().filter("heal"::equals).count() <= failingHeals) {
-                throw new FaultException("no controller");
-            }
+            calls.add(clock.now().toMillis() + " heal");
+            hook("heal");
         }
-    }
-
-    private static FaultSpec atStart(Duration lasts) {
-        return new FaultSpec(
-                "early",
-                new Anchor.Start(),
-                lasts,
-                LinkFault.fromClients(new Cut(), Direction.BOTH, new Selector.ById(1)));
-    }
-
-    @Test
-    void aFaultAtTheStartIsHealedOnTimeToldLaterAndNotStruckAgain() throws InterruptedException {
-        List<FaultSpec> schedule = List.of(atStart(Duration.ofMillis(50)));
-        fault.bites = true;
-        try (StartFaults early = new StartFaults(schedule, link -> Optional.of(fault))) {
-            early.begin();
-            assertTrue(early.awaitOver(Duration.ofSeconds(20)));
-            early.tell((kind, value) -> events.add(kind + " " + value.get("phase")));
-        }
-        nemesis = nemesis(schedule, (action, chance) -> prepared(fault));
-        nemesis.start();
-        nemesis.healAll();
-
-        assertEquals(List.of("cut begin", "cut witness", "cut end"), events);
-        assertEquals(List.of("begin", "heal"), fault.calls);
-    }
-
-    @Test
-    void aFaultAtTheStartIsOnAtOnceAndHealedIfTheStartFails() {
-        try (StartFaults early = new StartFaults(List.of(atStart(FOR_EVER)), link -> Optional.of(fault))) {
-            early.begin();
-            assertEquals(List.of("begin"), fault.calls);
-        }
-        assertEquals(List.of("begin", "heal"), fault.calls);
     }
 }

@@ -36,7 +36,7 @@ class RandomScheduleTest {
     }
 
     @Test
-    void comesBesideTheFaultsThatAreWrittenDown() {
+    void randomFaultsAreAddedToTheScheduledOnes() {
         Scenario scenario =
                 scenario("faults: [{id: mine, at: 5s, kill: 1, restart-after: 2s}], nemesis: {kinds: pause}");
         Scenario drawn = scenario.withRandomFaults(new SplittableRandom(1));
@@ -51,33 +51,33 @@ class RandomScheduleTest {
     @ParameterizedTest
     @EnumSource(NemesisKind.class)
     void eachKindFillsTheRun(NemesisKind kind) {
-        for (List<FaultSpec> faults : schedules(kind.word())) {
+        for (List<FaultSpec> faults : schedules(kind.label())) {
             assertFalse(faults.isEmpty());
             Set<String> ids = new HashSet<>();
             for (FaultSpec fault : faults) {
                 assertTrue(ids.add(fault.id()), "twice: " + fault.id());
                 assertTrue(fault.optional());
-                assertTrue(begin(fault).compareTo(Duration.ofSeconds(2)) >= 0, fault::toString);
-                assertTrue(latestBegin(fault).compareTo(LIMIT) < 0, fault::toString);
-                assertTrue(fault.lasts().compareTo(Duration.ofMillis(300)) >= 0, fault::toString);
-                assertTrue(fault.lasts().compareTo(Duration.ofSeconds(13)) < 0, fault::toString);
+                assertTrue(start(fault).compareTo(Duration.ofSeconds(2)) >= 0, fault::toString);
+                assertTrue(latestStart(fault).compareTo(LIMIT) < 0, fault::toString);
+                assertTrue(fault.duration().compareTo(Duration.ofMillis(300)) >= 0, fault::toString);
+                assertTrue(fault.duration().compareTo(Duration.ofSeconds(13)) < 0, fault::toString);
             }
         }
     }
 
     @Test
-    void timesByTheClockEndBeforeTheRunDoes() {
+    void timedFaultsEndBeforeTheRunDoes() {
         for (List<FaultSpec> faults : schedules("kill, pause, partition, link")) {
             for (FaultSpec fault : faults) {
                 if (fault.anchor() instanceof Anchor.At at) {
-                    assertTrue(at.time().plus(fault.lasts()).compareTo(LIMIT) < 0, fault::toString);
+                    assertTrue(at.time().plus(fault.duration()).compareTo(LIMIT) < 0, fault::toString);
                 }
             }
         }
     }
 
     @Test
-    void onlyTheKindsThatAreAskedForAreDrawn() {
+    void onlyTheRequestedKindsAreDrawn() {
         assertEquals(Set.of("kill"), kinds("kill"));
         assertEquals(Set.of("kill", "pause"), kinds("kill, pause"));
         assertEquals(Set.of("wipe", "lose-unflushed", "corrupt"), kinds("disk"));
@@ -90,10 +90,10 @@ class RandomScheduleTest {
     }
 
     @Test
-    void everyFaultIsDrawnByAFamilyOrSaysWhyNot() {
-        Set<String> drawn = kinds(NemesisKind.words());
+    void everyFaultKindIsDrawnOrHasAReasonNotToBe() {
+        Set<String> drawn = kinds(String.join(", ", NemesisKind.names()));
         for (FaultKind kind : FaultKinds.ALL) {
-            assertEquals(drawn.contains(kind.word()), kind.notAtRandom().isEmpty(), kind.word());
+            assertEquals(drawn.contains(kind.name()), kind.excludedFromRandom().isEmpty(), kind.name());
         }
     }
 
@@ -122,7 +122,7 @@ class RandomScheduleTest {
     }
 
     @Test
-    void someStrikeRightAfterAnElectionAndOnAFreshlyShrunkIsr() {
+    void someFaultsWaitForAnElectionOrAnIsrShrink() {
         Set<Class<?>> awaited = schedules("kill, link").stream()
                 .flatMap(List::stream)
                 .map(FaultSpec::anchor)
@@ -133,7 +133,7 @@ class RandomScheduleTest {
     }
 
     @Test
-    void whoeverIsLeftAloneInTheIsrIsHitAtTimes() {
+    void theLastIsrMemberIsSometimesTargeted() {
         long schedules = 0;
         for (List<FaultSpec> faults : schedules("kill, link")) {
             List<FaultSpec> onTheLast = faults.stream()
@@ -145,7 +145,10 @@ class RandomScheduleTest {
                 assertTrue(
                         faults.stream()
                                 .anyMatch(other -> other.id().equals(cause)
-                                        && other.fault().takesAway().toString().contains("followers(")),
+                                        && other.fault()
+                                                .unreachableNodes()
+                                                .toString()
+                                                .contains("followers(")),
                         fault::toString);
             }
             schedules += onTheLast.isEmpty() ? 0 : 1;
@@ -154,35 +157,35 @@ class RandomScheduleTest {
     }
 
     @Test
-    void thereAreQuietTimesAndStorms() {
+    void thereAreQuietPeriodsAndBursts() {
         List<Duration> gaps = schedules("kill, pause, link").stream()
                 .flatMap(faults -> {
-                    List<Duration> begins = faults.stream()
+                    List<Duration> starts = faults.stream()
                             .filter(fault -> fault.anchor() instanceof Anchor.At)
-                            .map(RandomScheduleTest::begin)
+                            .map(RandomScheduleTest::start)
                             .sorted()
                             .toList();
-                    return LongStream.range(1, begins.size())
-                            .mapToObj(i -> begins.get((int) i).minus(begins.get((int) i - 1)));
+                    return LongStream.range(1, starts.size())
+                            .mapToObj(i -> starts.get((int) i).minus(starts.get((int) i - 1)));
                 })
                 .sorted(Comparator.naturalOrder())
                 .toList();
-        assertTrue(gaps.get(gaps.size() / 20).compareTo(Duration.ofSeconds(2)) < 0, "no storm");
+        assertTrue(gaps.get(gaps.size() / 20).compareTo(Duration.ofSeconds(2)) < 0, "no burst");
         assertTrue(gaps.get(gaps.size() - gaps.size() / 50).compareTo(Duration.ofSeconds(8)) > 0, "never quiet");
     }
 
-    private static Duration begin(FaultSpec fault) {
+    private static Duration start(FaultSpec fault) {
         return fault.anchor() instanceof Anchor.On on ? on.notBefore() : ((Anchor.At) fault.anchor()).time();
     }
 
-    private static Duration latestBegin(FaultSpec fault) {
+    private static Duration latestStart(FaultSpec fault) {
         return fault.anchor() instanceof Anchor.On on ? on.within() : ((Anchor.At) fault.anchor()).time();
     }
 
-    private static Set<String> kinds(String words) {
-        return schedules(words).stream()
+    private static Set<String> kinds(String names) {
+        return schedules(names).stream()
                 .flatMap(List::stream)
-                .map(fault -> fault.fault().word())
+                .map(fault -> fault.fault().name())
                 .collect(Collectors.toSet());
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Single faults, as somebody strikes them by hand. */
+/** Tests the parsing of single faults for manual injection. */
 class ScheduleReaderTest {
     private static final ClusterNames THREE_BROKERS = new ClusterNames(List.of("orders-0"), 3, 1);
 
@@ -27,7 +27,7 @@ class ScheduleReaderTest {
 
         assertEquals("f1", fault.id());
         assertEquals(new KillFault(Selector.parse("leader(orders-0)").orElseThrow()), fault.fault());
-        assertTrue(fault.lasts().compareTo(Duration.ofDays(1)) > 0);
+        assertTrue(fault.duration().compareTo(Duration.ofDays(1)) > 0);
     }
 
     @Test
@@ -38,7 +38,7 @@ class ScheduleReaderTest {
         assertEquals(
                 LinkFault.between(new Cut(), Direction.RESPONSE, new Selector.ById(2), new Selector.ById(1)),
                 fault.fault());
-        assertEquals(Duration.ofSeconds(5), fault.lasts());
+        assertEquals(Duration.ofSeconds(5), fault.duration());
     }
 
     @ParameterizedTest
@@ -48,10 +48,10 @@ class ScheduleReaderTest {
             value = {
                 "kill: 4 | there is no node 4; brokers are 1..3",
                 "kill: leader(payments-0) | no topic of this scenario has a partition 'payments-0'",
-                "{kill: 1, at: 5s} | 'at' belongs to a schedule",
+                "{kill: 1, at: 5s} | 'at' is allowed only in a schedule",
                 "{kill: 1, pause: 2} | several fault kinds: [kill, pause]",
                 "{for: 5s} | no fault kind; known: ",
-                "{pause: 1, restart-after: 5s} | belongs to kill",
+                "{pause: 1, restart-after: 5s} | applies only to kill",
                 "maim: 1 | fault.maim: unknown fault kind 'maim'",
                 "{kill: 1 | not YAML: ",
             })

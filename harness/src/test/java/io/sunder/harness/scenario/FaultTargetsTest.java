@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What faults may aim at, and when. */
+/** Tests which targets are valid for a fault, and when. */
 class FaultTargetsTest {
     private static Scenario scenario(String workload, String faults) {
         return ScenarioFile.parse("s", "{name: s, workload: {name: " + workload + "}, faults: [" + faults + "]}");
@@ -31,13 +31,13 @@ class FaultTargetsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            log | {at: 1s, kill: leader(__transaction_state-0)} | the internal ones of its workload: []
-            txn | {at: 1s, elect: {partition: __transaction_state-0, type: unclean}} | can't have an unclean election
+            log | {at: 1s, kill: leader(__transaction_state-0)} | the workload's internal partitions are []
+            txn | {at: 1s, elect: {partition: __transaction_state-0, type: unclean}} | cannot have an unclean election
             txn | {at: 1s, corrupt: {node: leader(__transaction_state-0)}} | partition
             log | {at: 1s, kill: not(leader(nope-0))} | has a partition 'nope-0'
             log | {at: 1s, kill: not(controller)} | chooses among brokers
-            log | {at: start, kill: 1, for: 1s} | is for effects on links
-            log | {at: start, cut: {from: [1, any], to: 101}, for: 1s} | no roles
+            log | {at: start, kill: 1, for: 1s} | supports only link faults
+            log | {at: start, cut: {from: [1, any], to: 101}, for: 1s} | roles and partitions do not exist yet
             log | {at: start, cut: 1>101} | needs 'for'
             log | {at: start, cut: 1>101, for: 1s}, {after: f1, kill: 1} | healed before the workload
             txn | {at: 1s, hold: {links: client, api: EndTxn, message: response, transactional-id: a}} | only requests of

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Damaged at random, by seed: a scenario that can be written down and read again, or an error that says where, and nothing else. */
+/** A randomly mutated scenario either survives a write and read unchanged, or is rejected with a position. */
 class FuzzedScenarioTest {
-    private static final int TRIES = Integer.getInteger("sunder.fuzz.tries", 3_000);
+    private static final int TRIALS = Integer.getInteger("sunder.fuzz.tries", 3_000);
     private static final String[] TOKENS = {
         "-1",
         "0",
@@ -51,11 +51,11 @@ class FuzzedScenarioTest {
     };
 
     @Test
-    void whateverIsDamagedIsReadOrRefused() {
+    void everyMutatedScenarioIsParsedOrRejected() {
         SplittableRandom random = new SplittableRandom(18);
         List<String> names = ScenarioLibrary.names();
         int read = 0;
-        for (int i = 0; i < TRIES; i++) {
+        for (int i = 0; i < TRIALS; i++) {
             String text = ScenarioLibrary.text(names.get(random.nextInt(names.size())))
                     .orElseThrow();
             for (int more = random.nextInt(3); more >= 0; more--) {
@@ -63,7 +63,7 @@ class FuzzedScenarioTest {
             }
             read += isRead(text, "try " + i) ? 1 : 0;
         }
-        assertTrue(read > TRIES / 20 && read < TRIES * 19 / 20, read + " of " + TRIES + " read");
+        assertTrue(read > TRIALS / 20 && read < TRIALS * 19 / 20, read + " of " + TRIALS + " read");
     }
 
     private static boolean isRead(String text, String which) {

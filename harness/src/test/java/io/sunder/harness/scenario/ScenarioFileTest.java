@@ -11,7 +11,7 @@ import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.LinkFault;
 import io.sunder.harness.fault.LinkGroup;
 import io.sunder.harness.fault.MajorityRingFault;
-import io.sunder.harness.fault.PartingFault;
+import io.sunder.harness.fault.NetworkPartitionFault;
 import io.sunder.harness.fault.ReassignFault;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.Selector.ById;
@@ -21,7 +21,7 @@ import io.sunder.harness.fault.ThrottleReplicationFault;
 import io.sunder.harness.link.Blackhole;
 import io.sunder.harness.link.Delay;
 import io.sunder.harness.link.Direction;
-import io.sunder.harness.link.OnFrames;
+import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.Stall;
 import io.sunder.harness.nemesis.Anchor;
 import io.sunder.harness.nemesis.Condition;
@@ -59,7 +59,7 @@ class ScenarioFileTest {
                 expect: valid
                 """);
 
-        assertEquals(List.of("orders-0", "orders-1"), scenario.keys());
+        assertEquals(List.of("orders-0", "orders-1"), scenario.partitions());
         assertEquals(Map.of("acks", "all"), scenario.workload().get(Workload.PRODUCER));
         assertEquals(Duration.ofSeconds(45), scenario.limits().time());
         assertEquals(
@@ -69,8 +69,8 @@ class ScenarioFileTest {
                         new ByPartitionRole(PartitionRole.FOLLOWER, "orders-0"),
                         new ByPartitionRole(PartitionRole.LEADER, "orders-0")),
                 scenario.faults().get(0).fault());
-        assertEquals(Duration.ofSeconds(6), scenario.faults().get(1).lasts());
-        assertEquals("kill", scenario.faults().get(1).fault().word());
+        assertEquals(Duration.ofSeconds(6), scenario.faults().get(1).duration());
+        assertEquals("kill", scenario.faults().get(1).fault().name());
     }
 
     @Test
@@ -88,7 +88,7 @@ class ScenarioFileTest {
     }
 
     @Test
-    void isolatesByStallUnlessToldOtherwise() {
+    void isolatesByStallByDefault() {
         List<FaultSpec> faults = parse("""
                         name: x
                         faults:
@@ -97,32 +97,34 @@ class ScenarioFileTest {
                         """).faults();
 
         assertEquals(
-                PartingFault.isolate(new ById(1), new Stall(), false),
+                NetworkPartitionFault.isolate(new ById(1), new Stall(), false),
                 faults.get(0).fault());
-        assertEquals("[1, 101]", ((PartingFault) faults.get(1).fault()).group().toString());
+        assertEquals(
+                "[1, 101]",
+                ((NetworkPartitionFault) faults.get(1).fault()).group().toString());
     }
 
     @Test
-    void aTowerOfBracketsIsRefused() {
+    void deepNestingIsRejected() {
         ScenarioException thrown =
                 assertThrows(ScenarioException.class, () -> parse("name: x\nfaults: " + "[".repeat(50_000)));
-        assertEquals("s.yaml: is nested too deep for a scenario", thrown.getMessage());
+        assertEquals("s.yaml: is nested too deeply for a scenario", thrown.getMessage());
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             brokers: 3                                                     | s.yaml:1:1: scenario: the key 'name' is missing
             "name: x\\nbrokrs: 3"                                          | s.yaml:2:1: scenario.brokrs: unknown key 'brokrs'; did you mean 'brokers'?
-            "name: x\\nbrokers: three"                                     | s.yaml:2:10: scenario.brokers: 'three' is not a whole number
+            "name: x\\nbrokers: three"                                     | s.yaml:2:10: scenario.brokers: 'three' is not an integer
             "name: x\\nbrokers: 0"                                         | s.yaml:2:10: scenario.brokers: 0 is out of range
-            "name: x\\ntopics: [{name: a, config: {min.insync.replcas: 2}}]"  | s.yaml:2:29: scenario.topics[0].config.min.insync.replcas: no setting of topics; did you mean 'min.insync.replicas'?
-            "name: ../x"                                                   | s.yaml:1:7: scenario.name: '../x' can't name a folder
-            "name: latest"                                                 | s.yaml:1:7: scenario.name: 'latest' is what a store calls runs
-            "name: 20261204T220000.000Z"                                   | s.yaml:1:7: scenario.name: '20261204T220000.000Z' is what a store calls runs
+            "name: x\\ntopics: [{name: a, config: {min.insync.replcas: 2}}]"  | s.yaml:2:29: scenario.topics[0].config.min.insync.replcas: not a topic setting; did you mean 'min.insync.replicas'?
+            "name: ../x"                                                   | s.yaml:1:7: scenario.name: '../x' is not a valid directory name
+            "name: latest"                                                 | s.yaml:1:7: scenario.name: 'latest' is reserved for run directories
+            "name: 20261204T220000.000Z"                                   | s.yaml:1:7: scenario.name: '20261204T220000.000Z' is reserved for run directories
             "name: x\\ntime-limit: 45"                                     | s.yaml:2:13: scenario.time-limit: '45' is not a duration
             "name: x\\nname: y"                                            | s.yaml:2:1
             "name: [x"                                                     | s.yaml:1:
-            "name: x\\nexpect: ok"                                         | s.yaml:2:9: scenario.expect: 'ok' is no verdict
+            "name: x\\nexpect: ok"                                         | s.yaml:2:9: scenario.expect: 'ok' is not a verdict
             "name: x\\nbrokers: 2"                                         | replication factor 3 needs as many brokers; there are 2
             "name: x\\nfaults: [{kill: 1}]"                                | s.yaml:2:10: scenario.faults[0]: the key 'at', 'after' or 'when' is missing
             "name: x\\nfaults: [{at: 1s}]"                                 | no fault kind
@@ -130,76 +132,76 @@ class ScenarioFileTest {
             "name: x\\nfaults: [{at: 1s, kill: 1, pause: 2}]"              | several fault kinds
             "name: x\\nfaults: [{at: 1s, kill: 9}]"                        | there is no node 9; brokers are 1..3, controllers 101..101
             "name: x\\nfaults: [{at: 1s, kill: leader(nope-0)}]"           | no topic of this scenario has a partition 'nope-0'
-            "name: x\\nfaults: [{at: 1s, kill: boss}]"                     | 'boss' names no node
-            "name: x\\nfaults: [{at: 1s, cut: 2-1}]"                       | '2-1' is no link
-            "name: x\\nfaults: [{at: 1s, delay: 2>1}]"                     | the key 'latency' is missing; delay needs it
+            "name: x\\nfaults: [{at: 1s, kill: boss}]"                     | 'boss' is not a node
+            "name: x\\nfaults: [{at: 1s, cut: 2-1}]"                       | '2-1' is not a link
+            "name: x\\nfaults: [{at: 1s, delay: 2>1}]"                     | the key 'latency' is missing
             "name: x\\nfaults: [{at: 1s, cut: {link: 2>1, latency: 3s}}]"  | unknown key 'latency' for cut
-            "name: x\\nfaults: [{at: 1s, cut: {link: 2>1, direction: up}}]"| 'up' is no direction
-            "name: x\\nfaults: [{at: 1s, pause: 1, restart-after: 3s}]"    | belongs to kill
+            "name: x\\nfaults: [{at: 1s, cut: {link: 2>1, direction: up}}]"| 'up' is not a direction
+            "name: x\\nfaults: [{at: 1s, pause: 1, restart-after: 3s}]"    | applies only to kill
             "name: x\\nfaults: [{at: 1s, wipe: 101}]"                       | only brokers can lose their data
             "name: x\\nfaults: [{at: 1s, lose-unflushed: [1, controller]}]" | 'controller' is a controller
-            "name: x\\nfaults: [{id: a, at: 1s, kill: 1}, {id: a, at: 1s, kill: 1}]" | the fault id 'a' stands twice
+            "name: x\\nfaults: [{id: a, at: 1s, kill: 1}, {id: a, at: 1s, kill: 1}]" | the fault id 'a' appears twice
             "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Fetsch, message: request}}]" | s.yaml:2:42: scenario.faults[0].hold.api: Kafka has no API 'Fetsch'; one such as Fetch, FetchSnapshot was expected
             "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Fetch}}]"  | the key 'message' is missing
             "name: x\\nfaults: [{at: 1s, hold: 2>1}]"                     | a mapping (key: value) was expected
-            "name: x\\nfaults: [{at: 1s, drop: {link: 2>1, api: Fetch, message: both}}]" | 'both' is no message; request or response was expected
+            "name: x\\nfaults: [{at: 1s, drop: {link: 2>1, api: Fetch, message: both}}]" | 'both' is not a message type; request or response was expected
             "name: x\\nfaults: [{at: 1s, close: {link: 2>1, api: Fetch, message: request, latency: 1s}}]" | unknown key 'latency' for close of Kafka frames
-            "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Metadata, message: request, partition: orders-0}}]" | only frames of Fetch and Produce tell their partitions
+            "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Metadata, message: request, partition: orders-0}}]" | partitions can be matched only in Fetch and Produce frames, not in Metadata
             "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Fetch, message: request, partition: nope-0}}]" | no topic of this scenario has a partition 'nope-0'
             "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Fetch, message: request, nth: 0}}]" | 0 is out of range
             "name: x\\nfaults: [{at: 1s, delay: {link: 2>1, api: Fetch, message: request}}]" | the key 'latency' is missing
             "name: x\\nimages: {zoo: a}"                                   | unknown key 'zoo'; known: kafka, target-broker, toxiproxy
-            "name: x\\nimages: {kafka: ''}"                                | s.yaml:2:17: scenario.images.kafka: an image has a name
+            "name: x\\nimages: {kafka: ''}"                                | s.yaml:2:17: scenario.images.kafka: an image name was expected
             "name: x\\nclaim: {ack: all}"                                  | unknown key 'ack'
             "name: x\\nworkload: {name: queue}"                            | unknown workload 'queue'
-            "name: x\\ntopics: [{name: 'a b'}]"                            | 'a b' can't name a topic
-            "name: x\\ntime-limit: 5s\\nfaults: [{at: 5s, kill: 1}]"       | s.yaml:3:15: scenario.faults[0].at: the fault would begin after the end: the time limit is 5s
+            "name: x\\ntopics: [{name: 'a b'}]"                            | 'a b' is not a valid topic name
+            "name: x\\ntime-limit: 5s\\nfaults: [{at: 5s, kill: 1}]"       | s.yaml:3:15: scenario.faults[0].at: the fault would be injected after the end of the run: the time limit is 5s
             "name: x\\nfaults: [{at: 1s, delay: {link: 2>1, latancy: 3s}}]" | unknown key 'latancy' for delay; did you mean 'latency'? known here: direction, from, jitter, latency, link, links, node, to
             "name: x\\nfaults: [{at: 1s, cut: {from: clients, to: 1}}]"    | minority or majority, or client, was expected
-            "name: x\\ntopics: [{name: a}, {name: a}]"                     | the topic 'a' stands twice
-            "name: x\\ntopics: [{name: a, config: {min.insync.replicas: 2}}, {name: b}]" | s.yaml:2:55: scenario.topics[1]: the topics 'a' and 'b' promise different things (min-insync-replicas 2 and 1)
+            "name: x\\ntopics: [{name: a}, {name: a}]"                     | the topic 'a' appears twice
+            "name: x\\ntopics: [{name: a, config: {min.insync.replicas: 2}}, {name: b}]" | s.yaml:2:55: scenario.topics[1]: the topics 'a' and 'b' have different guarantees (min-insync-replicas 2 and 1)
             "name: x\\ntopics: [{name: a}, {name: b, replication-factor: 1}]" | (replication-factor 3 and 1)
-            "name: x\\ntopics: [{name: a}, {name: b, config: {retention.ms: soon}}]" | retention.ms must be a whole number, but is 'soon'
-            "name: x\\nfaults: [{at: 1s, after: f2, kill: 1}]"              | s.yaml:2:10: scenario.faults[0]: several beginnings: [at, after]; one was expected
-            "name: x\\nfaults: [{at: 1s, within: 2s, kill: 1}]"             | s.yaml:2:27: scenario.faults[0].within: belongs to 'after' and 'when'
-            "name: x\\nfaults: [{at: 1s, not-before: 1s, kill: 1}]"         | s.yaml:2:31: scenario.faults[0].not-before: belongs to 'after' and 'when'
-            "name: x\\nfaults: [{when: {acked: 5}, not-before: 9s, within: 9s, kill: 1}]" | 'not-before' is no earlier than 'within'
+            "name: x\\ntopics: [{name: a}, {name: b, config: {retention.ms: soon}}]" | retention.ms must be an integer, but is 'soon'
+            "name: x\\nfaults: [{at: 1s, after: f2, kill: 1}]"              | s.yaml:2:10: scenario.faults[0]: several start conditions: [at, after]; one was expected
+            "name: x\\nfaults: [{at: 1s, within: 2s, kill: 1}]"             | s.yaml:2:27: scenario.faults[0].within: applies only to 'after' and 'when'
+            "name: x\\nfaults: [{at: 1s, not-before: 1s, kill: 1}]"         | s.yaml:2:31: scenario.faults[0].not-before: applies only to 'after' and 'when'
+            "name: x\\nfaults: [{when: {acked: 5}, not-before: 9s, within: 9s, kill: 1}]" | 'not-before' must be earlier than 'within'
             "name: x\\nfaults: [{at: 1s, optional: perhaps, kill: 1}]"     | s.yaml:2:29: scenario.faults[0].optional
             "name: x\\nnemesis: {interval: 5s}"                            | s.yaml:2:10: scenario.nemesis: the key 'kinds' is missing; known: kill, stop, pause, disk, partition, link, controller, elect, topology, reassign, throttle-replication
             "name: x\\nnemesis: {kinds: [kill, boom]}"                     | s.yaml:2:25: scenario.nemesis.kinds[1]: 'boom' is not a kind of random faults
             "name: x\\ntime-limit: 3s\\nnemesis: {kinds: kill}"           | s.yaml:3:10: scenario.nemesis: random faults need a time limit of more than 4s, not 3s
             "name: x\\nnemesis: {kinds: []}"                               | a random nemesis needs at least one kind of fault
-            "name: x\\nnemesis: {kinds: kill, interval: 50ms}"             | a random nemesis's interval is at least 100 ms
+            "name: x\\nnemesis: {kinds: kill, interval: 50ms}"             | a random nemesis's interval must be at least 100 ms
             "name: x\\nfaults: [{after: f9, kill: 1}]"                      | s.yaml:2:18: scenario.faults[0].after: there is no fault 'f9'
-            "name: x\\nfaults: [{after: f1, kill: 1}]"                      | these wait for one another: f1
-            "name: x\\nfaults: [{after: f2, kill: 1}, {when: {healed: f1}, kill: 1}]" | these wait for one another: f1, f2
+            "name: x\\nfaults: [{after: f1, kill: 1}]"                      | these faults wait for each other: f1
+            "name: x\\nfaults: [{after: f2, kill: 1}, {when: {healed: f1}, kill: 1}]" | these faults wait for each other: f1, f2
             "name: x\\nfaults: [{after: {fault: f1, dely: 1s}, kill: 1}]"   | unknown key 'dely'; did you mean 'delay'?
             "name: x\\nfaults: [{when: {isr-shrunk: nope-0}, kill: 1}]"     | s.yaml:2:30: scenario.faults[0].when.isr-shrunk: no topic of this scenario has a partition 'nope-0'
             "name: x\\nfaults: [{when: {acked: 0}, kill: 1}]"               | 0 is out of range
             "name: x\\nfaults: [{when: {aked: 5}, kill: 1}]"                | unknown key 'aked'
             "name: x\\nfaults: [{when: {}, kill: 1}]"                       | one condition was expected, of acked, healed, isr-restored, isr-shrunk, lag, leader-changed
-            "name: x\\nfaults: [{when: {acked: 5}, within: 50s, kill: 1}]"  | lies after the end: the time limit is 45s
-            "name: x\\nfaults: [{at: 1s, isolate: {node: 1, direction: up}}]" | 'up' is no direction of a group; in, out or both was expected
-            "name: x\\nfaults: [{at: 1s, isolate: {node: 1, direction: in, effect: cut}}]" | s.yaml:2:61: scenario.faults[0].isolate.effect: a connection that is cut carries nothing either way
-            "name: x\\nfaults: [{at: 1s, isolate: {node: 1, links: fetch, clients: true}}]" | says which links, and so does 'clients'
-            "name: x\\nfaults: [{at: 1s, bridge: {node: 1, sides: [[2], [2, 3]]}}]" | a node stands in it twice: [2, 2, 3]
+            "name: x\\nfaults: [{when: {acked: 5}, within: 50s, kill: 1}]"  | is after the end of the run: the time limit is 45s
+            "name: x\\nfaults: [{at: 1s, isolate: {node: 1, direction: up}}]" | 'up' is not a direction of a group; in, out or both was expected
+            "name: x\\nfaults: [{at: 1s, isolate: {node: 1, direction: in, effect: cut}}]" | s.yaml:2:61: scenario.faults[0].isolate.effect: cut blocks both directions
+            "name: x\\nfaults: [{at: 1s, isolate: {node: 1, links: fetch, clients: true}}]" | cannot be combined with 'clients'
+            "name: x\\nfaults: [{at: 1s, bridge: {node: 1, sides: [[2], [2, 3]]}}]" | a node appears twice: [2, 2, 3]
             "name: x\\nfaults: [{at: 1s, bridge: {node: 1, sides: [[2]]}}]" | two lists of node ids were expected, not 1
             "name: x\\nfaults: [{at: 1s, majority-ring: {order: [1, 9, 2]}}]" | there is no node 9
             "name: x\\nfaults: [{at: 1s, majority-ring: {order: [1, 2]}}]" | a ring has at least 3 nodes
             "name: x\\nfaults: [{at: 1s, majority-ring: {order: [1, any, 2]}}]" | the id of a node was expected
-            "name: x\\nfaults: [{at: 1s, cut: {links: fetches}}]"           | 'fetches' is no group of links; one of nodes, fetch, controller, quorum, client was expected
-            "name: x\\nfaults: [{at: 1s, cut: {links: fetch, from: 1}}]"    | says which links, and so does 'links'
-            "name: x\\nfaults: [{at: 1s, cut: {node: 1}}]"                  | belongs to 'links'
-            "name: x\\nfaults: [{at: 1s, bridge: [1, 2]}]"                  | one belongs to neither half
+            "name: x\\nfaults: [{at: 1s, cut: {links: fetches}}]"           | 'fetches' is not a group of links; nodes, fetch, controller, quorum or client was expected
+            "name: x\\nfaults: [{at: 1s, cut: {links: fetch, from: 1}}]"    | cannot be combined with 'links'
+            "name: x\\nfaults: [{at: 1s, cut: {node: 1}}]"                  | requires 'links'
+            "name: x\\nfaults: [{at: 1s, bridge: [1, 2]}]"                  | exactly one node bridges the two halves
             "name: x\\nfaults: [{at: 1s, bridge: {links: quorum}}]"         | needs 3 nodes, and 1 have links of 'quorum'
-            "name: x\\nfaults: [{at: 1s, majority-ring: cut}]"              | a connection that is cut carries nothing either way
-            "name: x\\nfaults: [{at: 1s, majority-ring: {links: client}}]"  | parts nodes, and links of clients lead from no node
+            "name: x\\nfaults: [{at: 1s, majority-ring: cut}]"              | cut blocks both directions
+            "name: x\\nfaults: [{at: 1s, majority-ring: {links: client}}]"  | this fault partitions nodes, so it cannot be limited to client links
             "name: x\\nfaults: [{at: 1s, kill: last-in-isr(nope-0)}]"       | no topic of this scenario has a partition 'nope-0'
             "name: x\\nfaults: [{at: 1s, elect: {partition: orders-0}}]"    | the key 'leader' or 'type' is missing
-            "name: x\\nfaults: [{at: 1s, elect: {partition: orders-0, type: clean}}]" | 'clean' is no type of election
+            "name: x\\nfaults: [{at: 1s, elect: {partition: orders-0, type: clean}}]" | 'clean' is not a type of election
             "name: x\\nfaults: [{at: 1s, elect: {partition: orders-0, type: unclean, leader: 1}}]" | one of 'type' and 'leader' was expected
-            "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: any}}]" | 'any' are no replicas; rotate, random or a list of brokers
-            "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: [1, 1]}}]" | brokers, each of them once
+            "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: any}}]" | 'any' is not a replica assignment; rotate, random or a list of brokers
+            "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: [1, 1]}}]" | a list of distinct brokers
             "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: [1, 4]}}]" | 4 is out of range
             "name: x\\nfaults: [{at: 1s, throttle-replication: {partition: orders-0, bytes-per-second: 0}}]" | 0 is out of range
             "name: x\\nfaults: [{at: 1s, config: {set: {a: 1}}}]"           | one of the keys 'topic' and 'brokers' was expected
@@ -217,14 +219,14 @@ class ScenarioFileTest {
     }
 
     @Test
-    void topicsThatInheritTheSamePromisesGoTogether() {
+    void topicsThatInheritTheSameGuaranteesAreAccepted() {
         Scenario scenario = parse("""
                 name: x
                 properties: {min.insync.replicas: 2}
                 topics: [{name: a, config: {min.insync.replicas: 2}}, {name: b}]
                 """);
 
-        assertEquals(List.of("a-0", "b-0"), scenario.keys());
+        assertEquals(List.of("a-0", "b-0"), scenario.partitions());
     }
 
     @Test
@@ -257,13 +259,16 @@ class ScenarioFileTest {
         LinkFault hold = (LinkFault) scenario.faults().get(0).fault();
         assertEquals(Direction.REQUEST, hold.direction());
         assertEquals(
-                new OnFrames(OnFrames.Action.HOLD, new OnFrames.Choice("AlterPartition", 2, 0, "", ""), Duration.ZERO),
+                new FrameEffect(
+                        FrameEffect.Action.HOLD,
+                        new FrameEffect.FrameFilter("AlterPartition", 2, 0, "", ""),
+                        Duration.ZERO),
                 hold.effect());
         LinkFault delay = (LinkFault) scenario.faults().get(1).fault();
         assertEquals(Direction.RESPONSE, delay.direction());
         assertEquals(
-                OnFrames.delay(
-                        new OnFrames.Choice("Fetch", 1, 1, "c", "orders-0", "", 5),
+                FrameEffect.delay(
+                        new FrameEffect.FrameFilter("Fetch", 1, 1, "c", "orders-0", "", 5),
                         new Delay(Duration.ofSeconds(2), Duration.ofSeconds(1))),
                 delay.effect());
         assertEquals(scenario.faults(), parse(ScenarioWriter.text(scenario)).faults());
@@ -280,12 +285,22 @@ class ScenarioFileTest {
     void readsPartitionsOfEveryShape() {
         ById one = new ById(1);
         assertEquals(
-                new PartingFault(
-                        PartingFault.Shape.ISOLATE, one, new Stall(), false, PartingFault.Flow.IN, LinkGroup.NODES),
+                new NetworkPartitionFault(
+                        NetworkPartitionFault.Shape.ISOLATE,
+                        one,
+                        new Stall(),
+                        false,
+                        NetworkPartitionFault.Flow.IN,
+                        LinkGroup.NODES),
                 fault("isolate: {node: 1, direction: in}"));
         assertEquals(
-                new PartingFault(
-                        PartingFault.Shape.HALVES, one, new Blackhole(), false, PartingFault.Flow.OUT, LinkGroup.FETCH),
+                new NetworkPartitionFault(
+                        NetworkPartitionFault.Shape.HALVES,
+                        one,
+                        new Blackhole(),
+                        false,
+                        NetworkPartitionFault.Flow.OUT,
+                        LinkGroup.FETCH),
                 fault("halves: {side: 1, effect: blackhole, direction: out, links: fetch}"));
         assertEquals(
                 new BridgeFault(
@@ -315,12 +330,12 @@ class ScenarioFileTest {
     }
 
     @Test
-    void readsWhatAnAdministratorDoes() {
+    void readsAdminFaults() {
         assertEquals(
-                new ElectFault.Ordered("orders-0", ElectFault.Type.UNCLEAN),
+                new ElectFault.ByType("orders-0", ElectFault.Type.UNCLEAN),
                 fault("elect: {partition: orders-0, type: unclean}"));
         assertEquals(
-                new ElectFault.Ordered("orders-0", ElectFault.Type.PREFERRED),
+                new ElectFault.ByType("orders-0", ElectFault.Type.PREFERRED),
                 fault("elect: {partition: orders-0, type: preferred}"));
         assertEquals(
                 new ReassignFault("orders-0", new ReassignFault.Replicas(List.of(3, 1))),
@@ -398,14 +413,11 @@ class ScenarioFileTest {
     }
 
     @Test
-    void survivesABombOfAliases() {
-        String bomb = """
-                a: &a [x,x,x,x,x,x,x,x,x]
-                b: &b [*a,*a,*a,*a,*a,*a,*a,*a,*a]
-                c: &c [*b,*b,*b,*b,*b,*b,*b,*b,*b]
-                d: &d [*c,*c,*c,*c,*c,*c,*c,*c,*c]
-                """;
+    void limitsTheNumberOfAliases() {
+        String valid = "name: x\nfaults: [&f {at: 1s, kill: 1}" + ", *f".repeat(50) + "]";
+        assertEquals(51, parse(valid).faults().size());
 
-        assertThrows(ScenarioException.class, () -> parse(bomb));
+        ScenarioException error = assertThrows(ScenarioException.class, () -> parse(valid.replace("]", ", *f]")));
+        assertTrue(error.getMessage().contains("aliases"), error.getMessage());
     }
 }

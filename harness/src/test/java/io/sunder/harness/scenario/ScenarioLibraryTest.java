@@ -36,7 +36,7 @@ class ScenarioLibraryTest {
         try (Stream<Path> files = Files.walk(Path.of("../docs"))) {
             for (Path file : files.toList()) {
                 if (file.toString().endsWith(".md")) {
-                    // A block that begins with a dash is a piece of a list, and no scenario.
+                    // A block that starts with a dash is a list fragment, not a scenario.
                     Pattern.compile("```yaml\n([a-z].*?)```", Pattern.DOTALL)
                             .matcher(Files.readString(file))
                             .results()

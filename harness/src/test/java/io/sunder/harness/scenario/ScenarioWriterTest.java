@@ -21,7 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ScenarioWriterTest {
-    /** Every condition has to stand in here: a test below says which one is missing. Of faults there are as many forms as can be. */
+    /**
+     * Must contain every condition; a test below reports missing ones. It also covers as many fault forms as possible.
+     */
     private static final String ALL_KINDS = """
             name: all-kinds
             about: "Text with 'quotes', a colon: and #, over\\nseveral lines."
@@ -117,7 +119,7 @@ class ScenarioWriterTest {
     }
 
     @Test
-    void everyConditionIsTriedAbove() {
+    void everyConditionIsCovered() {
         assertTried(
                 Condition.class,
                 faults().stream()
@@ -129,7 +131,7 @@ class ScenarioWriterTest {
     private static void assertTried(Class<?> sealed, Stream<? extends Class<?>> tried) {
         Set<String> missing = kinds(sealed).map(Class::getSimpleName).collect(Collectors.toCollection(TreeSet::new));
         missing.removeAll(tried.map(Class::getSimpleName).collect(Collectors.toSet()));
-        assertEquals(Set.of(), missing, "add them to ALL_KINDS, and see to it that they are written");
+        assertEquals(Set.of(), missing, "add them to ALL_KINDS, and make sure that they are written");
     }
 
     private static Stream<Class<?>> kinds(Class<?> sealed) {

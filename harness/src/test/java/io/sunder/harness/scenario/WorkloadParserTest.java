@@ -25,7 +25,7 @@ class WorkloadParserTest {
                 .flatMap(workload -> workload.settings().stream().map(setting -> Arguments.of(workload, setting)));
     }
 
-    /** Whatever is registered is tried here, a new workload as well. */
+    /** Covers every registered workload, including new ones. */
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("settings")
     void everySettingIsReadBackAsItWasWritten(Workload workload, Setting<?> setting) {
@@ -54,12 +54,12 @@ class WorkloadParserTest {
             }
 
             @Override
-            public String word(String kind, List<String> known) {
+            public String keyword(String kind, List<String> known) {
                 return known.get(0);
             }
 
             @Override
-            public List<String> words(String kind, List<String> known, String example) {
+            public List<String> keywords(String kind, List<String> known, String example) {
                 return known;
             }
 
@@ -96,20 +96,20 @@ class WorkloadParserTest {
             {name: txn, misbehave: forget-commit}                | process-twice or skip-processing was expected
             {name: txn, misbehave: process-twice}                | 'expect: invalid' was expected
             {producer-acks: []}                                  | a list was expected, as in [all, 1]
-            {producer-acks: [2]}                                 | '2' is no acks; 0, 1 or all was expected
-            {producer: {ackss: all}}                             | no setting of Kafka's producer; did you mean 'acks'?
+            {producer-acks: [2]}                                 | '2' is not a valid acks; 0, 1 or all was expected
+            {producer: {ackss: all}}                             | not a setting of Kafka's producer; did you mean 'acks'?
             {producer: {acks: 7}}                                | Invalid value 7 for configuration acks
             {consumer: {isolation.level: read_comitted}}         | Invalid value read_comitted for configuration isolation.level
-            {producer: {transactional.id: t}}                    | is not for a scenario to set
-            {producer-acks: [1], producer: {acks: all}}          | 'producer' gives all producers the same acks already
+            {producer: {transactional.id: t}}                    | cannot be set in a scenario
+            {producer-acks: [1], producer: {acks: all}}          | conflicts with 'acks' in 'producer'
             """)
-    void pointsAtWhatAWorkloadCanNotHave(String workload, String problem) {
+    void rejectsInvalidSettings(String workload, String problem) {
         ScenarioException refused = assertThrows(ScenarioException.class, () -> workload(workload));
         assertTrue(refused.getMessage().contains(problem), refused.getMessage());
     }
 
     @Test
-    void racksAreGivenToBrokersInTurnWithTheSelectorThatKnowsThem() {
+    void racksAreAssignedRoundRobinWithARackAwareSelector() {
         Scenario scenario = ScenarioFile.parse(
                 "s.yaml", "name: x\nbrokers: 3\nracks: [a, b]\nproperties: {broker.rack@3: z, num.io.threads: 3}");
         assertEquals(

@@ -20,7 +20,7 @@ class DurationTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "5", "s", "-5s", "5 parsecs", "1e3s", "99999999999999s"})
-    void refusesWhatIsNoDuration(String text) {
+    void rejectsInvalidDurations(String text) {
         assertTrue(DurationText.parse(text).isEmpty());
     }
 }

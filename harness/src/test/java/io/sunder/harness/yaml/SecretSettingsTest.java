@@ -61,7 +61,7 @@ class SecretSettingsTest {
     }
 
     @Test
-    void aWrittenScenarioNamesWhatHasToBeGivenAnew() {
+    void aWrittenScenarioListsItsMissingSecrets() {
         Scenario scenario = ScenarioFile.parse("s.yaml", TEXT);
         scenario.requireSecrets();
         assertEquals(scenario, ScenarioFile.parse("again", ScenarioWriter.textWithSecrets(scenario)));

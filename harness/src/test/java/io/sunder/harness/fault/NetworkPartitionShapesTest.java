@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shapes of partitions that chance fills with nodes. */
-class PartedNodesTest {
+/** Tests the shapes of random network partitions. */
+class NetworkPartitionShapesTest {
     private static final int SEEDS = 50;
 
     private static List<String> nodes(int count) {
@@ -32,39 +32,39 @@ class PartedNodesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 6, 7})
-    void inARingEachHearsAMajorityAndNoTwoHearTheSame(int count) {
+    void inARingEachNodeReceivesFromADifferentMajority(int count) {
         for (int seed = 0; seed < SEEDS; seed++) {
             MajorityRingFault ring = ring(count, seed);
-            Set<Set<String>> heard = new HashSet<>();
+            Set<Set<String>> majorities = new HashSet<>();
             for (String hearer : nodes(count)) {
                 Set<String> by = nodes(count).stream()
-                        .filter(speaker -> !ring.isDeaf(hearer, speaker))
+                        .filter(speaker -> !ring.isBlocked(hearer, speaker))
                         .collect(Collectors.toSet());
                 assertTrue(by.contains(hearer));
                 assertEquals(count / 2 + 1, by.size());
-                assertTrue(heard.add(by), by + " is heard twice");
+                assertTrue(majorities.add(by), by + " occurs twice");
             }
         }
     }
 
     @Test
-    void hearingIsMutualWhereAMajorityIsOdd() {
+    void reachabilityIsSymmetricIfTheMajorityIsOdd() {
         MajorityRingFault ring = ring(5, 3);
         for (String a : nodes(5)) {
             for (String b : nodes(5)) {
-                assertEquals(ring.isDeaf(a, b), ring.isDeaf(b, a));
+                assertEquals(ring.isBlocked(a, b), ring.isBlocked(b, a));
             }
         }
     }
 
     @Test
-    void whoIsNotInTheRingHearsAndIsHeard() {
+    void aNodeOutsideTheRingIsUnaffected() {
         MajorityRingFault ring = ring(3, 1);
-        assertFalse(ring.isDeaf("client", "1") || ring.isDeaf("1", "client"));
+        assertFalse(ring.isBlocked("client", "1") || ring.isBlocked("1", "client"));
     }
 
     @Test
-    void halvesAreEvenAndChanceDecidesWhoIsWhere() {
+    void halvesAreEvenAndRandom() {
         Set<List<Integer>> drawn = new HashSet<>();
         for (int seed = 0; seed < SEEDS; seed++) {
             BridgeFault.Sides halves = BridgeFault.Sides.drawn(nodes(4), List.of("101"), new SplittableRandom(seed));
@@ -72,8 +72,8 @@ class PartedNodesTest {
             assertEquals(1, Math.abs(halves.one().size() - halves.other().size()));
             String first = halves.one().get(0).toString();
             String second = halves.other().get(0).toString();
-            assertTrue(halves.parts(first, second) && halves.parts(second, first));
-            assertFalse(halves.parts(first, first) || halves.parts(first, "not there"));
+            assertTrue(halves.separates(first, second) && halves.separates(second, first));
+            assertFalse(halves.separates(first, first) || halves.separates(first, "not there"));
             drawn.add(halves.one());
         }
         assertTrue(drawn.size() > 6, drawn::toString);

@@ -12,8 +12,8 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/** Roles towards one topic on three brokers, as a client is told of them at each question. */
-record AskedRoles(Admin admin, String topic) implements Roles {
+/** The roles in one topic on three brokers, fetched through the Admin API on each call. */
+record AdminRoles(Admin admin, String topic) implements Roles {
     @Override
     public List<Integer> brokers() {
         return List.of(1, 2, 3);
@@ -66,9 +66,9 @@ record AskedRoles(Admin admin, String topic) implements Roles {
         return ask(admin.describeMetadataQuorum().quorumInfo());
     }
 
-    /** Of all partitions: their numbers are those that the topic has. */
+    /** Returns all partitions of the topic. */
     @Override
-    public List<String> keys() {
+    public List<String> partitions() {
         List<String> keys = new ArrayList<>();
         ask(admin.describeTopics(List.of(topic)).allTopicNames())
                 .ifPresent(topics ->

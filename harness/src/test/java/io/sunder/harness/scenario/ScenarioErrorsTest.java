@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the author of a wrong scenario file reads. */
-class ScenarioMistakesTest {
+/** Tests the error messages for invalid scenario files. */
+class ScenarioErrorsTest {
     private static List<String> mistakes(String text) {
         return assertThrows(ScenarioException.class, () -> ScenarioFile.parse("s.yaml", "name: x\n" + text))
                 .getMessage()
@@ -27,12 +27,12 @@ class ScenarioMistakesTest {
             workload: {name: txns}                        | txn
             nemesis: {kinds: [paus]}                      | pause
             """)
-    void aTypoGetsAQuestionAndNoList(String text, String meant) {
+    void aTypoGetsASuggestionInsteadOfAList(String text, String meant) {
         assertThat(mistakes(text)).singleElement().asString().endsWith("did you mean '" + meant + "'?");
     }
 
     @Test
-    void allMistakesAreToldAtOnceInTheOrderOfTheFile() {
+    void allErrorsAreReportedTogetherInFileOrder() {
         List<String> told = mistakes("""
                 faults:
                   - {at: 1s, kil: 1}
@@ -46,7 +46,7 @@ class ScenarioMistakesTest {
     }
 
     @Test
-    void aConsequenceOfAMistakeIsNotTold() {
+    void aFollowUpErrorIsNotReported() {
         assertThat(mistakes("brokrs: 5\nfaults: [{at: 1s, kill: 5}]")).hasSize(1);
         assertThat(mistakes("brokers: five\nfaults: [{at: 1s, kill: 5}]")).hasSize(1);
         assertThat(mistakes("faults: [{id: a, at: 1s, kil: 1}, {after: a, kill: 2}]"))

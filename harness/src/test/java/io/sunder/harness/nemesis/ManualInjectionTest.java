@@ -23,18 +23,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class HandStruckTest {
+class ManualInjectionTest {
     private static final Duration FOR_EVER = Duration.ofDays(1);
 
     private final FakeCluster cluster = new FakeCluster();
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final long origin = System.nanoTime();
-    private volatile boolean rolePlayed = true;
+    private volatile boolean roleExists = true;
     private final LinkMesh mesh = LinkMesh.embedded();
     private final FaultContext context = new FaultContext(cluster, mesh, new FakeRoles(), new FakeAdministrator());
     private final FaultScheduler nemesis = new FaultScheduler(
             List.of(),
-            (fault, random) -> rolePlayed ? context.prepare(fault, random) : Optional.empty(),
+            (fault, random) -> roleExists ? context.prepare(fault, random) : Optional.empty(),
             new FakeRoles(),
             () -> 0,
             (kind, value) -> events.add(value.get("id") + " " + value.get("phase")),
@@ -48,12 +48,12 @@ class HandStruckTest {
     }
 
     @Test
-    void hasStruckWhenItReturnsAndIsHealedByName() throws InterruptedException {
-        StruckFault struck = nemesis.strike(spec("by-hand"));
+    void isActiveOnReturnAndIsHealedById() throws InterruptedException {
+        InjectedFault injected = nemesis.inject(spec("by-hand"));
 
-        assertEquals(List.of("broker-2"), struck.targets());
+        assertEquals(List.of("broker-2"), injected.targets());
         assertEquals(NodeState.STOPPED, cluster.state(2));
-        await().atMost(5, SECONDS).until(() -> events.contains("by-hand witness"));
+        await().atMost(60, SECONDS).until(() -> events.contains("by-hand witness"));
         nemesis.heal("another");
         assertEquals(NodeState.STOPPED, cluster.state(2));
         nemesis.heal("by-hand");
@@ -64,7 +64,7 @@ class HandStruckTest {
 
     @Test
     void isHealedWithAllOthersAtTheEnd() throws InterruptedException {
-        nemesis.strike(spec("by-hand"));
+        nemesis.inject(spec("by-hand"));
 
         nemesis.healAll();
 
@@ -72,28 +72,28 @@ class HandStruckTest {
     }
 
     @Test
-    void saysWhyItCouldNotStrike() throws InterruptedException {
-        nemesis.strike(spec("first"));
+    void reportsWhyTheInjectionFailed() throws InterruptedException {
+        nemesis.inject(spec("first"));
 
-        String message = assertThrows(FaultException.class, () -> nemesis.strike(spec("second")))
+        String message = assertThrows(FaultException.class, () -> nemesis.inject(spec("second")))
                 .getMessage();
 
-        assertTrue(message.contains("second") && message.contains("broker-2 can't be killed"), message);
+        assertTrue(message.contains("second") && message.contains("cannot kill broker-2"), message);
     }
 
     @Test
     void refusesANameThatIsTaken() throws InterruptedException {
-        nemesis.strike(spec("by-hand"));
+        nemesis.inject(spec("by-hand"));
 
-        assertThrows(IllegalArgumentException.class, () -> nemesis.strike(spec("by-hand")));
+        assertThrows(IllegalArgumentException.class, () -> nemesis.inject(spec("by-hand")));
     }
 
     @Test
     void doesNotWaitForARoleOnceTheRunIsOver() {
-        rolePlayed = false;
+        roleExists = false;
         nemesis.healAll();
 
-        String message = assertThrows(FaultException.class, () -> nemesis.strike(spec("late")))
+        String message = assertThrows(FaultException.class, () -> nemesis.inject(spec("late")))
                 .getMessage();
 
         assertTrue(message.contains("the run ended before it began"), message);

@@ -1,5 +1,6 @@
 package io.sunder.harness.yaml;
 
+import io.sunder.histories.history.LegacyNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,13 +10,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Collects the mistakes of one file, so that its author hears of them at once. A part that depends on a wrong part is not read:
- * its mistakes might only be consequences.
+ * Collects the errors of one file so that they are reported together. Callers skip the parts that depend on an invalid
+ * part, to avoid follow-up errors.
  */
-public final class Mistakes {
+public final class ParseErrors {
     private final List<ScenarioException> found = new ArrayList<>();
 
-    /** One part of the file; empty if it has a mistake, which is kept. */
+    /** Parses one part of the file. If the part is invalid, collects the error and returns empty. */
     public <T> Optional<T> read(Supplier<T> part) {
         try {
             return Optional.of(part.get());
@@ -26,26 +27,27 @@ public final class Mistakes {
     }
 
     /**
-     * The entries of a mapping; each unknown key is a mistake. A misspelled key still counts as the one that was meant: else
-     * {@code brokrs: 5} would also make every fault on broker 5 wrong.
+     * Returns the entries of a mapping, and collects an error for each unknown key. A misspelled key is treated as the
+     * intended one; otherwise {@code brokrs: 5} would also invalidate every fault on broker 5.
      */
     public Map<String, YamlValue> entries(YamlValue mapping, Set<String> known) {
         Map<String, YamlValue> entries = new LinkedHashMap<>();
         mapping.map().forEach((key, value) -> {
-            if (known.contains(key)) {
-                entries.put(key, value);
+            String current = LegacyNames.SCENARIO.current(key);
+            if (known.contains(current)) {
+                entries.put(current, value);
             } else {
                 found.add(mapping.key(key).unknownKey(known));
-                Suggestion.nearest(key, known).ifPresent(meant -> entries.putIfAbsent(meant, value));
+                Suggestion.nearest(key, known).ifPresent(intended -> entries.putIfAbsent(intended, value));
             }
         });
         return entries;
     }
 
     /**
-     * Returns only if every part was read.
+     * Throws the collected errors, if any.
      *
-     * @throws ScenarioException with a line for each mistake, in the order of the file
+     * @throws ScenarioException with one line per error, in file order
      */
     public void throwAny() {
         if (!found.isEmpty()) {
