@@ -1,6 +1,6 @@
 /**
- * The harness: launches clusters, leads their every connection through the link mesh, lets faults strike, and turns what
- * was recorded into a verdict. A package for each thing that a user can name; CONTRIBUTING.md has them in a picture.
+ * The harness: starts clusters, routes all their connections through the link mesh, injects faults, and checks the
+ * recorded history. CONTRIBUTING.md has a diagram of the packages.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.harness;

@@ -14,25 +14,27 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster number that nobody else on this machine uses until it is closed.
+ * Exclusive use of a cluster number, and so of its loopback addresses, until the claim is closed.
  *
- * <p>A lock on a file tells the clusters of one user apart. A socket that listens on an address of the number's own does
- * the same between users, who share no directory. The kernel frees both when the harness dies; nodes that outlive it
- * keep their addresses busy, so probing these makes the next claim pass over the number until they are ended.
+ * <p>A file lock excludes other clusters of the same user. A socket bound to a marker address excludes other users, who
+ * share no directory. The kernel releases both when the harness dies. Orphaned nodes keep their addresses bound, so the
+ * next claim probes them and skips the number.
  */
 final class AddressClaim implements AutoCloseable {
     private static final int FIRST_NUMBER = 2;
     private static final int LAST_NUMBER = 250;
     private static final int FIRST_BASE_PORT = 9092;
     private static final int BASE_PORT_STEP = 100;
-    private static final int BASE_PORT_TRIES = 20;
+    private static final int BASE_PORT_ATTEMPTS = 20;
 
-    /** A loopback address that no cluster has, since it has no such number. */
+    /** A loopback address outside the range of every cluster. */
     private static final InetAddress UNUSED = LoopbackAddresses.address(254, 255, 254);
 
     private final LoopbackAddresses addresses;
@@ -46,58 +48,58 @@ final class AddressClaim implements AutoCloseable {
     }
 
     /**
-     * Takes the first free number, on the usual ports or, if something listens there on all addresses, on others.
+     * Claims the first free number. Uses the default ports unless a wildcard listener occupies them.
      *
-     * @param directory holds one lock file a number; created if absent
-     * @param progress hears if the ports aren't the usual ones, and why
+     * @param directory holds one lock file per number; created if absent
+     * @param progress receives a message if other ports are used
      * @throws ClusterException if no number is free
      */
-    static AddressClaim take(Path directory, Topology nodes, ClusterProgress progress) {
-        return take(directory, nodes, progress, FIRST_BASE_PORT);
+    static AddressClaim acquire(Path directory, Topology nodes, ClusterProgress progress) {
+        return acquire(directory, nodes, progress, FIRST_BASE_PORT);
     }
 
-    static AddressClaim take(Path directory, Topology nodes, ClusterProgress progress, int firstBasePort) {
+    static AddressClaim acquire(Path directory, Topology nodes, ClusterProgress progress, int firstBasePort) {
         requireFixedPortsFree(nodes);
-        Obstacles obstacles = new Obstacles();
-        int firstPort = freePorts(firstBasePort, nodes, obstacles);
+        Deque<String> conflicts = new ArrayDeque<>();
+        int firstPort = freePorts(firstBasePort, nodes, conflicts);
         String ports = LoopbackAddresses.portsFrom(firstPort);
         if (firstPort != firstBasePort) {
-            progress.step("the usual ports " + LoopbackAddresses.portsFrom(firstBasePort) + " are busy ("
-                    + obstacles.last() + "); the cluster uses " + ports);
+            progress.step("the default ports " + LoopbackAddresses.portsFrom(firstBasePort) + " are busy ("
+                    + conflicts.getLast() + "); the cluster uses " + ports);
         }
         for (int number = FIRST_NUMBER; number <= LAST_NUMBER; number++) {
             Optional<FileChannel> lock = tryLock(directory, number);
             if (lock.isEmpty()) {
-                obstacles.add("number " + number + " is used by another cluster of this user");
+                conflicts.add("number " + number + " is used by another cluster of this user");
                 continue;
             }
             Optional<AddressClaim> claim =
-                    tryNumber(new LoopbackAddresses(number, firstPort, nodes), lock.get(), obstacles);
+                    tryNumber(new LoopbackAddresses(number, firstPort, nodes), lock.get(), conflicts);
             if (claim.isPresent()) {
                 return claim.get();
             }
             close(lock.get());
         }
         throw new ClusterException("no cluster number between " + FIRST_NUMBER + " and " + LAST_NUMBER
-                + " is free on this machine; the last obstacle: " + obstacles.last()
-                + ". End other clusters, or free the ports " + ports);
+                + " is free on this machine; last conflict: " + conflicts.getLast()
+                + ". Stop other clusters, or free the ports " + ports);
     }
 
     private static void requireFixedPortsFree(Topology nodes) {
         nodes.ports()
                 .forEach((node, ports) -> ports.forEach(port -> port.fixed().ifPresent(number -> {
-                    if (isTaken(new InetSocketAddress(UNUSED, number))) {
+                    if (isInUse(new InetSocketAddress(UNUSED, number))) {
                         requireLoopback();
-                        throw new ClusterException(node + " is to listen on port " + number
-                                + ", which is in use or not this user's to take; end what listens there,"
-                                + " or leave 'port' out of the target file and pass ${port} to the program");
+                        throw new ClusterException(node + " must listen on port " + number
+                                + ", which is in use or privileged; stop the process that listens there,"
+                                + " or remove 'port' from the target file and pass ${port} to the program");
                     }
                 })));
     }
 
-    /** Ports on which nothing listens on all addresses at once; that would take them from every cluster number. */
-    private static int freePorts(int firstBasePort, Topology nodes, Obstacles obstacles) {
-        for (int attempt = 0; attempt < BASE_PORT_TRIES; attempt++) {
+    /** Finds a port range without wildcard listeners, which would block the ports for every cluster number. */
+    private static int freePorts(int firstBasePort, Topology nodes, Deque<String> conflicts) {
+        for (int attempt = 0; attempt < BASE_PORT_ATTEMPTS; attempt++) {
             int firstPort = firstBasePort + attempt * BASE_PORT_STEP;
             Optional<String> busy = firstBusy(nodes.ports().values().stream()
                     .flatMap(List::stream)
@@ -108,40 +110,27 @@ final class AddressClaim implements AutoCloseable {
                 return firstPort;
             }
             requireLoopback();
-            obstacles.add("something listens on all addresses: " + busy.get());
+            conflicts.add("a process listens on the wildcard address: " + busy.get());
         }
-        throw new ClusterException("no 4 free ports in a row were found from " + firstBasePort + " on in steps of "
-                + BASE_PORT_STEP + "; the last obstacle: " + obstacles.last());
+        throw new ClusterException("found no 4 consecutive free ports from " + firstBasePort + " in steps of "
+                + BASE_PORT_STEP + "; last conflict: " + conflicts.getLast());
     }
 
-    /** The number may belong to another user's cluster, or to nodes that outlived their harness. */
+    /** Returns empty if the number is in use by another user's cluster or by orphaned nodes. */
     private static Optional<AddressClaim> tryNumber(
-            LoopbackAddresses addresses, FileChannel lock, Obstacles obstacles) {
+            LoopbackAddresses addresses, FileChannel lock, Deque<String> conflicts) {
         Optional<ServerSocket> marker = tryMark(addresses.marker());
         if (marker.isEmpty()) {
-            obstacles.add("number " + addresses.number() + " is marked as used");
+            conflicts.add("number " + addresses.number() + " is marked as used");
             return Optional.empty();
         }
         Optional<String> busy = firstBusy(addresses.all());
         if (busy.isPresent()) {
-            obstacles.add(busy.get());
+            conflicts.add(busy.get());
             close(marker.get());
             return Optional.empty();
         }
         return Optional.of(new AddressClaim(addresses, lock, marker.get()));
-    }
-
-    /** Why a number or port was passed over; the last reason is the one worth telling. */
-    private static final class Obstacles {
-        private String last = "none";
-
-        void add(String obstacle) {
-            last = obstacle;
-        }
-
-        String last() {
-            return last;
-        }
     }
 
     LoopbackAddresses addresses() {
@@ -160,14 +149,13 @@ final class AddressClaim implements AutoCloseable {
                     return Optional.of(channel);
                 }
             } catch (OverlappingFileLockException e) {
-                // Held by this very JVM, which runs another cluster.
+                // Another cluster in this JVM holds the lock.
             }
             channel.close();
             return Optional.empty();
         } catch (IOException e) {
             throw new ClusterException(
-                    "cluster numbers can't be claimed in " + directory + ": " + IoReason.of(e) + "; make it writable",
-                    e);
+                    "cannot claim a cluster number in " + directory + ": " + IoReason.of(e) + "; make it writable", e);
         }
     }
 
@@ -182,11 +170,11 @@ final class AddressClaim implements AutoCloseable {
                 return Optional.empty();
             }
         } catch (IOException e) {
-            throw new ClusterException("this process can't open sockets: " + IoReason.of(e), e);
+            throw new ClusterException("cannot open a socket: " + IoReason.of(e), e);
         }
     }
 
-    /** The first address that can't be listened on, with the reason; found out by listening on each for an instant. */
+    /** Briefly binds each address, and returns the first one that fails, with the reason. */
     private static Optional<String> firstBusy(Collection<InetSocketAddress> addresses) {
         for (InetSocketAddress address : addresses) {
             try (ServerSocket probe = new ServerSocket()) {
@@ -199,17 +187,18 @@ final class AddressClaim implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Whether something listens there already. */
-    static boolean isTaken(InetSocketAddress address) {
+    /** Returns whether the address cannot be bound. */
+    static boolean isInUse(InetSocketAddress address) {
         return firstBusy(List.of(address)).isPresent();
     }
 
-    /** On macOS the loopback interface only answers for 127.0.0.1 by default. */
+    /** By default, the loopback interface on macOS has only 127.0.0.1. */
     private static void requireLoopback() {
-        if (isTaken(new InetSocketAddress(UNUSED, 0))) {
-            throw new ClusterException("this machine's loopback interface doesn't answer for " + UNUSED.getHostAddress()
-                    + "; clusters as local processes need all of 127.0.0.0/8 (on macOS each address must be added with"
-                    + " 'ifconfig lo0 alias'), or use the docker runtime");
+        if (isInUse(new InetSocketAddress(UNUSED, 0))) {
+            throw new ClusterException(
+                    "this machine's loopback interface does not have the address " + UNUSED.getHostAddress()
+                            + "; clusters as local processes need all of 127.0.0.0/8 (on macOS each address must be added with"
+                            + " 'ifconfig lo0 alias'), or use the docker runtime");
         }
     }
 
@@ -217,11 +206,11 @@ final class AddressClaim implements AutoCloseable {
         try {
             resource.close();
         } catch (IOException e) {
-            throw new ClusterException("a claimed cluster number can't be given back: " + IoReason.of(e), e);
+            throw new ClusterException("cannot release the cluster number: " + IoReason.of(e), e);
         }
     }
 
-    /** Gives the number back. No effect the second time. */
+    /** Releases the number. Idempotent. */
     @Override
     public void close() {
         close(marker);

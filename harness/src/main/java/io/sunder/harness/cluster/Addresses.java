@@ -3,10 +3,10 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.NodePlace;
-import io.sunder.harness.target.NodePlace.ControllerAddress;
-import io.sunder.harness.target.NodePlace.NodeListener;
-import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeLayout;
+import io.sunder.harness.target.NodeLayout.ControllerAddress;
+import io.sunder.harness.target.NodeLayout.NodeListener;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Topology;
 import io.sunder.harness.target.Topology.Port;
@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where everything of one cluster listens. Every node knows the others by name, and on each node such a name leads to
- * the entrance of the link from that node to the other; so the same {@code broker-2:PORT} goes through another link on
- * every node. Only where addresses come from differs between processes and containers.
+ * The listen addresses of a cluster's nodes and links. Nodes address each other by host name, and each node resolves a
+ * peer's name to its own link to that peer. The same {@code broker-2:PORT} therefore uses a different link on every
+ * node. Subclasses allocate the addresses for processes or containers.
  */
 public abstract class Addresses {
     /** The {@code from} of the links that clients use. */
@@ -30,7 +30,6 @@ public abstract class Addresses {
     private final Topology topology;
     private final List<Node> nodes;
 
-    /** Those of a cluster with these members. */
     protected Addresses(Topology topology) {
         this.topology = topology;
         this.nodes = topology.nodes();
@@ -40,16 +39,16 @@ public abstract class Addresses {
         return topology;
     }
 
-    /** The address that only this node binds. */
-    public abstract InetAddress own(Node node);
+    /** Returns the address that only this node binds. */
+    public abstract InetAddress bindAddress(Node node);
 
-    /** Where a node finds the links to others; the port says to whom, if the address doesn't. */
-    protected abstract InetAddress entrance(Node from, Node to);
+    /** Returns the address of the link from one node to another. Links that share an address differ in their port. */
+    protected abstract InetAddress linkAddress(Node from, Node to);
 
-    /** Where clients' links to this broker begin. */
-    protected abstract InetAddress clientEntrance(Node broker);
+    /** Returns the address of the clients' link to a broker. */
+    protected abstract InetAddress clientLinkAddress(Node broker);
 
-    /** On which a node listens for those; its link listens on the same one. */
+    /** Returns the port of a node's listener. Links to that listener use the same port number. */
     public final int port(Node node, Purpose purpose) {
         return port(node, Port.of(purpose));
     }
@@ -60,14 +59,15 @@ public abstract class Addresses {
 
     protected abstract int portInSlot(Node node, int slot);
 
-    /** Where observers reach a broker within its network; one without a port for them is asked on that for clients. */
-    public final InetSocketAddress observed(Node broker) {
+    /** Returns the broker's observer listener inside its network, or its client listener if it has none. */
+    public final InetSocketAddress observerAddress(Node broker) {
         return new InetSocketAddress(
-                own(broker), port(broker, topology.listens(broker, Purpose.DIRECT) ? Purpose.DIRECT : Purpose.CLIENT));
+                bindAddress(broker),
+                port(broker, topology.listens(broker, Purpose.DIRECT) ? Purpose.DIRECT : Purpose.CLIENT));
     }
 
-    /** Where the harness's machine reaches a broker's listener for clients, through its link, or for observers, past the mesh. */
-    public abstract InetSocketAddress fromHere(Node broker, Purpose purpose);
+    /** Returns the address at which the harness reaches a broker's client link, or its observer listener. */
+    public abstract InetSocketAddress addressFromHarness(Node broker, Purpose purpose);
 
     public final List<Node> nodes() {
         return nodes;
@@ -77,61 +77,63 @@ public abstract class Addresses {
         return nodes.stream().filter(Node::isBroker).toList();
     }
 
-    /** Every directed link: node to broker or controller, in id order, then client to broker. */
+    /** Returns every directed link: those between nodes in id order, then those from clients to brokers. */
     public final List<LinkEndpoint> links() {
         List<LinkEndpoint> links = new ArrayList<>();
         for (Node from : nodes) {
             for (Node to : nodes) {
                 topology.between(from, to)
-                        .forEach(port -> links.add(link(Integer.toString(from.id()), entrance(from, to), to, port)));
+                        .forEach(port -> links.add(link(Integer.toString(from.id()), linkAddress(from, to), to, port)));
             }
         }
         for (Node broker : brokers()) {
-            links.add(link(CLIENT, clientEntrance(broker), broker, Port.of(Purpose.CLIENT)));
+            links.add(link(CLIENT, clientLinkAddress(broker), broker, Port.of(Purpose.CLIENT)));
         }
         return links;
     }
 
-    private LinkEndpoint link(String from, InetAddress entrance, Node to, Port which) {
-        int port = port(to, which);
+    private LinkEndpoint link(String from, InetAddress linkAddress, Node to, Port targetPort) {
+        int port = port(to, targetPort);
         return new LinkEndpoint(
-                new LinkId(from, to.id() + (which.slot() == which.purpose().slot() ? "" : "." + which.name())),
-                new InetSocketAddress(entrance, port),
-                new InetSocketAddress(own(to), port));
+                new LinkId(
+                        from,
+                        to.id() + (targetPort.slot() == targetPort.purpose().slot() ? "" : "." + targetPort.name())),
+                new InetSocketAddress(linkAddress, port),
+                new InetSocketAddress(bindAddress(to), port));
     }
 
-    /** What this node's resolver is told: itself, and every other node as the link that leads there. */
+    /** Returns a node's hosts table: its own name maps to itself, and every other name to the link to that node. */
     public final Map<String, String> hosts(Node self) {
         Map<String, String> hosts = new LinkedHashMap<>();
         for (Node node : nodes) {
-            InetAddress address = topology.host(node).equals(self) ? own(node) : entrance(self, node);
+            InetAddress address = topology.host(node).equals(self) ? bindAddress(node) : linkAddress(self, node);
             hosts.put(node.name(), address.getHostAddress());
         }
         return hosts;
     }
 
-    /** What a node is configured by. */
-    public final NodePlace place(Node node, String data) {
+    /** Returns the addresses and paths needed to configure a node. */
+    public final NodeLayout layout(Node node, String data) {
         List<ControllerAddress> controllers = nodes.stream()
                 .filter(each -> each.role() == Node.Role.CONTROLLER)
                 .map(each -> new ControllerAddress(each, port(each, Purpose.CONTROLLER)))
                 .toList();
-        return new NodePlace(
+        return new NodeLayout(
                 node,
                 data,
-                own(node).getHostAddress(),
+                bindAddress(node).getHostAddress(),
                 listeners(node),
                 controllers,
                 brokers().size());
     }
 
-    /** How a node of a target file is started; empty for other targets. */
+    /** Returns the launch recipe of a node if the target is a target file. */
     public final Optional<NodeRecipe> recipe(Node node, ClusterSpec spec, String data, String cluster) {
         return spec.target()
                 .file()
                 .map(file -> file.recipe(
-                        place(node, data),
-                        nodes.stream().map(each -> place(each, data)).toList(),
+                        layout(node, data),
+                        nodes.stream().map(each -> layout(each, data)).toList(),
                         spec.propertiesOf(node),
                         cluster));
     }
@@ -142,13 +144,13 @@ public abstract class Addresses {
                         port.purpose(),
                         port(node, port),
                         switch (port.purpose()) {
-                            case CLIENT, DIRECT -> text(fromHere(node, port.purpose()));
+                            case CLIENT, DIRECT -> format(addressFromHarness(node, port.purpose()));
                             case INTERNAL, CONTROLLER, OWN -> node.name() + ":" + port(node, port);
                         }))
                 .toList();
     }
 
-    static String text(InetSocketAddress address) {
+    static String format(InetSocketAddress address) {
         return address.getHostString() + ":" + address.getPort();
     }
 }

@@ -15,8 +15,8 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * A cluster that somebody else has started. Its brokers are numbered from 1 in the order of their own ids. It has no processes
- * that could be ended, and links only from clients, if their answers can be rewritten.
+ * An existing cluster that Sunder did not start. Its brokers are numbered from 1 in the order of their real ids. Sunder
+ * cannot control its processes. Only clients have links, and only if responses can be rewritten.
  */
 public final class AttachedCluster extends BrokerCluster {
     private final SortedMap<Integer, InetSocketAddress> brokers;
@@ -24,19 +24,19 @@ public final class AttachedCluster extends BrokerCluster {
     private final LinkMesh mesh;
 
     /**
-     * Asks it for its brokers.
+     * Queries the cluster for its brokers.
      *
-     * @throws ClusterException if it doesn't answer, or has another number of them
+     * @throws ClusterException if the cluster does not respond, or has an unexpected number of brokers
      */
     public AttachedCluster(BootstrapTarget target, ClusterSpec spec, LinkMesh mesh) {
-        // Of these addresses only the nodes count: nothing listens on them.
+        // Only the node list of these addresses is used. Nothing listens on them.
         super(spec, new LoopbackAddresses(2, 9092, spec.topology()), List.of());
         this.security = spec.properties();
         this.mesh = mesh;
         this.brokers = target.brokers(security);
         if (brokers.size() != spec.brokers()) {
             throw new ClusterException(
-                    "the scenario has " + spec.brokers() + " brokers, but " + target.servers() + " knows "
+                    "the scenario has " + spec.brokers() + " brokers, but " + target.servers() + " reports "
                             + brokers.size() + ", with the ids " + brokers.keySet() + "; if none is down, add --adapt");
         }
     }
@@ -64,7 +64,8 @@ public final class AttachedCluster extends BrokerCluster {
     @Override
     public void start() {
         if (!links().isEmpty()) {
-            mesh.readdress(nodes().stream().collect(Collectors.toMap(AttachedCluster::link, this::advertised)));
+            mesh.rewriteAdvertisedAddresses(
+                    nodes().stream().collect(Collectors.toMap(AttachedCluster::link, this::advertised)));
         }
     }
 
@@ -73,17 +74,17 @@ public final class AttachedCluster extends BrokerCluster {
         return nodes().stream()
                 .map(broker -> links().isEmpty()
                         ? advertised(broker)
-                        : Addresses.text(mesh.endpoint(link(broker)).listen()))
+                        : Addresses.format(mesh.endpoint(link(broker)).listen()))
                 .collect(Collectors.joining(","));
     }
 
     @Override
     public InetSocketAddress directAddress(int brokerId) {
-        return brokers.get(ownIds().get(brokerId - 1));
+        return brokers.get(nativeIds().get(brokerId - 1));
     }
 
     @Override
-    public List<Integer> ownIds() {
+    public List<Integer> nativeIds() {
         return List.copyOf(brokers.keySet());
     }
 
@@ -92,7 +93,7 @@ public final class AttachedCluster extends BrokerCluster {
         return security;
     }
 
-    /** For all that Sunder has done to it. */
+    /** Always returns {@code RUNNING}, because Sunder does not control the processes. */
     @Override
     public NodeState state(int id) {
         return NodeState.RUNNING;
@@ -102,7 +103,7 @@ public final class AttachedCluster extends BrokerCluster {
     protected void requireLinks() {}
 
     @Override
-    protected List<MeshCheck.NodeConnections> look() {
+    protected List<MeshCheck.NodeConnections> connections() {
         return List.of();
     }
 

@@ -6,10 +6,10 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.NodePlace;
-import io.sunder.harness.target.NodePlace.ControllerAddress;
-import io.sunder.harness.target.NodePlace.NodeListener;
-import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeLayout;
+import io.sunder.harness.target.NodeLayout.ControllerAddress;
+import io.sunder.harness.target.NodeLayout.NodeListener;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,16 +34,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An archive of loaded classes that halves the time to start a node. One is made for each combination of JVM and class
- * path, by a server that is started once for that alone, and kept in the cache directory.
+ * A class data sharing (CDS) archive, which halves a node's startup time. One archive per JVM and class path is created
+ * by a training run of the server, and kept in the cache directory.
  *
- * <p>It is only ever a help: the JVM checks it and goes on without one that doesn't fit or is damaged, and every failure
- * here is a warning.
+ * <p>The archive is only an optimization: the JVM ignores one that is stale or corrupt, and failures here are warnings.
  */
 public final class ClassDataArchive {
     private static final Logger LOG = LoggerFactory.getLogger(ClassDataArchive.class);
-    private static final Duration READY_WITHIN = Duration.ofSeconds(60);
-    private static final Duration END_WITHIN = Duration.ofSeconds(60);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(60);
     private static final int HEAP_MB = 256;
     private static final String CLASS_LIST = ".classes";
 
@@ -51,7 +50,7 @@ public final class ClassDataArchive {
     private final List<Path> classPath;
     private final String name;
 
-    /** The archive for one class path, which may not exist yet. */
+    /** Refers to the archive for a class path. The file need not exist yet. */
     ClassDataArchive(Path cacheDirectory, List<Path> classPath) {
         this.directory = cacheDirectory.resolve("classdata");
         this.classPath = List.copyOf(classPath);
@@ -59,8 +58,8 @@ public final class ClassDataArchive {
     }
 
     /**
-     * Names exactly these files in this state, and this JVM: 16 hex digits over paths, sizes and modification times, which is
-     * what a JVM compares before it trusts an archive.
+     * Returns 16 hex digits that identify this JVM and the jars' paths, sizes and modification times. A JVM checks the
+     * same attributes before it uses an archive.
      */
     static String fingerprint(List<Path> jars) {
         try {
@@ -74,20 +73,20 @@ public final class ClassDataArchive {
             }
             return HexFormat.of().formatHex(digest.digest(), 0, 8);
         } catch (IOException e) {
-            throw new ClusterException("a jar of the target can't be read: " + e, e);
+            throw new ClusterException("cannot read a jar of the target: " + e, e);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JVM has SHA-256", e);
         }
     }
 
     /**
-     * The names of the classes that a target's server loads, from which another JVM can make an archive of its own ({@code
-     * -XX:SharedClassListFile}); empty if they can't be found out here.
+     * Returns the list of classes that a target's server loads, from which another JVM can build its own archive
+     * ({@code -XX:SharedClassListFile}). Empty if the list cannot be produced on this machine.
      */
     public static Optional<Path> classList(JvmTarget target, Path cacheDirectory, ClusterProgress progress) {
         NodeProgram program = NodeProgram.prepare(target, List.of(), cacheDirectory, progress);
         return program.archive()
-                .map(made -> new ClassDataArchive(cacheDirectory, program.classPath()).file(CLASS_LIST));
+                .map(archive -> new ClassDataArchive(cacheDirectory, program.classPath()).file(CLASS_LIST));
     }
 
     private Optional<Path> find() {
@@ -96,10 +95,10 @@ public final class ClassDataArchive {
     }
 
     /**
-     * The archive, made now if there is none. Empty if another run is making it this very moment, or it can't be made
-     * here; the latter is remembered, since an attempt takes ten seconds.
+     * Returns the archive, creating it if necessary. Empty if another run is creating it or creation fails. A failure
+     * is recorded, because an attempt takes ten seconds.
      */
-    Optional<Path> findOrMake(JvmTarget target, ClusterProgress progress) {
+    Optional<Path> findOrCreate(JvmTarget target, ClusterProgress progress) {
         if (find().isPresent() || Files.exists(file(".failed"))) {
             return find();
         }
@@ -110,42 +109,42 @@ public final class ClassDataArchive {
                     var lock = channel.tryLock()) {
                 if (lock != null && find().isEmpty()) {
                     progress.step("preparing class data so that nodes start faster (once for this Kafka and Java)");
-                    make(target);
+                    create(target);
                 }
             }
         } catch (OverlappingFileLockException e) {
-            LOG.info("another cluster of this process is making the class data archive");
+            LOG.info("another cluster in this process is creating the class data archive");
         } catch (IOException e) {
             LOG.warn("nodes start without a class data archive: {}", e.toString());
         }
         return find();
     }
 
-    private void make(JvmTarget target) throws IOException {
-        Path workplace = file(".training");
-        // One may be left from an attempt that was killed.
-        DirectoryTree.delete(workplace);
-        Path draft = workplace.resolve("draft.jsa");
+    private void create(JvmTarget target) throws IOException {
+        Path workDirectory = file(".training");
+        // A killed attempt may have left the directory behind.
+        DirectoryTree.delete(workDirectory);
+        Path draft = workDirectory.resolve("draft.jsa");
         try {
-            train(target, new NodeFiles(workplace), draft);
+            train(target, new NodeFiles(workDirectory), draft);
             Files.move(draft, file(".jsa"), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (ClusterException e) {
             LOG.warn("nodes start without a class data archive: {}", e.getMessage());
             Files.writeString(file(".failed"), e.getMessage());
         } finally {
-            DirectoryTree.delete(workplace);
+            DirectoryTree.delete(workDirectory);
         }
     }
 
     /**
-     * Starts a server of its own, broker and controller in one so that it loads the classes of both, asks it one question,
-     * and ends it in good order; the JVM then writes the archive. It lives on 127.0.0.1 and belongs to no cluster.
+     * Starts a standalone server on 127.0.0.1, sends it a request and shuts it down, which makes the JVM write the
+     * archive. The server is both broker and controller, so it loads the classes of both roles.
      */
     private void train(JvmTarget target, NodeFiles files, Path archive) {
         int[] ports = freePorts();
         String client = "127.0.0.1:" + ports[1];
         Node node = Node.controller(Node.FIRST_CONTROLLER);
-        NodePlace place = new NodePlace(
+        NodeLayout place = new NodeLayout(
                 node,
                 files.data().toString(),
                 "127.0.0.1",
@@ -154,12 +153,12 @@ public final class ClassDataArchive {
                         new NodeListener(Purpose.CLIENT, ports[1], client)),
                 List.of(new ControllerAddress(node, ports[0])),
                 1);
-        Map<String, String> both = Map.of(
+        Map<String, String> combinedMode = Map.of(
                 "node.id", "1",
                 "process.roles", "broker,controller",
                 "advertised.listeners", "CLIENT://" + client,
                 "inter.broker.listener.name", "CLIENT");
-        files.write(target.files(place, both), Map.of(node.name(), "127.0.0.1"));
+        files.write(target.files(place, combinedMode), Map.of(node.name(), "127.0.0.1"));
         List<String> options = new ArrayList<>(target.server().jvmOptions(HEAP_MB));
         options.add("-XX:ArchiveClassesAtExit=" + archive);
         options.add("-XX:DumpLoadedClassList=" + file(CLASS_LIST));
@@ -171,36 +170,36 @@ public final class ClassDataArchive {
                         target.formatArguments(place, "training"))
                 .launch(List.of(), Map.of());
         try {
-            awaitAnswer(server, files, ports[1]);
-            // Process.destroy() would close its standard input as well, and it would halt at once.
+            awaitReady(server, files, ports[1]);
+            // Process.destroy() would also close standard input, which makes the node halt immediately.
             server.toHandle().destroy();
-            if (!server.waitFor(END_WITHIN.toMillis(), TimeUnit.MILLISECONDS) || !Files.exists(archive)) {
+            if (!server.waitFor(EXIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS) || !Files.exists(archive)) {
                 throw new ClusterException("the JVM wrote no class data archive; " + files.logTail());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while making the class data archive", e);
+            throw new ClusterException("interrupted while creating the class data archive", e);
         } finally {
             server.destroyForcibly();
         }
     }
 
-    private static void awaitAnswer(Process server, NodeFiles files, int port) throws InterruptedException {
+    private static void awaitReady(Process server, NodeFiles files, int port) throws InterruptedException {
         BrokerProbe probe = new BrokerProbe(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1000);
-        boolean answered = Deadline.after(READY_WITHIN)
+        boolean responded = Deadline.after(READY_TIMEOUT)
                 .await(
                         () -> !server.isAlive()
                                 || probe.knownBrokers()
                                         .filter(ids -> !ids.isEmpty())
                                         .isPresent(),
                         Duration.ofMillis(50));
-        if (!answered || !server.isAlive()) {
+        if (!responded || !server.isAlive()) {
             throw new ClusterException(
-                    "the server that should show which classes are needed didn't start; " + files.logTail());
+                    "the training server for the class data archive did not start; " + files.logTail());
         }
     }
 
-    /** Two ports that are free now; should one be taken before the server has it, there is no archive this time. */
+    /** Returns two currently free ports. If another process takes one first, no archive is created. */
     private static int[] freePorts() {
         try (ServerSocket first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ServerSocket second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -14,143 +14,143 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node through all its lives, be it a process or a container. What changes it waits its turn; questions are answered at
- * once, even while a slow shutdown is under way. What its operations promise stands at {@link BrokerCluster}.
+ * A node's process or container, across restarts. Operations that change the node are serialized, and throw
+ * {@link ClusterException} if they time out. Queries do not block, even during a slow shutdown.
  */
 public abstract class ClusterNode {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
 
-    /** Kafka's orderly shutdown takes a second or two, much longer when the controller is away. */
-    protected static final Duration ORDERLY_END = Duration.ofSeconds(15);
+    /** Kafka's controlled shutdown takes a second or two, and much longer when the controller is unreachable. */
+    protected static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(15);
 
-    private static final Duration FORCED_END = Duration.ofSeconds(10);
-    private static final Duration ASK_EVERY = Duration.ofMillis(5);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
-    /** What the harness knows about a node's process. It says nothing about whether the node serves requests. */
+    /** The state of a node's process. A running node does not necessarily serve requests. */
     public enum NodeState {
-        /** The process runs. */
+        /** The process is running. */
         RUNNING,
-        /** The process is there, but frozen by {@link BrokerCluster#pause}. */
+        /** The process is suspended by {@link ClusterNode#pause}. */
         PAUSED,
-        /** Not started yet, or ended by {@link BrokerCluster#kill} or {@link BrokerCluster#stop}. */
+        /** Not started yet, or terminated by {@link ClusterNode#kill} or {@link ClusterNode#stop}. */
         STOPPED,
-        /** The process ended although nobody asked it to. */
+        /** The process exited unexpectedly. */
         CRASHED
     }
 
     /**
-     * One life of a node: from a start to its end.
+     * One execution of a node, from start to exit.
      *
-     * @param number how often the node was started, this life included; 0 before the first start
-     * @param target the program that it runs, or will run
-     * @param process tells the life from others of the same node, for a person: {@code process 4711}
-     * @param status the exit status, 128 plus the number of a signal that ended it; empty while it lives, or if nobody knows
+     * @param number how often the node has been started, including this time; 0 before the first start
+     * @param target the program that the node runs or will run
+     * @param process identifies the incarnation in messages, such as {@code process 4711}
+     * @param status the exit status, which is 128 plus the signal number after a signal; empty if running or unknown
      */
-    public record NodeLife(int number, Target target, String process, OptionalInt status) {
-        /** The exit status of a process that SIGKILL ended. */
+    public record Incarnation(int number, Target target, String process, OptionalInt status) {
+        /** The exit status after SIGKILL. */
         public static final int KILLED = 137;
 
-        /** Whether it ended without being killed. */
-        public boolean endedByItself() {
+        /** Returns whether the process exited without being killed. */
+        public boolean exitedWithoutKill() {
             return status.isPresent() && status.getAsInt() != KILLED;
         }
     }
 
     /**
-     * Something done to a node's log directory while the node doesn't run.
+     * A modification of the log directory of a stopped node.
      *
-     * @param <T> what it tells of what it did
+     * @param <T> the type that describes the result
      */
     @FunctionalInterface
     public interface DataChange<T> {
-        T to(Path data) throws IOException;
+        T apply(Path data) throws IOException;
     }
 
-    /** A disk of the node's own, of a limited size. */
+    /** A node's size-limited disk. */
     public interface NodeDisk {
-        /** See {@link BrokerCluster#fillDisk}. */
+        /** Writes to the disk until it is full, or throws {@link ClusterException} if that fails. */
         void fill();
 
-        /** See {@link BrokerCluster#relieveDisk}. */
-        void relieve();
+        /** Frees the space that {@link #fill} used. Has no effect if the disk was not filled. */
+        void free();
     }
 
     private final Node node;
     private final NodeFiles files;
     private final List<Target> targets;
     private final Optional<? extends NodeDisk> disk;
-    private final boolean clocked;
+    private final boolean adjustableClock;
     private volatile Target target;
-    private volatile int lives;
-    private volatile long logAtStart;
-    private volatile boolean over;
-    /** Whether the present life was told to end, so that its end is no crash. */
-    private volatile boolean endAsked;
+    private volatile int startCount;
+    private volatile long logSizeAtStart;
+    private volatile boolean destroyed;
+    /** Whether the harness terminated the current incarnation, so that its exit is not a crash. */
+    private volatile boolean exitExpected;
 
-    /** A node that isn't started. */
+    /** Creates a node without starting it. */
     protected ClusterNode(Node node, NodeFiles files, ClusterSpec spec, Optional<? extends NodeDisk> disk) {
         this.node = node;
         this.files = files;
         this.targets = spec.targets();
         this.target = spec.target();
         this.disk = disk;
-        this.clocked = spec.faultSupport().movableClocks();
+        this.adjustableClock = spec.faultSupport().adjustableClocks();
     }
 
-    /** Whether the process is {@code RUNNING}, {@code PAUSED} or, whoever ended it, {@code STOPPED}. */
-    protected abstract NodeState present();
+    /** Returns {@code RUNNING}, {@code PAUSED}, or {@code STOPPED} regardless of why the process exited. */
+    protected abstract NodeState processState();
 
-    /** Starts the target's process, of which there is none. */
+    /** Starts the target's process. Called only when no process is running. */
     protected abstract void launch();
 
-    /** Ends the process without a chance to tidy up; doesn't wait, and has no effect on an ended one. */
-    protected abstract void endNow();
+    /** Sends SIGKILL without waiting. Has no effect if the process has exited. */
+    protected abstract void sendKill();
 
-    /** Asks the process, which may be frozen, to end in good order. */
-    protected abstract void askToEnd();
+    /** Requests a graceful shutdown of the process, which may be paused. */
+    protected abstract void sendTerminate();
 
-    /** Freezes the process, and returns when it stands still. */
+    /** Suspends the process, and returns once it is suspended. */
     protected abstract void freeze();
 
     protected abstract void thaw();
 
-    /** {@code process 4711}; the present one or the last. */
+    /** Describes the current or last process, such as {@code process 4711}. */
     protected abstract String process();
 
-    /** The exit status of the ended process. */
+    /** Returns the exit status. Called only after the process has exited. */
     protected abstract OptionalInt exitStatus();
 
-    /** What became of an ended process with this status. */
-    protected String ending(int status) {
-        return status > 128 ? "was ended by signal " + (status - 128) : "ended by itself with code " + status;
+    /** Describes an exit status for messages. */
+    protected String describeExit(int status) {
+        return status > 128 ? "was terminated by signal " + (status - 128) : "exited with code " + status;
     }
 
-    /** Returns when the log holds the last words of the ended process. */
+    /** Waits until the log contains all output of the exited process. */
     protected void awaitLog() {}
 
-    /** Gets ready to run another target on the same data. */
+    /** Prepares to run another target on the same data. */
     protected void prepareFor(Target next) {}
 
-    /** Changes the data of the node, which doesn't run. */
+    /** Modifies the data of the stopped node. */
     protected abstract <T> T change(DataChange<T> change) throws IOException;
 
     /** Sets the node's clock; see {@link NodeClock#setting}. */
-    protected abstract void setClock(Duration by);
+    protected abstract void setClock(Duration skew);
 
-    /** How far the clock of the running process is ahead, by its own word. */
-    protected abstract Duration shownClock();
+    /** Returns the clock offset that the running process reports. */
+    protected abstract Duration reportedClockSkew();
 
-    /** How it is started, if a target file says so. */
+    /** Returns the launch recipe if the target is a target file. */
     protected abstract Optional<NodeRecipe> recipe();
 
-    /** Gives back what the node has, which has ended for good. */
+    /** Releases the resources of a node that will not be started again. */
     protected abstract void release();
 
     public final Node node() {
         return node;
     }
 
-    public final NodeFiles files() {
+    public NodeFiles files() {
         return files;
     }
 
@@ -158,83 +158,88 @@ public abstract class ClusterNode {
         return target;
     }
 
-    /** How often the node was started. */
-    protected final int lives() {
-        return lives;
+    /** Returns how often the node has been started. */
+    protected final int startCount() {
+        return startCount;
     }
 
-    final synchronized void start() {
+    /** Starts the node on its existing data and returns once the process is running. Has no effect on a live node. */
+    public final synchronized void start() {
         if (isAlive()) {
             return;
         }
-        if (over) {
+        if (destroyed) {
             throw new IllegalStateException("the cluster of " + node + " is closed");
         }
-        logAtStart = files.log().toFile().length();
+        logSizeAtStart = files.log().toFile().length();
         launch();
-        lives++;
-        endAsked = false;
+        startCount++;
+        exitExpected = false;
         LOG.info("{} started as {}", node, process());
     }
 
-    final synchronized void kill() {
+    /** Kills the process (SIGKILL) and waits for it to exit. Has no effect if it has already exited. */
+    public final synchronized void kill() {
         if (isAlive()) {
-            endAsked = true;
-            endNow();
-            awaitEnd();
+            exitExpected = true;
+            sendKill();
+            awaitKilled();
             LOG.info("{} killed", node);
         }
     }
 
-    final synchronized void stop() {
+    /** Shuts the process down gracefully, or kills it after a timeout. Has no effect if it has already exited. */
+    public final synchronized void stop() {
         if (!isAlive()) {
             return;
         }
-        endAsked = true;
-        askToEnd();
-        if (!endsWithin(ORDERLY_END)) {
-            LOG.warn("{} didn't end within {} s of being asked to and is killed", node, ORDERLY_END.toSeconds());
-            endNow();
-            awaitEnd();
+        exitExpected = true;
+        sendTerminate();
+        if (!exitsWithin(SHUTDOWN_TIMEOUT)) {
+            LOG.warn("{} did not shut down within {} s; killing it", node, SHUTDOWN_TIMEOUT.toSeconds());
+            sendKill();
+            awaitKilled();
         }
         awaitLog();
         LOG.info("{} stopped", node);
     }
 
-    final synchronized void pause() {
+    /** Pauses the process (SIGSTOP) and returns once it is suspended. Has no effect on a paused node. */
+    public final synchronized void pause() {
         NodeState state = state();
         if (state == NodeState.PAUSED) {
             return;
         }
         if (state != NodeState.RUNNING) {
-            throw new ClusterException(node + " can't be paused: it doesn't run (" + state + ")");
+            throw new ClusterException(node + " cannot be paused: it is not running (" + state + ")");
         }
         freeze();
         LOG.info("{} paused", node);
     }
 
-    final synchronized void resume() {
+    /** Resumes the process (SIGCONT). Has no effect unless the node is paused. */
+    public final synchronized void resume() {
         if (state() == NodeState.PAUSED) {
             thaw();
             LOG.info("{} resumed", node);
         }
     }
 
-    /** Kills the node, without waiting for a shutdown that is under way, and lets it never start again. */
-    final void endForGood() {
-        over = true;
+    /** Kills the node without waiting for a shutdown in progress, and prevents further starts. */
+    final void destroy() {
+        destroyed = true;
         if (isAlive()) {
-            endAsked = true;
-            endNow();
+            exitExpected = true;
+            sendKill();
         }
-        // One that was being started just now is seen here.
+        // Also kills a process that was being started concurrently.
         kill();
         release();
     }
 
     public final NodeState state() {
-        NodeState present = lives == 0 ? NodeState.STOPPED : present();
-        return present != NodeState.STOPPED || endAsked || lives == 0 ? present : NodeState.CRASHED;
+        NodeState state = startCount == 0 ? NodeState.STOPPED : processState();
+        return state != NodeState.STOPPED || exitExpected || startCount == 0 ? state : NodeState.CRASHED;
     }
 
     final boolean isAlive() {
@@ -242,34 +247,42 @@ public abstract class ClusterNode {
         return state == NodeState.RUNNING || state == NodeState.PAUSED;
     }
 
-    final NodeLife life() {
-        return lives == 0
-                ? new NodeLife(0, target, "no process", OptionalInt.empty())
-                : new NodeLife(lives, target, process(), isAlive() ? OptionalInt.empty() : exitStatus());
+    /** Returns the current incarnation, or the last one if the node has exited. */
+    public final Incarnation incarnation() {
+        return startCount == 0
+                ? new Incarnation(0, target, "no process", OptionalInt.empty())
+                : new Incarnation(startCount, target, process(), isAlive() ? OptionalInt.empty() : exitStatus());
     }
 
-    /** The sign of readiness that its target file names, while that is missing. */
-    final Optional<Target.NotReady> missing() {
-        return recipe().flatMap(told -> told.ready().missing(() -> files.logFrom(logAtStart)))
+    /** Returns the readiness condition of the target file, if it is not met yet. */
+    final Optional<Target.NotReady> unmetCondition() {
+        return recipe().flatMap(recipe -> recipe.ready().unmet(() -> files.logFrom(logSizeAtStart)))
                 .map(what -> new Target.NotReady(node, node + " " + what));
     }
 
-    /** How the node ended by itself; empty if it didn't. */
+    /** Describes the node's crash; empty if it has not crashed. */
     final Optional<String> crash() {
         if (state() != NodeState.CRASHED) {
             return Optional.empty();
         }
         awaitLog();
-        return Optional.of(node + " " + ending(exitStatus().orElse(-1)) + "; " + files.logTail()
-                + recipe().map(told -> "\nIs its program installed, and its command in " + target
-                                + " right? It has to stay in the foreground.")
+        return Optional.of(node + " " + describeExit(exitStatus().orElse(-1)) + "; " + files.logTail()
+                + recipe().map(recipe -> "\nCheck that the program is installed and that its command in " + target
+                                + " is correct. The program must stay in the foreground.")
                         .orElse(""));
     }
 
-    final synchronized void become(Target next) {
-        requireEnded("become " + next);
+    /**
+     * Switches a stopped node to another target, effective at its next start.
+     *
+     * @param next the original target, or one of {@link ClusterSpec.FaultSupport#additionalTargets}
+     * @throws ClusterException if the node is running
+     * @throws IllegalArgumentException if the cluster was not prepared for that target
+     */
+    public final synchronized void switchTarget(Target next) {
+        requireStopped("switch to " + next);
         if (!targets.contains(next)) {
-            throw new IllegalArgumentException(node + " can't become " + next + "; it was prepared for " + targets);
+            throw new IllegalArgumentException(node + " cannot switch to " + next + "; it was prepared for " + targets);
         }
         if (!next.equals(target)) {
             prepareFor(next);
@@ -277,47 +290,58 @@ public abstract class ClusterNode {
         }
     }
 
-    /** Nothing is started while the data are changed. */
-    final synchronized <T> T changeData(DataChange<T> change) throws IOException {
-        requireEnded("have its data changed");
+    /**
+     * Modifies the log directory of a stopped node. The node cannot be started until the change has finished.
+     *
+     * @throws ClusterException if the node is running
+     * @throws IOException if the change throws it, or the data cannot be read or written
+     */
+    public final synchronized <T> T changeData(DataChange<T> change) throws IOException {
+        requireStopped("have its data modified");
         return change(change);
     }
 
-    private void requireEnded(String what) {
+    private void requireStopped(String what) {
         if (isAlive()) {
-            throw new ClusterException(node + " still runs; it can't " + what);
+            throw new ClusterException(node + " is still running and cannot " + what);
         }
     }
 
-    final NodeDisk disk() {
-        return disk.orElseThrow(() -> new ClusterException(node + " has no disk of its own"));
+    /** Returns the broker's size-limited disk. Requires {@link ClusterSpec.FaultSupport#diskBytes}. */
+    public final NodeDisk disk() {
+        return disk.orElseThrow(() -> new ClusterException(node + " has no size-limited disk"));
     }
 
-    final synchronized void skewClock(Duration by) {
-        if (!clocked) {
-            throw new ClusterException(node + " has no clock of its own");
+    /**
+     * Sets the node's clock ahead (positive), behind (negative) or back to normal (zero), effective within two seconds.
+     * Requires {@link ClusterSpec.FaultSupport#adjustableClocks}.
+     */
+    public final synchronized void skewClock(Duration skew) {
+        if (!adjustableClock) {
+            throw new ClusterException(node + " has no adjustable clock");
         }
-        setClock(by);
+        setClock(skew);
     }
 
-    final Duration clockSkew() {
-        return clocked ? shownClock() : Duration.ZERO;
+    /** Returns how far the clock that the node reports is ahead of the host's; zero if it shares the host's clock. */
+    public final Duration clockSkew() {
+        return adjustableClock ? reportedClockSkew() : Duration.ZERO;
     }
 
-    private void awaitEnd() {
-        if (!endsWithin(FORCED_END)) {
-            throw new ClusterException(node + " (" + process() + ") is still there " + FORCED_END.toSeconds()
-                    + " s after it was killed; its disk may hang");
+    private void awaitKilled() {
+        if (!exitsWithin(KILL_TIMEOUT)) {
+            throw new ClusterException(node + " (" + process() + ") has not exited " + KILL_TIMEOUT.toSeconds()
+                    + " s after it was killed; its disk may be hanging");
         }
     }
 
-    private boolean endsWithin(Duration limit) {
+    private boolean exitsWithin(Duration timeout) {
         try {
-            return Deadline.after(limit).await(() -> !isAlive(), ASK_EVERY);
+            return Deadline.after(timeout).await(() -> !isAlive(), POLL_INTERVAL);
         } catch (InterruptedException e) {
-            endNow();
+            sendKill();
             Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while waiting for the end of " + node + ", which is killed", e);
+            throw new ClusterException("interrupted while waiting for " + node + " to exit; it was killed", e);
         }
     }
 }

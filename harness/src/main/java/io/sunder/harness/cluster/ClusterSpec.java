@@ -13,16 +13,16 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * What cluster is wanted, as plain data.
+ * The specification of a cluster.
  *
  * @param target the program that every node runs
- * @param brokers how many brokers, 1..99; their ids are 1..brokers
- * @param controllers how many controllers, 1..9; their ids are 101..100+controllers
- * @param properties server properties that replace the harness's own choice on every node, or on node 2 alone if the name
+ * @param brokers the number of brokers, 1..99; their ids are 1..brokers
+ * @param controllers the number of controllers, 1..9; their ids are 101..100+controllers
+ * @param properties server properties that override the harness's defaults on every node, or only on node 2 if the name
  *     ends in {@code @2}
- * @param readyTimeout how long the whole cluster, or one restarted broker, may take until it serves requests
- * @param jvmOptions further options for every node's JVM, placed after the harness's own so that they win
- * @param faultSupport what faults need
+ * @param readyTimeout the maximum time for the cluster, or a restarted broker, to start serving requests
+ * @param jvmOptions additional options for every node's JVM; they override the harness's options
+ * @param faultSupport the preparations that the scheduled faults need
  */
 public record ClusterSpec(
         Target target,
@@ -34,35 +34,35 @@ public record ClusterSpec(
         FaultSupport faultSupport) {
 
     /**
-     * What nodes get at the beginning so that faults can be done to them later; nothing of it has an effect of its own.
+     * Preparations that nodes need at creation so that faults can be injected later. They have no effect on their own.
      *
-     * @param furtherTargets programs that nodes may become
-     * @param diskBytes the size of a disk that each broker gets for itself; empty for none
-     * @param movableClocks whether each node gets a clock that can be set
+     * @param additionalTargets other targets that nodes may switch to
+     * @param diskBytes the size of each broker's private disk; empty for none
+     * @param adjustableClocks whether each node gets an adjustable clock
      */
-    public record FaultSupport(List<Target> furtherTargets, OptionalLong diskBytes, boolean movableClocks) {
+    public record FaultSupport(List<Target> additionalTargets, OptionalLong diskBytes, boolean adjustableClocks) {
         public FaultSupport {
-            furtherTargets = List.copyOf(furtherTargets);
+            additionalTargets = List.copyOf(additionalTargets);
         }
 
-        /** What both are for; of two disks the larger one. */
+        /** Returns the union of both requirements, with the larger disk size. */
         public FaultSupport and(FaultSupport other) {
             return new FaultSupport(
-                    Stream.concat(furtherTargets.stream(), other.furtherTargets.stream())
+                    Stream.concat(additionalTargets.stream(), other.additionalTargets.stream())
                             .distinct()
                             .toList(),
                     LongStream.concat(diskBytes.stream(), other.diskBytes.stream())
                             .max(),
-                    movableClocks || other.movableClocks);
+                    adjustableClocks || other.adjustableClocks);
         }
 
-        /** Nothing of it. */
+        /** Returns an instance without any preparations. */
         public static FaultSupport none() {
             return new FaultSupport(List.of(), OptionalLong.empty(), false);
         }
     }
 
-    /** Properties that make up addressing and layout; overriding one would lead traffic past the mesh. */
+    /** Properties that define addressing and layout. Overriding them could let traffic bypass the mesh. */
     private static final Set<String> RESERVED = Set.of(
             "node.id",
             "broker.id",
@@ -79,8 +79,8 @@ public record ClusterSpec(
             "log.dirs",
             "metadata.log.dir");
 
-    /** Between the name of a property and the id of the only node that has it. */
-    private static final char OF_NODE = '@';
+    /** Separates a property name from the id of the only node that it applies to. */
+    private static final char NODE_SEPARATOR = '@';
 
     public ClusterSpec {
         requireBetween("brokers", brokers, 1, 99);
@@ -92,20 +92,20 @@ public record ClusterSpec(
             requireNode(key, brokers, controllers);
             if (RESERVED.contains(name(key))) {
                 throw new IllegalArgumentException("the property " + key
-                        + " can't be set: the harness needs it to lead every connection through the link mesh");
+                        + " cannot be set: the harness uses it to route every connection through the link mesh");
             }
         }
-        for (Target further : faultSupport.furtherTargets()) {
-            if (!further.family().equals(target.family())) {
-                throw new IllegalArgumentException("a node of " + target + " can't become one of " + further
-                        + ": they don't share their data and their controllers");
+        for (Target additional : faultSupport.additionalTargets()) {
+            if (!additional.family().equals(target.family())) {
+                throw new IllegalArgumentException("a node of " + target + " cannot switch to " + additional
+                        + ": their data and controllers are incompatible");
             }
         }
         properties = Map.copyOf(new TreeMap<>(properties));
         jvmOptions = List.copyOf(jvmOptions);
     }
 
-    /** Three brokers and one controller with the harness's own settings. */
+    /** Returns the default specification: three brokers and one controller. */
     public static ClusterSpec of(Target target) {
         return new ClusterSpec(target, 3, 1, Map.of(), Duration.ofSeconds(60), List.of(), FaultSupport.none());
     }
@@ -118,7 +118,7 @@ public record ClusterSpec(
         return new ClusterSpec(target, brokers, count, properties, readyTimeout, jvmOptions, faultSupport);
     }
 
-    /** Replaces the overriding properties as a whole. */
+    /** Returns a copy with all property overrides replaced. */
     public ClusterSpec withProperties(Map<String, String> overrides) {
         return new ClusterSpec(target, brokers, controllers, overrides, readyTimeout, jvmOptions, faultSupport);
     }
@@ -131,40 +131,40 @@ public record ClusterSpec(
         return new ClusterSpec(target, brokers, controllers, properties, readyTimeout, options, faultSupport);
     }
 
-    public ClusterSpec withFaultSupport(FaultSupport parts) {
-        return new ClusterSpec(target, brokers, controllers, properties, readyTimeout, jvmOptions, parts);
+    public ClusterSpec withFaultSupport(FaultSupport support) {
+        return new ClusterSpec(target, brokers, controllers, properties, readyTimeout, jvmOptions, support);
     }
 
-    /** Every program that a node may run, its first one first. */
+    /** Returns every target that a node may run, starting with the initial one. */
     public List<Target> targets() {
-        return Stream.concat(Stream.of(target), faultSupport.furtherTargets().stream())
+        return Stream.concat(Stream.of(target), faultSupport.additionalTargets().stream())
                 .distinct()
                 .toList();
     }
 
-    /** The overriding properties of one node: those of all nodes, then those that are its own. */
+    /** Returns a node's property overrides. Node-specific values take precedence over cluster-wide ones. */
     public Map<String, String> propertiesOf(Node node) {
-        Map<String, String> own = new TreeMap<>();
+        Map<String, String> overrides = new TreeMap<>();
         properties.forEach((key, value) -> {
-            if (key.indexOf(OF_NODE) < 0) {
-                own.put(key, value);
+            if (key.indexOf(NODE_SEPARATOR) < 0) {
+                overrides.put(key, value);
             }
         });
         properties.forEach((key, value) -> {
-            if (key.endsWith(OF_NODE + Integer.toString(node.id()))) {
-                own.put(name(key), value);
+            if (key.endsWith(NODE_SEPARATOR + Integer.toString(node.id()))) {
+                overrides.put(name(key), value);
             }
         });
-        return own;
+        return overrides;
     }
 
     private static String name(String key) {
-        int at = key.indexOf(OF_NODE);
+        int at = key.indexOf(NODE_SEPARATOR);
         return at < 0 ? key : key.substring(0, at);
     }
 
     private static void requireNode(String key, int brokers, int controllers) {
-        int at = key.indexOf(OF_NODE);
+        int at = key.indexOf(NODE_SEPARATOR);
         if (at < 0) {
             return;
         }
@@ -174,12 +174,12 @@ public record ClusterSpec(
                         || (Integer.parseInt(id) >= Node.FIRST_CONTROLLER
                                 && Integer.parseInt(id) < Node.FIRST_CONTROLLER + controllers));
         if (at == 0 || !exists) {
-            throw new IllegalArgumentException("the property " + key + " is of no node: NAME" + OF_NODE
+            throw new IllegalArgumentException("the property " + key + " names an unknown node: NAME" + NODE_SEPARATOR
                     + "ID with the id of a broker or controller was expected");
         }
     }
 
-    /** The members in id order: brokers, then controllers, then services. */
+    /** Returns the brokers, controllers and services, in id order. */
     public List<Node> nodes() {
         return topology().nodes();
     }
@@ -188,10 +188,10 @@ public record ClusterSpec(
         return target.topology(brokers, controllers);
     }
 
-    private static void requireBetween(String what, int value, int least, int most) {
-        if (value < least || value > most) {
+    private static void requireBetween(String what, int value, int min, int max) {
+        if (value < min || value > max) {
             throw new IllegalArgumentException(
-                    "the number of " + what + " must lie between " + least + " and " + most + ", not be " + value);
+                    "the number of " + what + " must be between " + min + " and " + max + ", not " + value);
         }
     }
 }

@@ -25,8 +25,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Who is connected to whom over TCP, as the operating system tells: on Linux the kernel's tables, joined with the open files
- * of each process; elsewhere, such as on macOS, the program {@code lsof}.
+ * Lists the TCP connections of processes. On Linux it joins the kernel's socket tables with each process's open files.
+ * Elsewhere, such as on macOS, it runs {@code lsof}.
  */
 public final class ConnectionTable {
     private static final Path PROC = Path.of("/proc");
@@ -43,13 +43,13 @@ public final class ConnectionTable {
 
     private ConnectionTable() {}
 
-    /** An established connection, seen from one of its ends. */
+    /** An established connection, as seen from one endpoint. */
     public record TcpConnection(InetSocketAddress local, InetSocketAddress remote) {}
 
     /**
-     * All established connections that these processes hold, by process. One between two of them appears at both.
+     * Returns the established connections by process id. A connection between two of the processes appears under both.
      *
-     * @throws ClusterException if this system doesn't tell
+     * @throws ClusterException if connections cannot be listed on this system
      */
     static Map<Long, List<TcpConnection>> of(Set<Long> pids) {
         try {
@@ -61,22 +61,22 @@ public final class ConnectionTable {
             }
         } catch (IOException e) {
             throw new ClusterException(
-                    "the nodes' connections can't be inspected: " + e
-                            + "; did a node end, or does it run as another user?",
+                    "cannot inspect the nodes' connections: " + e
+                            + "; did a node exit, or does it run as another user?",
                     e);
         }
-        throw new ClusterException("this system tells nothing about connections: it has neither /proc/net/tcp nor the"
-                + " program lsof; install lsof, so that the link mesh can be proven");
+        throw new ClusterException("cannot list connections: this system has neither /proc/net/tcp nor the"
+                + " program lsof; install lsof so that the link mesh can be verified");
     }
 
     private static boolean hasProgram(String name) {
         String path = System.getenv().getOrDefault("PATH", "");
         return List.of(path.split(File.pathSeparator, -1)).stream()
-                .anyMatch(folder -> !folder.isEmpty() && Files.isExecutable(Path.of(folder, name)));
+                .anyMatch(directory -> !directory.isEmpty() && Files.isExecutable(Path.of(directory, name)));
     }
 
     private static Map<Long, List<TcpConnection>> fromKernel(Set<Long> pids) throws IOException {
-        // Before the table, so that a connection made in between has no owner rather than the table no connection.
+        // Read the open files before the table, so that a connection opened in between merely lacks an owner.
         Map<Long, List<Long>> sockets = new HashMap<>();
         for (long pid : pids) {
             sockets.put(pid, socketsOf(pid));
@@ -107,16 +107,16 @@ public final class ConnectionTable {
                 }
             }
         } catch (NoSuchFileException e) {
-            return List.of(); // a program may start others that end at any time
+            return List.of(); // child processes may exit at any time
         }
         return inodes;
     }
 
     /**
-     * Reads the text of {@code /proc/net/tcp} and {@code tcp6}; an address there is hexadecimal, in words of four bytes in
-     * the machine's own byte order, with the port after a colon.
+     * Parses {@code /proc/net/tcp} and {@code tcp6}. An address consists of hexadecimal 32-bit words in native byte
+     * order, a colon and the port.
      *
-     * @return everything established, by the socket's inode; other lines, the heading included, are passed over
+     * @return the established connections by socket inode; all other lines are skipped
      */
     public static Map<Long, TcpConnection> parseKernel(List<String> lines, ByteOrder order) {
         Map<Long, TcpConnection> found = new LinkedHashMap<>();
@@ -140,11 +140,11 @@ public final class ConnectionTable {
             bytes.putInt(order == ByteOrder.LITTLE_ENDIAN ? Integer.reverseBytes(word) : word);
         }
         try {
-            // An IPv4 address in IPv6 clothes (::ffff:127.2.1.1) comes out as IPv4.
+            // An IPv4-mapped address (::ffff:127.2.1.1) is converted to IPv4.
             return new InetSocketAddress(
                     InetAddress.getByAddress(bytes.array()), Integer.parseInt(text.substring(colon + 1), 16));
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("no address: " + text, e);
+            throw new IllegalArgumentException("not an address: " + text, e);
         }
     }
 
@@ -157,7 +157,9 @@ public final class ConnectionTable {
         return parseLsof(new String(lsof.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     }
 
-    /** Its output for machines, one field a line: {@code pPID} begins a process, {@code nLOCAL->REMOTE} is a connection of it. */
+    /**
+     * Parses lsof's field output: {@code pPID} starts a process, and {@code nLOCAL->REMOTE} is one of its connections.
+     */
     static Map<Long, List<TcpConnection>> parseLsof(String output) {
         Map<Long, List<TcpConnection>> found = new LinkedHashMap<>();
         List<TcpConnection> current = new ArrayList<>();
@@ -178,10 +180,10 @@ public final class ConnectionTable {
         int colon = text.lastIndexOf(':');
         String host = text.substring(0, colon).replace("[", "").replace("]", "");
         try {
-            // Always a literal, since lsof was told not to look up names.
+            // Always a literal address, because lsof runs with -n.
             return new InetSocketAddress(InetAddress.getByName(host), Integer.parseInt(text.substring(colon + 1)));
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("no address: " + text, e);
+            throw new IllegalArgumentException("not an address: " + text, e);
         }
     }
 }

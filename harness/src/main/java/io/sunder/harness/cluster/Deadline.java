@@ -3,26 +3,26 @@ package io.sunder.harness.cluster;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** A moment until which something may take. Measured on the monotonic clock, so that a clock change can't move it. */
+/** A deadline on the monotonic clock, unaffected by changes to the wall clock. */
 public final class Deadline {
     private final long endNanos;
-    private final Duration whole;
+    private final Duration timeout;
 
-    private Deadline(long endNanos, Duration whole) {
+    private Deadline(long endNanos, Duration timeout) {
         this.endNanos = endNanos;
-        this.whole = whole;
+        this.timeout = timeout;
     }
 
     public static Deadline after(Duration duration) {
         return new Deadline(System.nanoTime() + duration.toNanos(), duration);
     }
 
-    /** The whole time that was given, for messages. */
-    public Duration whole() {
-        return whole;
+    /** Returns the original timeout, for messages. */
+    public Duration timeout() {
+        return timeout;
     }
 
-    /** What is left; zero once passed. */
+    /** Returns the remaining time, or zero if the deadline has passed. */
     public Duration remaining() {
         return Duration.ofNanos(Math.max(0, endNanos - System.nanoTime()));
     }
@@ -32,17 +32,16 @@ public final class Deadline {
     }
 
     /**
-     * Asks until the condition holds or the deadline passes, and once more after that.
+     * Polls until the condition holds or the deadline passes, and checks once more after the deadline.
      *
-     * @param every the pause between two questions
      * @return whether the condition held
      */
-    public boolean await(BooleanSupplier condition, Duration every) throws InterruptedException {
+    public boolean await(BooleanSupplier condition, Duration pollInterval) throws InterruptedException {
         while (!passed()) {
             if (condition.getAsBoolean()) {
                 return true;
             }
-            Thread.sleep(Math.min(every.toMillis(), remaining().toMillis() + 1));
+            Thread.sleep(Math.min(pollInterval.toMillis(), remaining().toMillis() + 1));
         }
         return condition.getAsBoolean();
     }

@@ -1,8 +1,8 @@
 package io.sunder.harness.cluster;
 
+import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.JvmTarget;
-import io.sunder.harness.target.WholeFile;
 import io.sunder.histories.history.IoReason;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,32 +25,32 @@ import org.jacoco.core.runtime.OfflineInstrumentationAccessGenerator;
 import org.jacoco.core.runtime.WildcardMatcher;
 
 /**
- * A target's replication classes with JaCoCo's probes, and the agent that they count in, as a jar that goes before the target's own. It is
- * made once and kept in the cache directory. With {@code -javaagent} each start of a node would instrument them again, and would read
- * every other class from its jar in spite of the {@link ClassDataArchive}.
+ * A cached jar with a target's replication classes, instrumented offline by JaCoCo, and the JaCoCo agent. It precedes
+ * the target's jars on the class path. With {@code -javaagent}, every node start would repeat the instrumentation and
+ * could not use the {@link ClassDataArchive}.
  */
 public final class InstrumentedJar {
-    /** The JVM option by which nodes get this jar, and write {@code coverage-PID.exec} into their folders. */
+    /** The JVM option that makes nodes use this jar and write {@code coverage-PID.exec} to their directories. */
     public static final String OPTION = "-Dsunder.node.coverage=true";
 
-    /** Without an id of its own the agent looks up the host's name. */
+    /** Without a session id, the agent looks up the host name. */
     private static final String AGENT_SETTINGS = "output=none\nsessionid=node\n";
 
     private InstrumentedJar() {}
 
     /**
-     * The class files of {@link JvmTarget#replicationClasses} as they were compiled, by their paths in the jars.
+     * Returns the uninstrumented class files of {@link JvmTarget#replicationClasses}, by path within the jar.
      *
-     * @param jars the target's, in class path order
+     * @param jars the target's jars, in class path order
      */
     public static Map<String, byte[]> originals(JvmTarget target, List<Path> jars) throws IOException {
-        WildcardMatcher wanted = new WildcardMatcher(String.join(":", target.replicationClasses()));
+        WildcardMatcher matcher = new WildcardMatcher(String.join(":", target.replicationClasses()));
         Map<String, byte[]> classes = new TreeMap<>();
         for (Path jar : jars) {
             try (ZipFile zip = new ZipFile(jar.toFile())) {
                 for (ZipEntry entry : Collections.list(zip.entries())) {
                     if (entry.getName().endsWith(".class")
-                            && wanted.matches(entry.getName().replace('/', '.'))) {
+                            && matcher.matches(entry.getName().replace('/', '.'))) {
                         classes.putIfAbsent(
                                 entry.getName(), zip.getInputStream(entry).readAllBytes());
                     }
@@ -60,7 +60,7 @@ public final class InstrumentedJar {
         return classes;
     }
 
-    /** Never written twice: a class data archive accepts a jar only with the modification time that it was made with. */
+    /** Returns the jar, writing it only once: a class data archive is invalid if a jar's modification time changes. */
     static synchronized Path in(Path cacheDirectory, JvmTarget target, List<Path> jars) {
         Path jar = cacheDirectory.resolve("instrumented-%s-%x.jar"
                 .formatted(
@@ -68,12 +68,12 @@ public final class InstrumentedJar {
                         List.of(JaCoCo.VERSION, target.replicationClasses()).hashCode()));
         try {
             if (!Files.exists(jar)) {
-                WholeFile.write(jar, content(originals(target, jars)));
+                AtomicFile.write(jar, content(originals(target, jars)));
             }
             return jar;
         } catch (IOException e) {
             throw new ClusterException(
-                    "the classes of " + target + " can't be instrumented for coverage in " + cacheDirectory + ": "
+                    "the classes of " + target + " cannot be instrumented for coverage in " + cacheDirectory + ": "
                             + IoReason.of(e),
                     e);
         }

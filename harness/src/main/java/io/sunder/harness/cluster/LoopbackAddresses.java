@@ -1,7 +1,7 @@
 package io.sunder.harness.cluster;
 
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.target.Topology;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The addresses of a cluster of local processes, all of them on loopback and none shared with another cluster.
+ * The loopback addresses of a cluster of local processes. No address is shared with another cluster.
  *
- * <p>With N the cluster's number, node j listens on {@code 127.N.j.j} and the link from i to j on {@code 127.N.i.j}, so
- * the third octet of a listener's address tells who may connect there. Clients count as node 200. Four ports in a row serve
- * Kafka's purposes, those after them the further ones of a target file, the same on each address.
+ * <p>In cluster number N, node j listens on {@code 127.N.j.j} and the link from i to j on {@code 127.N.i.j}, so the
+ * third octet identifies the source. Clients count as node 200. Every address uses the same ports: four consecutive
+ * ones for Kafka's listeners, followed by any additional ports of a target file.
  */
 public final class LoopbackAddresses extends Addresses {
     private static final int CLIENT_OCTET = 200;
@@ -24,19 +24,18 @@ public final class LoopbackAddresses extends Addresses {
     private final int firstPort;
 
     /**
-     * Those of one cluster.
+     * Creates the addresses of one cluster.
      *
      * @param number N, 2..250, unique on this machine
-     * @param firstPort above the privileged ports and below the range from which the kernel takes ports for outgoing
-     *     connections
+     * @param firstPort above the privileged ports and below the kernel's ephemeral port range
      */
     public LoopbackAddresses(int number, int firstPort, Topology topology) {
         super(topology);
         if (number < 2 || number > 250) {
-            throw new IllegalArgumentException("a cluster's number lies between 2 and 250, not " + number);
+            throw new IllegalArgumentException("a cluster number must be between 2 and 250, not " + number);
         }
         if (firstPort < 1024 || firstPort + PORTS > 32768) {
-            throw new IllegalArgumentException("the first port must lie between 1024 and 32764, not be " + firstPort);
+            throw new IllegalArgumentException("the first port must be between 1024 and 32764, not " + firstPort);
         }
         this.number = number;
         this.firstPort = firstPort;
@@ -50,23 +49,23 @@ public final class LoopbackAddresses extends Addresses {
         return firstPort;
     }
 
-    /** The ports for a person: {@code 9092-9095}. */
+    /** Formats the port range for messages, such as {@code 9092-9095}. */
     static String portsFrom(int firstPort) {
         return firstPort + "-" + (firstPort + PORTS - 1);
     }
 
     @Override
-    public InetAddress own(Node node) {
+    public InetAddress bindAddress(Node node) {
         return address(number, node.id(), node.id());
     }
 
     @Override
-    protected InetAddress entrance(Node from, Node to) {
+    protected InetAddress linkAddress(Node from, Node to) {
         return address(number, from.id(), to.id());
     }
 
     @Override
-    protected InetAddress clientEntrance(Node broker) {
+    protected InetAddress clientLinkAddress(Node broker) {
         return address(number, CLIENT_OCTET, broker.id());
     }
 
@@ -76,22 +75,22 @@ public final class LoopbackAddresses extends Addresses {
     }
 
     @Override
-    public InetSocketAddress fromHere(Node broker, Purpose purpose) {
+    public InetSocketAddress addressFromHarness(Node broker, Purpose purpose) {
         return purpose == Purpose.CLIENT
-                ? new InetSocketAddress(clientEntrance(broker), port(broker, purpose))
-                : observed(broker);
+                ? new InetSocketAddress(clientLinkAddress(broker), port(broker, purpose))
+                : observerAddress(broker);
     }
 
-    /** Everything that nodes and links will listen on. */
+    /** Returns every address that the nodes and links will bind. */
     List<InetSocketAddress> all() {
         List<InetSocketAddress> addresses = new ArrayList<>();
         links().forEach(link -> addresses.add(link.listen()));
-        nodes().forEach(node ->
-                listeners(node).forEach(listener -> addresses.add(new InetSocketAddress(own(node), listener.port()))));
+        nodes().forEach(node -> listeners(node)
+                .forEach(listener -> addresses.add(new InetSocketAddress(bindAddress(node), listener.port()))));
         return addresses;
     }
 
-    /** An address that nothing of the cluster uses; listening there marks the number and the ports as taken. */
+    /** Returns an otherwise unused address. Binding it marks the number and the ports as in use. */
     InetSocketAddress marker() {
         return new InetSocketAddress(address(number, 255, 1), firstPort);
     }
@@ -100,7 +99,7 @@ public final class LoopbackAddresses extends Addresses {
         try {
             return InetAddress.getByAddress(new byte[] {127, (byte) second, (byte) third, (byte) fourth});
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("four bytes are always an address", e);
+            throw new IllegalStateException("four bytes are always a valid address", e);
         }
     }
 }

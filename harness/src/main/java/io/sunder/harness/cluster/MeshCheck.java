@@ -3,9 +3,10 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -22,21 +23,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that the nodes of a cluster talk through the link mesh alone; faults on links would not reach any other
+ * Verifies that the nodes of a cluster communicate only through the link mesh. Link faults would not affect any other
  * connection.
  *
- * <p>Node i may connect to the entrance of a link {@code i>j} and to itself, to no other address of its cluster, and to
- * no other node by any address. What goes elsewhere (a metrics service of the user's, say) is no link.
+ * <p>Node i may connect to a link {@code i>j} and to itself, but not to any other address of its cluster or directly to
+ * another node. Connections to external services, such as a metrics server, are ignored.
  */
 public final class MeshCheck {
-    private static final Duration RECONNECT_WITHIN = Duration.ofSeconds(10);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /**
-     * What was seen of a running node.
+     * The connections of a running node.
      *
-     * @param process {@code pid 4711}, for messages; empty for a container
-     * @param connections both those that it opened and those that it accepted
+     * @param process such as {@code pid 4711}, for messages; empty for a container
+     * @param connections both outgoing and accepted connections
      */
     public record NodeConnections(Node node, String process, List<TcpConnection> connections) {
         private String name() {
@@ -48,80 +49,80 @@ public final class MeshCheck {
     private final Map<InetAddress, Node> owners = new HashMap<>();
     private final Set<InetSocketAddress> listeners = new HashSet<>();
 
-    /** Ports that the target says no fault is meant for. */
-    private final Set<InetSocketAddress> unconcerned = new HashSet<>();
+    /** Ports that the target declares exempt from faults. */
+    private final Set<InetSocketAddress> exempt = new HashSet<>();
 
     private final boolean alwaysConnected;
 
-    /** A check of one cluster. */
     public MeshCheck(Addresses addresses) {
         alwaysConnected = addresses.topology().hasLinksTo(Node.Role.BROKER, Node.Role.CONTROLLER);
         for (LinkEndpoint link : addresses.links()) {
             links.put(link.listen(), link.id().withoutPort());
         }
         for (Node node : addresses.nodes()) {
-            owners.put(addresses.own(node), addresses.topology().host(node));
+            owners.put(addresses.bindAddress(node), addresses.topology().host(node));
             addresses
                     .listeners(node)
-                    .forEach(each -> (each.purpose() == Purpose.OWN ? unconcerned : listeners)
-                            .add(new InetSocketAddress(addresses.own(node), each.port())));
+                    .forEach(each -> (each.purpose() == Purpose.OWN ? exempt : listeners)
+                            .add(new InetSocketAddress(addresses.bindAddress(node), each.port())));
         }
     }
 
     /**
-     * Looks until each running broker has been seen with a connection, which it always has to a controller or a peer, if there is one.
+     * Polls until every running broker has a connection on a link. A broker always has one if it has a controller or
+     * peer.
      *
-     * @return how many connections each link has, in link order; links without one are absent
-     * @throws ClusterException if a connection goes past the mesh (naming both ends), or if nothing can be told
+     * @return the number of connections per link, in link order; links without connections are absent
+     * @throws ClusterException if a connection bypasses the mesh, or a broker has no connection
      */
-    SortedMap<LinkId, Integer> await(Supplier<List<NodeConnections>> look) {
+    SortedMap<LinkId, Integer> await(Supplier<List<NodeConnections>> connections) {
         AtomicReference<SortedMap<LinkId, Integer>> found = new AtomicReference<>(new TreeMap<>());
-        AtomicReference<List<Node>> silent = new AtomicReference<>(List.of());
+        AtomicReference<List<Node>> unconnected = new AtomicReference<>(List.of());
         try {
-            // A broker that is just reconnecting shows nothing for an instant.
-            boolean complete = Deadline.after(RECONNECT_WITHIN)
+            // A broker that is reconnecting briefly has no connections.
+            boolean complete = Deadline.after(RECONNECT_TIMEOUT)
                     .await(
                             () -> {
-                                List<NodeConnections> seen = look.get();
+                                List<NodeConnections> seen = connections.get();
                                 found.set(check(seen));
-                                silent.set(silentBrokers(seen, found.get()));
-                                return silent.get().isEmpty() || !alwaysConnected;
+                                unconnected.set(unconnectedBrokers(seen, found.get()));
+                                return unconnected.get().isEmpty() || !alwaysConnected;
                             },
-                            LOOK_EVERY);
+                            POLL_INTERVAL);
             if (complete) {
                 return found.get();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while proving the link mesh", e);
+            throw new ClusterException("interrupted while verifying the link mesh", e);
         }
-        throw new ClusterException("no connection of " + silent.get()
-                + " was seen, not even to a controller, so nothing is proven about the link mesh; is it cut off already,"
-                + " or has a container's image no 'cat'?");
+        throw new ClusterException("no connection of " + unconnected.get()
+                + " was found, not even to a controller, so the link mesh cannot be verified; is it already partitioned,"
+                + " or does the container image lack 'cat'?");
     }
 
-    /** The connections of each link. A pure function: it looks at nothing but its arguments. */
+    /** Counts the connections per link, and throws {@link ClusterException} if one bypasses the mesh. Does no I/O. */
     public SortedMap<LinkId, Integer> check(Collection<NodeConnections> nodes) {
         Map<InetSocketAddress, NodeConnections> holders = new HashMap<>();
         nodes.forEach(seen -> seen.connections().forEach(each -> holders.put(each.local(), seen)));
-        SortedMap<LinkId, Integer> proven = new TreeMap<>();
+        SortedMap<LinkId, Integer> counts = new TreeMap<>();
         for (NodeConnections from : nodes) {
             for (TcpConnection connection : from.connections()) {
                 LinkId link = links.get(connection.remote());
                 if (link != null
                         && link.from().equals(Integer.toString(from.node().id()))) {
-                    proven.merge(link, 1, Integer::sum);
-                } else if (!unconcerned.contains(connection.local()) && !unconcerned.contains(connection.remote())) {
-                    // Of a connection that the node accepted, the other end tells who opened it.
+                    counts.merge(link, 1, Integer::sum);
+                } else if (!exempt.contains(connection.local()) && !exempt.contains(connection.remote())) {
+                    // An accepted connection is checked at the node that opened it.
                     boolean accepted = listeners.contains(connection.local());
-                    requireHarmless(connection, from, accepted ? null : holders.get(connection.remote()));
+                    requireNoBypass(connection, from, accepted ? null : holders.get(connection.remote()));
                 }
             }
         }
-        return proven;
+        return counts;
     }
 
-    private void requireHarmless(TcpConnection connection, NodeConnections from, @Nullable NodeConnections holder) {
+    private void requireNoBypass(TcpConnection connection, NodeConnections from, @Nullable NodeConnections holder) {
         Node owner = owners.get(connection.remote().getAddress());
         LinkId foreign = links.get(connection.remote());
         if (holder != null && !holder.node().equals(from.node())) {
@@ -131,29 +132,25 @@ public final class MeshCheck {
             throw bypass(connection, from, owner + " itself");
         }
         if (foreign != null) {
-            throw bypass(connection, from, "the link " + foreign + ", which is another's");
+            throw bypass(connection, from, "the link " + foreign + ", which belongs to another node,");
         }
     }
 
     private static ClusterException bypass(TcpConnection connection, NodeConnections from, String to) {
-        String end = (from.process().isEmpty() ? "" : from.process() + ", ") + text(connection.local());
-        return new ClusterException("a connection goes past the link mesh: " + from.node() + " (" + end
-                + ") is connected to " + to + " at " + text(connection.remote())
-                + ". Faults on links would not reach it, so the run can't go on. Check the node's hosts file and any"
-                + " overridden listener property; a target file has to name other nodes by $host, not $address");
+        String source = (from.process().isEmpty() ? "" : from.process() + ", ") + LinkMesh.format(connection.local());
+        return new ClusterException("a connection bypasses the link mesh: " + from.node() + " (" + source
+                + ") is connected to " + to + " at " + LinkMesh.format(connection.remote())
+                + ". Link faults would not affect it, so the run cannot continue. Check the node's hosts file and any"
+                + " overridden listener property; a target file must address other nodes by $host, not $address");
     }
 
-    /** Running brokers of which no connection was seen: nothing is proven about them. */
-    public static List<Node> silentBrokers(Collection<NodeConnections> nodes, Map<LinkId, Integer> proven) {
+    /** Returns the running brokers that have no connection on any link, and so could not be verified. */
+    public static List<Node> unconnectedBrokers(Collection<NodeConnections> nodes, Map<LinkId, Integer> counts) {
         return nodes.stream()
                 .map(NodeConnections::node)
                 .filter(node -> node.isBroker()
-                        && proven.keySet().stream()
+                        && counts.keySet().stream()
                                 .noneMatch(link -> link.from().equals(Integer.toString(node.id()))))
                 .toList();
-    }
-
-    private static String text(InetSocketAddress address) {
-        return address.getAddress().getHostAddress() + ":" + address.getPort();
     }
 }

@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small file system in memory in the place of a node's data directory. Only the node sees it, in a mount namespace of its
- * own, which needs no root where the kernel lets ordinary users have namespaces. A process that does nothing else keeps the
- * namespace, and with it the data, while the node is down; it ends with this JVM, however that ends.
+ * A size-limited tmpfs mounted over a node's data directory, in a private mount namespace. This needs no root access if
+ * the kernel allows unprivileged user namespaces. An idle keeper process preserves the namespace and its data while the
+ * node is down, and exits when this JVM does.
  */
 final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MountedDisk.class);
 
-    /** Ends when its standard input does. A terminal's Ctrl-C, meant for the harness, must not end it. */
+    /** Exits when its standard input is closed. Ignores Ctrl-C, which is meant for the harness. */
     private static final String KEEPER = """
             trap '' INT HUP QUIT
             mount -t tmpfs -o size="$1",mode=755 sunder-disk "$2" || exit 1
@@ -34,8 +34,8 @@ final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
             """;
 
     private static final String BALLAST = ".sunder-ballast";
-    private static final int BLOCK = 64 * 1024;
-    private static final int COPY_SECONDS = 30;
+    private static final int BLOCK_BYTES = 64 * 1024;
+    private static final int COPY_TIMEOUT_SECONDS = 30;
 
     private final Node node;
     private final Process keeper;
@@ -48,10 +48,9 @@ final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
     }
 
     /**
-     * Mounts one.
+     * Mounts a disk over the {@code data} directory.
      *
-     * @param data the directory that it takes the place of
-     * @throws ClusterException if this machine doesn't let us; says what is needed
+     * @throws ClusterException if this machine does not allow it; the message lists the requirements
      */
     static MountedDisk mount(Node node, Path data, long bytes) {
         List<String> command = List.of(
@@ -68,29 +67,30 @@ final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
         try {
             Process keeper =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
-            BufferedReader said =
+            BufferedReader output =
                     new BufferedReader(new InputStreamReader(keeper.getInputStream(), StandardCharsets.UTF_8));
-            String line = said.readLine();
+            String line = output.readLine();
             if (!"mounted".equals(line)) {
                 keeper.destroyForcibly();
-                throw refused(data, line == null ? "unshare ended without a word" : line);
+                throw mountFailure(data, line == null ? "unshare exited without output" : line);
             }
             return new MountedDisk(node, keeper, data);
         } catch (IOException e) {
-            throw refused(data, String.valueOf(e.getMessage()));
+            throw mountFailure(data, String.valueOf(e.getMessage()));
         }
     }
 
-    private static ClusterException refused(Path data, String why) {
-        return new ClusterException("no disk of a limited size can be mounted at " + data
+    private static ClusterException mountFailure(Path data, String reason) {
+        return new ClusterException("cannot mount a size-limited disk at " + data
                 + ", which the fault disk-full"
-                + " needs: " + why + "; it takes Linux, unshare and nsenter (util-linux), and a kernel that lets this"
-                + " user have namespaces (see sysctl kernel.unprivileged_userns_clone, user.max_user_namespaces, and"
+                + " needs: " + reason
+                + "; this requires Linux, unshare and nsenter (util-linux), and a kernel that lets this"
+                + " user create namespaces (see sysctl kernel.unprivileged_userns_clone, user.max_user_namespaces, and"
                 + " kernel.apparmor_restrict_unprivileged_userns)");
     }
 
-    /** The beginning of a command line that is to see the disk. */
-    List<String> within() {
+    /** Returns the command prefix that runs a program in the disk's namespace. */
+    List<String> commandPrefix() {
         return List.of(
                 "nsenter",
                 "--target",
@@ -101,7 +101,7 @@ final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
                 "--");
     }
 
-    /** Its files, as they can be reached from outside. */
+    /** Returns the path of the disk as seen from outside the namespace. */
     Path files() {
         return Path.of("/proc", Long.toString(keeper.pid()), "root").resolve(data.subpath(0, data.getNameCount()));
     }
@@ -110,21 +110,21 @@ final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
     public void fill() {
         try {
             write();
-            // The broker may have let go of a little since.
-            if (freeBytes() > BLOCK) {
+            // The broker may have freed a little space in the meantime.
+            if (freeBytes() > BLOCK_BYTES) {
                 throw new IOException(freeBytes() + " bytes are still free at " + data);
             }
         } catch (IOException e) {
-            throw new ClusterException("the disk of " + node + " can't be filled: " + IoReason.of(e), e);
+            throw new ClusterException("the disk of " + node + " cannot be filled: " + IoReason.of(e), e);
         }
     }
 
-    /** Writes until nothing more can be written. */
+    /** Writes until the disk is full. */
     private void write() throws IOException {
-        byte[] block = new byte[BLOCK];
+        byte[] block = new byte[BLOCK_BYTES];
         try (OutputStream ballast =
                 Files.newOutputStream(files().resolve(BALLAST), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            for (long left = freeBytes() + BLOCK; left > 0; left -= BLOCK) {
+            for (long left = freeBytes() + BLOCK_BYTES; left > 0; left -= BLOCK_BYTES) {
                 ballast.write(block);
             }
         } catch (FileSystemException e) {
@@ -135,11 +135,11 @@ final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
     }
 
     @Override
-    public void relieve() {
+    public void free() {
         try {
             Files.deleteIfExists(files().resolve(BALLAST));
         } catch (IOException e) {
-            throw new ClusterException("the disk of " + node + " can't be relieved: " + IoReason.of(e), e);
+            throw new ClusterException("the disk of " + node + " cannot be freed: " + IoReason.of(e), e);
         }
     }
 
@@ -147,23 +147,23 @@ final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
         return files().toFile().getUsableSpace();
     }
 
-    /** Copies its files to where the node's data directory is for everybody else, and lets it go. */
+    /** Copies the files to the real data directory and unmounts the disk. */
     @Override
     public void close() {
         try {
             if (keeper.isAlive()) {
-                relieve();
+                free();
                 Process copy = new ProcessBuilder("cp", "-a", "--sparse=always", files() + "/.", data.toString())
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start();
-                if (!copy.waitFor(COPY_SECONDS, TimeUnit.SECONDS) || copy.exitValue() != 0) {
+                if (!copy.waitFor(COPY_TIMEOUT_SECONDS, TimeUnit.SECONDS) || copy.exitValue() != 0) {
                     copy.destroyForcibly();
-                    LOG.warn("{} may lack some of the node's data", data);
+                    LOG.warn("{} may be missing some of the node's data", data);
                 }
             }
         } catch (IOException | ClusterException e) {
-            LOG.warn("{} lacks the node's data: {}", data, e.toString());
+            LOG.warn("the node's data could not be copied to {}: {}", data, e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

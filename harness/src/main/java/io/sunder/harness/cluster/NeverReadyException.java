@@ -3,8 +3,8 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.target.ClusterException;
 
 /**
- * Nodes run, but did not serve by the deadline. Unlike other failures of a cluster, this may be a bug of the target. The message has the
- * end of the missing node's log.
+ * Thrown when nodes are running but not serving by the deadline. Unlike other cluster failures, this may be a bug in
+ * the target. The message includes the end of the affected node's log.
  */
 public final class NeverReadyException extends ClusterException {
     private static final long serialVersionUID = 1L;
@@ -16,7 +16,7 @@ public final class NeverReadyException extends ClusterException {
         this.summary = summary;
     }
 
-    /** What was missing, in one line. */
+    /** Returns the unmet condition, in one line. */
     public String summary() {
         return summary;
     }

@@ -9,20 +9,20 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A node's clock that can be set while it runs: its JVM is put under libfaketime, which changes the time of day alone, not the
- * monotonic clock that timeouts are measured with.
+ * An adjustable node clock. The JVM runs under libfaketime, which changes the wall clock but not the monotonic clock
+ * used for timeouts.
  *
- * @param library libfaketime, as the node finds it
- * @param folder where the node finds the file that sets its clock, and puts the one that tells it
+ * @param library the path of libfaketime, as seen by the node
+ * @param directory the directory of the clock files, as seen by the node
  */
-public record NodeClock(String library, String folder) {
-    /** The file that sets the clock. */
-    public static final String SETTING = "clock-skew";
+public record NodeClock(String library, String directory) {
+    /** The file that sets the clock offset. */
+    public static final String OFFSET_FILE = "clock-skew";
 
-    /** The file in which the node tells its time, in ms since the epoch, a few times a second. */
-    public static final String TOLD = "clock";
+    /** The file to which the node writes its time, in ms since the epoch, several times a second. */
+    public static final String REPORT_FILE = "clock";
 
-    private static final List<String> PLACES = List.of(
+    private static final List<String> LIBRARY_PATHS = List.of(
             "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1",
             "/usr/lib/aarch64-linux-gnu/faketime/libfaketime.so.1",
             "/usr/lib64/faketime/libfaketime.so.1",
@@ -30,44 +30,43 @@ public record NodeClock(String library, String folder) {
             "/usr/local/lib/faketime/libfaketime.so.1");
 
     /**
-     * This machine's libfaketime.
+     * Returns the path of libfaketime on this machine.
      *
-     * @throws ClusterException if there is none; says how to get it
+     * @throws ClusterException if it is not installed
      */
-    public static Path libraryHere() {
-        return PLACES.stream()
+    public static Path findLibrary() {
+        return LIBRARY_PATHS.stream()
                 .map(Path::of)
                 .filter(Files::isReadable)
                 .findFirst()
-                .orElseThrow(() ->
-                        new ClusterException("no node's clock can be moved, which the fault clock-skew needs: there"
-                                + " is no libfaketime at " + String.join(", ", PLACES)
-                                + "; install it (Debian and Ubuntu: apt-get install faketime; macOS has none"
-                                + " that Java heeds)"));
+                .orElseThrow(() -> new ClusterException("the fault clock-skew cannot adjust node clocks: there"
+                        + " is no libfaketime at " + String.join(", ", LIBRARY_PATHS)
+                        + "; install it (Debian and Ubuntu: apt-get install faketime; macOS has none"
+                        + " that works with Java)"));
     }
 
-    /** What the JVM is told so that it tells its clock. */
+    /** Returns the JVM option that makes the node report its time. */
     public String option() {
-        return "-Dsunder.node.clock=" + folder + "/" + TOLD;
+        return "-Dsunder.node.clock=" + directory + "/" + REPORT_FILE;
     }
 
     /**
-     * The node's environment. Timed waits of a JVM are waits on condition variables of the monotonic clock, which the library's
-     * correction for them makes return at once: without it they are right. The file is looked at once a second, since a
-     * look at each question for the time makes a JVM too slow to start a broker.
+     * Returns the node's environment variables. The library's monotonic fix is disabled, because it makes the JVM's
+     * timed waits return immediately. The offset file is cached for a second, because reading it on every clock access
+     * makes a JVM too slow to start a broker.
      */
     public Map<String, String> environment() {
         return Map.of(
                 "LD_PRELOAD", library,
-                "FAKETIME_TIMESTAMP_FILE", folder + "/" + SETTING,
+                "FAKETIME_TIMESTAMP_FILE", directory + "/" + OFFSET_FILE,
                 "FAKETIME_CACHE_DURATION", "1",
                 "FAKETIME_DONT_FAKE_MONOTONIC", "1",
                 "DONT_FAKE_MONOTONIC", "1",
                 "FAKETIME_FORCE_MONOTONIC_FIX", "0");
     }
 
-    /** What the file that sets the clock holds for one that is fast (positive) or slow. */
-    public static String setting(Duration by) {
-        return String.format(Locale.ROOT, "%+.3f%n", by.toMillis() / 1000.0);
+    /** Returns the content of the offset file for a clock that is ahead (positive) or behind (negative). */
+    public static String setting(Duration skew) {
+        return String.format(Locale.ROOT, "%+.3f%n", skew.toMillis() / 1000.0);
     }
 }

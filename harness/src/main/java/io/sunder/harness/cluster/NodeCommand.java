@@ -5,7 +5,7 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.JvmTarget.Server;
-import io.sunder.harness.target.NodePlace;
+import io.sunder.harness.target.NodeLayout;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,37 +15,36 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How the JVM of a node that is a process is started.
+ * The command that starts a node's JVM as a local process.
  *
- * @param classPath the jar that begins a node and the target's, each by its path: a class data archive accepts no wildcard
- * @param options JVM options, the user's last so that they win
- * @param mainClass the server's
- * @param files the node's own
- * @param formatArguments for {@code kafka-storage format}, used only while the data directory is unformatted; empty if the
- *     server formats it itself
+ * @param classPath the launcher jar and the target's jars; a class data archive does not accept wildcards
+ * @param options JVM options, with the user's last so that they take precedence
+ * @param mainClass the server's main class
+ * @param formatArguments the arguments of {@code kafka-storage format}, used only if the data directory is unformatted;
+ *     empty if the server formats the directory itself
  */
 record NodeCommand(
         List<Path> classPath, List<String> options, String mainClass, NodeFiles files, List<String> formatArguments)
         implements NodeLaunch {
 
     /**
-     * A terminal sends Ctrl-C, and the news of its end, to everything that was started in it. Nodes must live on until
-     * the run has healed and read what it can; a JVM leaves alone the signals that it finds ignored.
+     * A terminal sends SIGINT and SIGHUP to all its processes, but nodes must stay up until the run has healed its
+     * faults and done its final reads. A JVM installs no handler for a signal that is already ignored.
      */
-    private static final List<String> DEAF_TO_TERMINAL =
+    private static final List<String> IGNORE_TERMINAL_SIGNALS =
             List.of("/bin/sh", "-c", "trap '' INT HUP QUIT; exec \"$@\"", "sunder-node");
 
-    /** A user who turned class data sharing off has no use for an archive. */
+    /** No archive is created if the user disables class data sharing. */
     private static final String SHARING_OFF = "-Xshare:off";
 
     /**
-     * What the commands of all nodes that run one target have in common.
+     * The parts of the command that all nodes of one target share.
      *
-     * @param unpacked where nodes put their temporary files, which are libraries' native code
-     * @param archive class data made for exactly this class path, if there is any
+     * @param nativeDirectory the nodes' temporary directory, where libraries unpack native code
+     * @param archive the class data archive for this class path, if any
      */
-    record NodeProgram(JvmTarget target, List<Path> classPath, Path unpacked, Optional<Path> archive) {
-        /** Fetches what is missing, and makes the archive at the first use of a target. */
+    record NodeProgram(JvmTarget target, List<Path> classPath, Path nativeDirectory, Optional<Path> archive) {
+        /** Downloads missing jars, and creates the class data archive on first use of a target. */
         static NodeProgram prepare(JvmTarget target, List<String> jvmOptions, Path cache, ClusterProgress progress) {
             List<Path> jars = target.jars(cache, progress);
             List<Path> classPath = new ArrayList<>();
@@ -56,27 +55,27 @@ record NodeCommand(
             classPath.addAll(jars);
             Optional<Path> archive = jvmOptions.contains(SHARING_OFF)
                     ? Optional.empty()
-                    : new ClassDataArchive(cache, classPath).findOrMake(target, progress);
+                    : new ClassDataArchive(cache, classPath).findOrCreate(target, progress);
             return new NodeProgram(target, classPath, CacheDirectory.nativeLibrariesIn(cache), archive);
         }
 
-        /** The command of one node, whose files are written. */
-        NodeCommand commandFor(NodePlace place, ClusterSpec spec, NodeFiles files, String cluster) {
+        /** Returns the command for a node whose files have been written. */
+        NodeCommand commandFor(NodeLayout layout, ClusterSpec spec, NodeFiles files, String cluster) {
             Server server = target.server();
-            List<String> options = new ArrayList<>(server.jvmOptions(server.heapMb(place.node())));
-            options.add("-Djava.io.tmpdir=" + unpacked);
+            List<String> options = new ArrayList<>(server.jvmOptions(server.heapMb(layout.node())));
+            options.add("-Djava.io.tmpdir=" + nativeDirectory);
             archive.ifPresent(file -> options.add("-XX:SharedArchiveFile=" + file));
-            if (spec.faultSupport().movableClocks()) {
+            if (spec.faultSupport().adjustableClocks()) {
                 options.add(new NodeClock("", files.directory().toString()).option());
             }
             options.addAll(spec.jvmOptions());
             return new NodeCommand(
-                    classPath, options, server.mainClass(), files, target.formatArguments(place, cluster));
+                    classPath, options, server.mainClass(), files, target.formatArguments(layout, cluster));
         }
     }
 
-    /** The JVM that runs the harness: it is known to be there and new enough. */
-    static Path thisJava() {
+    /** Returns the harness's own Java executable, which is known to exist and to be recent enough. */
+    static Path currentJava() {
         return javaOf(Path.of(System.getProperty("java.home")));
     }
 
@@ -91,7 +90,7 @@ record NodeCommand(
 
     List<String> arguments() {
         List<String> command = new ArrayList<>();
-        command.add(thisJava().toString());
+        command.add(currentJava().toString());
         command.add("-Djdk.net.hosts.file=" + files.hosts());
         command.add("-Dlog4j2.configurationFile="
                 + files.directory().resolve("log4j2.properties").toUri());
@@ -110,10 +109,10 @@ record NodeCommand(
     }
 
     @Override
-    public Process launch(List<String> within, Map<String, String> environment) {
-        List<String> deaf = new ArrayList<>(DEAF_TO_TERMINAL);
-        deaf.addAll(within);
-        deaf.addAll(arguments());
-        return NodeLaunch.start(deaf, files, environment);
+    public Process launch(List<String> commandPrefix, Map<String, String> environment) {
+        List<String> command = new ArrayList<>(IGNORE_TERMINAL_SIGNALS);
+        command.addAll(commandPrefix);
+        command.addAll(arguments());
+        return NodeLaunch.start(command, files, environment);
     }
 }

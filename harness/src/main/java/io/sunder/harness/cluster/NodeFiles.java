@@ -1,8 +1,8 @@
 package io.sunder.harness.cluster;
 
+import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.WholeFile;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,49 +16,48 @@ import java.util.Map;
 /**
  * The files of one node in the run directory.
  *
- * @param directory {@code nodes/broker-1}
+ * @param directory such as {@code nodes/broker-1}
  */
 public record NodeFiles(Path directory) {
     private static final int TAIL_LINES = 15;
-    private static final int MOST_BYTES = 32 * 1024;
-    private static final int MOST_CHARS = 300;
+    private static final int MAX_TAIL_BYTES = 32 * 1024;
+    private static final int MAX_LINE_LENGTH = 300;
 
-    /** Those of a node of a run. */
+    /** Returns the files of a node in a run directory. */
     public static NodeFiles of(Path runDirectory, Node node) {
         return new NodeFiles(runDirectory.resolve("nodes").resolve(node.name()));
     }
 
-    /** What the server is configured by. */
     Path properties() {
         return directory.resolve("server.properties");
     }
 
-    /** Everything that the node printed, in all its lives. */
+    /** Returns the log with the output of all the node's incarnations. */
     public Path log() {
         return directory.resolve("server.log");
     }
 
-    /** The names that the node knows. */
     Path hosts() {
         return directory.resolve("hosts");
     }
 
-    /** The logs of partitions and metadata. */
+    /** Returns the directory of the partition and metadata logs. */
     public Path data() {
         return directory.resolve("data");
     }
 
     /**
-     * Creates the directories and all files that a node reads. They may hold secrets, so that only this user can read them.
+     * Creates the node's directories and configuration files. The files may contain secrets, so only the owner can read
+     * them.
      *
-     * @param contents by file name
-     * @param hosts addresses by name
+     * @param contents file contents by file name
+     * @param hosts addresses by host name
      */
     public void write(Map<String, String> contents, Map<String, String> hosts) {
         try {
             Files.createDirectories(data());
             for (Map.Entry<String, String> file : contents.entrySet()) {
-                WholeFile.writePrivately(directory.resolve(file.getKey()), file.getValue());
+                AtomicFile.writePrivately(directory.resolve(file.getKey()), file.getValue());
             }
             StringBuilder lines = new StringBuilder("127.0.0.1 localhost\n");
             hosts.forEach((name, address) ->
@@ -66,24 +65,21 @@ public record NodeFiles(Path directory) {
             Files.writeString(hosts(), lines);
         } catch (IOException e) {
             throw new ClusterException(
-                    "the node's files can't be written to " + directory + ": " + IoReason.of(e)
-                            + "; free space, or choose another run directory",
+                    "cannot write the node's files to " + directory + ": " + IoReason.of(e)
+                            + "; free disk space, or choose another run directory",
                     e);
         }
     }
 
-    /**
-     * The end of the log, for a message that must explain itself: the last 15 lines other than stack frames, each cut at 300
-     * characters, indented, under a line that names the file.
-     */
+    /** Returns the file name and the last 15 lines of the log, without stack frames, for an error message. */
     String logTail() {
         return logTail(TAIL_LINES);
     }
 
-    /** The same with at most so many lines. */
-    String logTail(int most) {
+    /** Returns the file name and the last lines of the log, indented and truncated to 300 characters. */
+    String logTail(int maxLines) {
         try (RandomAccessFile file = new RandomAccessFile(log().toFile(), "r")) {
-            long from = Math.max(0, file.length() - MOST_BYTES);
+            long from = Math.max(0, file.length() - MAX_TAIL_BYTES);
             byte[] bytes = new byte[(int) (file.length() - from)];
             file.seek(from);
             file.readFully(bytes);
@@ -95,27 +91,27 @@ public record NodeFiles(Path directory) {
                 return log() + " is empty";
             }
             StringBuilder tail = new StringBuilder("last lines of " + log() + ":");
-            for (String line : lines.subList(Math.max(0, lines.size() - most), lines.size())) {
-                String shown = line.length() <= MOST_CHARS ? line : line.substring(0, MOST_CHARS) + "...";
+            for (String line : lines.subList(Math.max(0, lines.size() - maxLines), lines.size())) {
+                String shown = line.length() <= MAX_LINE_LENGTH ? line : line.substring(0, MAX_LINE_LENGTH) + "...";
                 tail.append("\n    ").append(shown);
             }
             return tail.toString();
         } catch (IOException e) {
-            return log() + " can't be read: " + IoReason.of(e);
+            return log() + " cannot be read: " + IoReason.of(e);
         }
     }
 
-    /** What the node has printed from this byte of its log on. */
+    /** Returns the log from the given byte position. */
     String logFrom(long position) {
         try (InputStream in = Files.newInputStream(log())) {
             in.skipNBytes(position);
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            return ""; // a container's log is made with its first line
+            return ""; // a container's log is created with its first line
         }
     }
 
-    /** Frames would push out the line that says what went wrong. */
+    /** Stack frames would displace the line that describes the error. */
     private static boolean isStackFrame(String line) {
         return line.startsWith("\tat ") || line.startsWith("\t... ");
     }

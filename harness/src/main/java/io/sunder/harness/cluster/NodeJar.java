@@ -1,7 +1,7 @@
 package io.sunder.harness.cluster;
 
+import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
-import io.sunder.harness.target.WholeFile;
 import io.sunder.histories.history.IoReason;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,16 +15,16 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Puts the classes that begin a node into a jar by themselves. Nodes must not see the harness's own libraries, which clash with
- * Kafka's, and a class data archive accepts only jars, no directories, with the modification time it was made with; so
- * the jar is named by its content and never written twice.
+ * Packages the node launcher classes in a jar of their own. Nodes must not see the harness's libraries, which conflict
+ * with Kafka's. A class data archive accepts only jars with unchanged modification times, so the jar is named by its
+ * checksum and written only once.
  */
 public final class NodeJar {
-    /** The main class of a node, by name: the harness itself never loads it. */
+    /** The name of a node's main class. The harness never loads it. */
     public static final String MAIN_CLASS = "io.sunder.harness.node.NodeMain";
 
-    private static final String CLOCK_TELLER = "io.sunder.harness.node.ClockTeller";
-    private static final String COVERAGE_TELLER = "io.sunder.harness.node.CoverageTeller";
+    private static final String CLOCK_REPORTER = "io.sunder.harness.node.ClockReporter";
+    private static final String COVERAGE_REPORTER = "io.sunder.harness.node.CoverageReporter";
 
     private NodeJar() {}
 
@@ -35,20 +35,20 @@ public final class NodeJar {
         Path jar = cacheDirectory.resolve("launcher-" + Long.toHexString(sum.getValue()) + ".jar");
         try {
             if (!Files.exists(jar)) {
-                WholeFile.write(jar, content);
+                AtomicFile.write(jar, content);
             }
             return jar;
         } catch (IOException e) {
             throw new ClusterException(
-                    "the nodes' launcher can't be written to " + cacheDirectory + ": " + IoReason.of(e), e);
+                    "cannot write the node launcher to " + cacheDirectory + ": " + IoReason.of(e), e);
         }
     }
 
-    /** The jar itself. */
+    /** Returns the bytes of the jar. */
     public static byte[] content() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            for (String name : List.of(CLOCK_TELLER, COVERAGE_TELLER, MAIN_CLASS)) {
+            for (String name : List.of(CLOCK_REPORTER, COVERAGE_REPORTER, MAIN_CLASS)) {
                 String file = name.replace('.', '/') + ".class";
                 ZipEntry entry = new ZipEntry(file);
                 entry.setTimeLocal(LocalDateTime.of(1980, 1, 1, 0, 0));
@@ -57,7 +57,7 @@ public final class NodeJar {
                 zip.closeEntry();
             }
         } catch (IOException e) {
-            throw new ClusterException("the nodes' launcher can't be put together: " + IoReason.of(e), e);
+            throw new ClusterException("cannot build the node launcher: " + IoReason.of(e), e);
         }
         return bytes.toByteArray();
     }

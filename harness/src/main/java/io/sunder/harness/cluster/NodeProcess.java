@@ -1,10 +1,10 @@
 package io.sunder.harness.cluster;
 
+import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
-import io.sunder.harness.target.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,9 +17,9 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** A node that is a process of this machine. */
+/** A node that runs as a local process. */
 final class NodeProcess extends ClusterNode {
-    private static final Duration FREEZE = Duration.ofSeconds(5);
+    private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(5);
 
     private final Map<Target, NodeLaunch> commands;
     private final ProcessRecord record;
@@ -29,11 +29,11 @@ final class NodeProcess extends ClusterNode {
     private volatile boolean frozen;
 
     /**
-     * A node that isn't started.
+     * Creates a node without starting it.
      *
-     * @param commands one for each program that it may run
-     * @param record hears of each process
-     * @param disk goes with the node
+     * @param commands the command for each target that the node may run
+     * @param record records each started process
+     * @param disk closed when the node is released
      */
     NodeProcess(
             Node node,
@@ -46,9 +46,9 @@ final class NodeProcess extends ClusterNode {
         this.commands = Map.copyOf(commands);
         this.record = record;
         this.disk = disk;
-        this.environment = spec.faultSupport().movableClocks()
+        this.environment = spec.faultSupport().adjustableClocks()
                 ? new NodeClock(
-                                NodeClock.libraryHere().toString(),
+                                NodeClock.findLibrary().toString(),
                                 files.directory().toString())
                         .environment()
                 : Map.of();
@@ -63,12 +63,12 @@ final class NodeProcess extends ClusterNode {
         if (command == null) {
             throw new IllegalStateException(node() + " has no command for " + target());
         }
-        Process started = command.launch(disk.map(MountedDisk::within).orElseGet(List::of), environment);
+        Process started = command.launch(disk.map(MountedDisk::commandPrefix).orElseGet(List::of), environment);
         try {
-            // A node that ended already needs no record.
+            // A process that has already exited need not be recorded.
             ProcessIdentity.of(started.pid()).ifPresent(identity -> record.add(node().name(), identity));
         } catch (ClusterException e) {
-            // Nobody would find it if this JVM were killed.
+            // An unrecorded process could not be cleaned up if this JVM were killed.
             started.destroyForcibly();
             throw e;
         }
@@ -85,12 +85,12 @@ final class NodeProcess extends ClusterNode {
     }
 
     @Override
-    protected NodeState present() {
+    protected NodeState processState() {
         return !current().isAlive() ? NodeState.STOPPED : frozen ? NodeState.PAUSED : NodeState.RUNNING;
     }
 
     @Override
-    protected void endNow() {
+    protected void sendKill() {
         List<ProcessHandle> children = children();
         current().destroyForcibly();
         children.forEach(ProcessHandle::destroyForcibly);
@@ -103,21 +103,21 @@ final class NodeProcess extends ClusterNode {
                 : Optional.empty();
     }
 
-    /** What a program of a target file has started; it is part of the node. */
+    /** Returns the descendants of a target file's program, which count as part of the node. */
     List<ProcessHandle> children() {
         return recipe().isPresent() ? current().descendants().toList() : List.of();
     }
 
-    /** A negative number names a process group. */
-    private long signalled() {
+    /** Returns the pid to signal. A negative number denotes a process group. */
+    private long signalTarget() {
         return recipe().isPresent() ? -current().pid() : current().pid();
     }
 
     @Override
-    protected void askToEnd() {
-        // Not Process.destroy(), which closes the node's standard input too and so makes it halt at once.
+    protected void sendTerminate() {
+        // Process.destroy() would also close standard input, which makes the node halt immediately.
         current().toHandle().destroy();
-        // A frozen process acts on the request only after it was let go.
+        // A paused process handles the signal only after it is resumed.
         if (frozen) {
             thaw();
         }
@@ -125,20 +125,20 @@ final class NodeProcess extends ClusterNode {
 
     @Override
     protected void freeze() {
-        // From here on it may stand still, whatever becomes of the wait.
+        // Set first: the process may be suspended even if the wait fails.
         frozen = true;
-        signal(signalled(), "STOP");
+        signal(signalTarget(), "STOP");
         awaitFrozen(true);
     }
 
     @Override
     protected void thaw() {
-        signal(signalled(), "CONT");
+        signal(signalTarget(), "CONT");
         awaitFrozen(false);
         frozen = false;
     }
 
-    /** Sends a signal that the JDK has no call for, through the shell's {@code kill}, which is there even where the program is not. */
+    /** Sends a signal that the JDK has no API for. Uses the shell builtin, because the kill program may be missing. */
     static void signal(long pid, String signal) {
         try {
             Process kill = new ProcessBuilder("/bin/sh", "-c", "kill -" + signal + " " + pid)
@@ -151,20 +151,21 @@ final class NodeProcess extends ClusterNode {
                 throw new ClusterException("kill -" + signal + " " + pid + " failed with code " + code + ": " + output);
             }
         } catch (IOException e) {
-            throw new ClusterException("/bin/sh, needed to pause and resume nodes, can't be run: " + e.getMessage(), e);
+            throw new ClusterException(
+                    "cannot run /bin/sh, which is needed to pause and resume nodes: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClusterException("interrupted while sending " + signal + " to " + pid, e);
         }
     }
 
-    /** A signal that was sent has not yet been acted on. */
-    private void awaitFrozen(boolean wanted) {
+    /** Waits for a signal to take effect, because signals are delivered asynchronously. */
+    private void awaitFrozen(boolean expected) {
         long pid = current().pid();
         try {
-            if (!Deadline.after(FREEZE).await(() -> isFrozen(pid) == wanted, Duration.ofMillis(5))) {
-                throw new ClusterException("process " + pid + " is " + (wanted ? "still running " : "still frozen ")
-                        + FREEZE.toSeconds() + " s after the signal");
+            if (!Deadline.after(SIGNAL_TIMEOUT).await(() -> isFrozen(pid) == expected, Duration.ofMillis(5))) {
+                throw new ClusterException("process " + pid + " is " + (expected ? "still running " : "still paused ")
+                        + SIGNAL_TIMEOUT.toSeconds() + " s after the signal");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -189,7 +190,7 @@ final class NodeProcess extends ClusterNode {
         }
     }
 
-    /** The pid of the live process. */
+    /** Returns the pid, or empty if no process is alive. */
     OptionalLong pid() {
         Process current = process;
         return current != null && current.isAlive() ? OptionalLong.of(current.pid()) : OptionalLong.empty();
@@ -207,26 +208,26 @@ final class NodeProcess extends ClusterNode {
 
     @Override
     protected <T> T change(DataChange<T> change) throws IOException {
-        return change.to(disk.map(MountedDisk::files).orElseGet(() -> files().data()));
+        return change.apply(disk.map(MountedDisk::files).orElseGet(() -> files().data()));
     }
 
     @Override
-    protected void setClock(Duration by) {
+    protected void setClock(Duration skew) {
         Path directory = files().directory();
         try {
-            WholeFile.write(directory.resolve(NodeClock.SETTING), NodeClock.setting(by));
+            AtomicFile.write(directory.resolve(NodeClock.OFFSET_FILE), NodeClock.setting(skew));
         } catch (IOException e) {
-            throw new ClusterException("the clock of the node in " + directory + " can't be set: " + e, e);
+            throw new ClusterException("the clock of the node in " + directory + " cannot be set: " + e, e);
         }
     }
 
-    /** As the node last told it; a moment old at most if it lives. */
+    /** Uses the node's latest report, which is a fraction of a second old if the node is running. */
     @Override
-    protected Duration shownClock() {
-        Path told = files().directory().resolve(NodeClock.TOLD);
+    protected Duration reportedClockSkew() {
+        Path report = files().directory().resolve(NodeClock.REPORT_FILE);
         try {
-            long written = Files.getLastModifiedTime(told).toMillis();
-            return Duration.ofMillis(Long.parseLong(Files.readString(told).strip()) - written);
+            long written = Files.getLastModifiedTime(report).toMillis();
+            return Duration.ofMillis(Long.parseLong(Files.readString(report).strip()) - written);
         } catch (IOException | NumberFormatException e) {
             return Duration.ZERO;
         }

@@ -7,31 +7,31 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends all that a program of the user's has started, however this JVM ends. A process whose parent has ended is nobody's descendant,
- * and a daemon leaves its process group, too; but both keep their environment. So the program gets a mark there, and a shell that
- * waits for the end of a pipe from this JVM kills whatever has it. Without Linux's {@code /proc} it finds nothing.
+ * Kills every process that a user's program has started, however this JVM exits. Orphans and daemons cannot be found by
+ * parent or process group, but they keep their environment. The program therefore gets a marker variable, and a shell
+ * kills all marked processes when a pipe from this JVM closes. Requires Linux's {@code /proc}.
  */
 public final class OrphanGuard implements AutoCloseable {
-    /** The variable with the mark. */
+    /** The name of the marker variable. */
     static final String MARK = "SUNDER_GUARD";
 
-    /** Kills the processes whose mark is {@code $1}. It has no single quotes, so that it can stand between some. */
+    /** Kills the processes marked with {@code $1}. Contains no single quotes, so that it can be single-quoted. */
     static final String SWEEP = "for found in $(grep -lszxF \"" + MARK + "=$1\" /proc/[0-9]*/environ); do"
             + " found=${found%/*}; kill -KILL \"${found##*/}\"; done";
 
-    private static final long SWEEP_SECONDS = 5;
+    private static final long SWEEP_TIMEOUT_SECONDS = 5;
 
     private final String mark;
     private final Process shell;
 
     /**
-     * Starts the shell.
+     * Starts the guard shell.
      *
-     * @param mark that no other guard on this machine has, such as a run's folder
+     * @param mark a value unique on this machine, such as the run directory
      */
     public OrphanGuard(String mark) throws IOException {
         this.mark = mark;
-        // In a session of its own, where there is setsid, it outlives a signal to this JVM's whole group.
+        // With setsid, the shell survives a signal to this JVM's process group.
         ProcessBuilder builder = new ProcessBuilder(
                         "/bin/sh",
                         "-c",
@@ -41,17 +41,17 @@ public final class OrphanGuard implements AutoCloseable {
                         mark)
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.DISCARD);
-        // If this JVM is itself guarded, that guard must leave this one time for its work.
+        // If this JVM is itself guarded, the outer guard must not kill this shell before it has finished.
         builder.environment().remove(MARK);
         this.shell = builder.start();
     }
 
-    /** What the program has to get. */
+    /** Returns the variables to add to the program's environment. */
     public Map<String, String> environment() {
         return Map.of(MARK, mark);
     }
 
-    /** Kills what is left. */
+    /** Kills the remaining marked processes. */
     @Override
     public void close() {
         try {
@@ -59,6 +59,8 @@ public final class OrphanGuard implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        shell.onExit().completeOnTimeout(shell, SWEEP_SECONDS, TimeUnit.SECONDS).join();
+        shell.onExit()
+                .completeOnTimeout(shell, SWEEP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 }

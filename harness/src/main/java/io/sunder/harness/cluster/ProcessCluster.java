@@ -6,7 +6,7 @@ import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.NodePlace;
+import io.sunder.harness.target.NodeLayout;
 import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
 import java.nio.file.Path;
@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A cluster of local processes. It takes its addresses at creation and gives them back when closed; its nodes end by
- * themselves when the JVM was killed.
+ * A cluster of local processes. It holds its addresses from creation until it is closed. Its nodes exit if the harness
+ * JVM is killed.
  */
 public final class ProcessCluster extends BrokerCluster {
     private final AddressClaim claim;
@@ -34,22 +34,22 @@ public final class ProcessCluster extends BrokerCluster {
     }
 
     /**
-     * Prepares everything short of starting a node: ends what earlier runs left, fetches the target, takes addresses and
+     * Prepares a cluster without starting it: kills orphans of earlier runs, downloads the target, claims addresses and
      * writes the nodes' files.
      *
-     * @param runDirectory where {@code nodes/NAME} is made for each node
-     * @param progress hears what takes long
-     * @throws ClusterException if the target can't be had, no addresses are free, or a directory can't be written
+     * @param runDirectory the parent of each node's {@code nodes/NAME} directory
+     * @param progress receives messages about slow steps
+     * @throws ClusterException if the target is unavailable, no addresses are free, or a directory is not writable
      */
     public static ProcessCluster create(ClusterSpec spec, Path runDirectory, ClusterProgress progress) {
         spec.target().requireControllers(spec.controllers());
         Path cache = CacheDirectory.find(progress);
-        ProcessRecord.endOrphans(cache).forEach(progress::step);
+        ProcessRecord.killOrphans(cache).forEach(progress::step);
         List<NodeProgram> programs = new ArrayList<>();
         for (Target target : spec.targets()) {
             target.jvm().ifPresent(jvm -> programs.add(NodeProgram.prepare(jvm, spec.jvmOptions(), cache, progress)));
         }
-        AddressClaim claim = AddressClaim.take(cache.resolve("clusters"), spec.topology(), progress);
+        AddressClaim claim = AddressClaim.acquire(cache.resolve("clusters"), spec.topology(), progress);
         Map<Node, MountedDisk> disks = new HashMap<>();
         try {
             Path directory = runDirectory.toAbsolutePath().normalize();
@@ -64,8 +64,8 @@ public final class ProcessCluster extends BrokerCluster {
                                     node, NodeFiles.of(directory, node).data(), bytes));
                 }
             }
-            // Last, since from here on something must delete it.
-            ProcessRecord record = ProcessRecord.begin(cache, claim.addresses().number());
+            // Created last, so that an earlier failure leaves no record to delete.
+            ProcessRecord record = ProcessRecord.create(cache, claim.addresses().number());
             List<NodeProcess> processes = new ArrayList<>();
             for (Node node : spec.topology().hosts()) {
                 NodeFiles files = NodeFiles.of(directory, node);
@@ -80,7 +80,7 @@ public final class ProcessCluster extends BrokerCluster {
         }
     }
 
-    /** Writes a node's files, which serve all programs that it may run, and makes the command for each of these. */
+    /** Writes a node's files, which all its targets share, and returns the command for each target. */
     private static Map<Target, NodeLaunch> prepare(
             Node node, ClusterSpec spec, LoopbackAddresses addresses, List<NodeProgram> programs, Path runDirectory) {
         NodeFiles files = NodeFiles.of(runDirectory, node);
@@ -89,30 +89,30 @@ public final class ProcessCluster extends BrokerCluster {
         if (recipe.isPresent()) {
             return Map.of(spec.target(), ProgramLaunch.prepare(recipe.get(), node, files, addresses));
         }
-        NodePlace place = addresses.place(node, files.data().toString());
-        files.write(programs.get(0).target().files(place, spec.propertiesOf(node)), addresses.hosts(node));
+        NodeLayout layout = addresses.layout(node, files.data().toString());
+        files.write(programs.get(0).target().files(layout, spec.propertiesOf(node)), addresses.hosts(node));
         Map<Target, NodeLaunch> commands = new HashMap<>();
         for (NodeProgram program : programs) {
 
-            commands.put(program.target(), program.commandFor(place, spec, files, cluster));
+            commands.put(program.target(), program.commandFor(layout, spec, files, cluster));
         }
         return commands;
     }
 
-    /** Without the links no node would find another, and the deadline would pass with a misleading message. */
+    /** Without links the nodes could not reach each other, and startup would time out with a misleading message. */
     @Override
     protected void requireLinks() {
         for (LinkEndpoint link : links()) {
-            if (!AddressClaim.isTaken(link.listen())) {
+            if (!AddressClaim.isInUse(link.listen())) {
                 throw new ClusterException("nothing listens for the link " + link.id() + " at "
-                        + Addresses.text(link.listen())
+                        + Addresses.format(link.listen())
                         + "; all links must be in the mesh before the cluster starts");
             }
         }
     }
 
     @Override
-    protected List<MeshCheck.NodeConnections> look() {
+    protected List<MeshCheck.NodeConnections> connections() {
         Map<Long, Node> live = new HashMap<>();
         processes.forEach(each -> each.pid().ifPresent(pid -> {
             live.put(pid, each.node());
@@ -125,7 +125,7 @@ public final class ProcessCluster extends BrokerCluster {
         return seen;
     }
 
-    /** The pid of the node's live process; empty if it has none. */
+    /** Returns the pid of a node, or empty if no process is alive. */
     public OptionalLong pid(int id) {
         return processes.stream()
                 .filter(each -> each.node().id() == id)
@@ -134,11 +134,11 @@ public final class ProcessCluster extends BrokerCluster {
                 .orElse(OptionalLong.empty());
     }
 
-    /** The record stays if a node could not be ended, for the next start. */
+    /** Keeps the record if a node could not be killed, so that the next run can clean up. */
     @Override
-    protected void release(boolean allEnded) {
+    protected void release(boolean allExited) {
         try {
-            if (allEnded) {
+            if (allExited) {
                 record.delete();
             }
         } finally {

@@ -7,19 +7,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A process, told apart from any later one that gets the same pid.
+ * Identifies a process even if its pid is reused.
  *
- * @param pid its number, unique only at one time
- * @param start when it began, in a form that only equality is asked of. On Linux this is the kernel's own count of ticks
- *     since boot, with the boot's id: the wall-clock time that the JDK computes from it moves when the clock is set
+ * @param start an opaque start time, to be compared only for equality. On Linux it is the boot id and the ticks since
+ *     boot, because the start time that the JDK reports changes when the clock is set
  */
 public record ProcessIdentity(long pid, String start) {
     private static final Path PROC = Path.of("/proc");
 
-    /** The field of {@code /proc/PID/stat} that holds the start, counted from the state, which follows the name. */
+    /** The index of the start time in {@code /proc/PID/stat}, counted from the state field that follows the name. */
     private static final int START_AFTER_STATE = 19;
 
-    /** The process that has this pid now; empty if none has, or it has ended and merely waits to be reaped. */
+    /** Returns the process that currently has this pid; empty if there is none or it is a zombie. */
     public static Optional<ProcessIdentity> of(long pid) {
         if (Files.isReadable(PROC.resolve("self/stat"))) {
             return fromProc(pid);
@@ -31,14 +30,14 @@ public record ProcessIdentity(long pid, String start) {
     }
 
     /**
-     * This JVM's.
+     * Returns the identity of this JVM.
      *
-     * @throws ClusterException if this machine doesn't tell
+     * @throws ClusterException if the start time is unavailable on this machine
      */
     public static ProcessIdentity ofThisProcess() {
         long pid = ProcessHandle.current().pid();
-        return of(pid).orElseThrow(
-                        () -> new ClusterException("this machine doesn't tell when process " + pid + " started"));
+        return of(pid).orElseThrow(() ->
+                new ClusterException("cannot determine on this machine when process " + pid + " started"));
     }
 
     private static Optional<ProcessIdentity> fromProc(long pid) {
@@ -53,15 +52,15 @@ public record ProcessIdentity(long pid, String start) {
     }
 
     static Optional<ProcessIdentity> parseStat(long pid, String bootId, String stat) {
-        // The second field is the program's name in parentheses and may itself hold spaces and parentheses.
+        // The second field is the program name in parentheses, and may itself contain spaces and parentheses.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).strip().split(" ", -1);
-        boolean ended = fields[0].equals("Z") || fields[0].equals("X");
-        return ended
+        boolean exited = fields[0].equals("Z") || fields[0].equals("X");
+        return exited
                 ? Optional.empty()
                 : Optional.of(new ProcessIdentity(pid, bootId + ":" + fields[START_AFTER_STATE]));
     }
 
-    /** Whether this very process still runs. */
+    /** Returns whether this process is still running. */
     public boolean isAlive() {
         return of(pid).filter(this::equals).isPresent();
     }

@@ -1,7 +1,7 @@
 package io.sunder.harness.cluster;
 
+import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
-import io.sunder.harness.target.WholeFile;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,19 +13,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One cluster's processes, written down as they start, so that a later start finds and ends those that outlived their harness,
- * which only a frozen node does for long.
+ * A file that lists a cluster's processes, so that a later run can kill those that outlive their harness. Normally only
+ * a paused node does.
  *
- * <p>The file has a line for the harness and one for every node process ever started, in the form
- * {@code harness|NODE PID START}. Lines are only added; a torn last line belongs to a node that the same crash left
- * without its pipe, and is skipped.
+ * <p>The file has one line for the harness and one for every node process, in the form {@code harness|NODE PID START}.
+ * It is append-only. A torn last line is skipped: its node exits because the same crash closed its pipe.
  */
 final class ProcessRecord {
     private static final String SUFFIX = ".run";
     private static final String HARNESS = "harness";
-    private static final Duration END_WITHIN = Duration.ofSeconds(10);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
-    /** One line of the record. */
     private record RecordedProcess(String name, ProcessIdentity process) {
         String line() {
             return name + " " + process.pid() + " " + process.start() + "\n";
@@ -51,14 +49,14 @@ final class ProcessRecord {
         return cacheDirectory.resolve("runs");
     }
 
-    /** Begins a record that names this JVM as the harness. It appears in the directory complete or not at all. */
-    static ProcessRecord begin(Path cacheDirectory, int clusterNumber) {
+    /** Atomically creates a record that names this JVM as the harness. */
+    static ProcessRecord create(Path cacheDirectory, int clusterNumber) {
         ProcessIdentity self = ProcessIdentity.ofThisProcess();
         Path directory = directoryIn(cacheDirectory);
         Path file = directory.resolve(self.pid() + "-" + clusterNumber + SUFFIX);
         try {
             Files.createDirectories(directory);
-            WholeFile.write(file, new RecordedProcess(HARNESS, self).line());
+            AtomicFile.write(file, new RecordedProcess(HARNESS, self).line());
             return new ProcessRecord(file);
         } catch (IOException e) {
             throw unwritable(file, e);
@@ -86,65 +84,64 @@ final class ProcessRecord {
     }
 
     /**
-     * Looks through all records and ends what is left of dead runs. A process is touched only if both its pid and its start
-     * are the recorded ones.
+     * Kills the nodes of all dead harnesses. A process is killed only if both its pid and its start time match.
      *
-     * @return a line for each process that was ended; empty if there was none
-     * @throws ClusterException if one doesn't end
+     * @return a message for each killed process
+     * @throws ClusterException if a process does not exit
      */
-    static List<String> endOrphans(Path cacheDirectory) {
-        List<String> ended = new ArrayList<>();
+    static List<String> killOrphans(Path cacheDirectory) {
+        List<String> messages = new ArrayList<>();
         Path directory = directoryIn(cacheDirectory);
         if (!Files.isDirectory(directory)) {
-            return ended;
+            return messages;
         }
         try (var files = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
             for (Path file : files) {
                 ProcessRecord run = new ProcessRecord(file);
-                if (!run.harnessLives()) {
-                    ended.addAll(run.endNodes());
+                if (!run.isHarnessAlive()) {
+                    messages.addAll(run.killNodes());
                     run.delete();
                 }
             }
-            return ended;
+            return messages;
         } catch (IOException e) {
-            throw new ClusterException("the records of earlier runs in " + cacheDirectory + " can't be read: " + e, e);
+            throw new ClusterException("the records of earlier runs in " + cacheDirectory + " cannot be read: " + e, e);
         }
     }
 
-    /** A record whose first line doesn't name its harness belongs to none that lives. */
-    private boolean harnessLives() {
+    /** A record that does not start with a harness line counts as abandoned. */
+    private boolean isHarnessAlive() {
         return entries().stream()
                 .findFirst()
                 .filter(first -> first.name().equals(HARNESS) && first.process().isAlive())
                 .isPresent();
     }
 
-    private List<String> endNodes() {
-        List<String> ended = new ArrayList<>();
+    private List<String> killNodes() {
+        List<String> messages = new ArrayList<>();
         for (RecordedProcess node : entries()) {
             if (!node.name().equals(HARNESS) && node.process().isAlive()) {
-                end(node);
-                ended.add("ended " + node.name() + " (pid " + node.process().pid()
-                        + "), left behind by a harness that is gone");
+                kill(node);
+                messages.add("killed " + node.name() + " (pid " + node.process().pid()
+                        + "), left behind by a harness that has exited");
             }
         }
-        return ended;
+        return messages;
     }
 
-    private static void end(RecordedProcess node) {
+    private static void kill(RecordedProcess node) {
         ProcessHandle.of(node.process().pid()).ifPresent(ProcessHandle::destroyForcibly);
         try {
-            boolean gone =
-                    Deadline.after(END_WITHIN).await(() -> !node.process().isAlive(), Duration.ofMillis(10));
-            if (!gone) {
+            boolean exited =
+                    Deadline.after(KILL_TIMEOUT).await(() -> !node.process().isAlive(), Duration.ofMillis(10));
+            if (!exited) {
                 throw new ClusterException(
                         node.name() + " (pid " + node.process().pid()
-                                + "), left behind by an earlier run, doesn't end after SIGKILL; end it by hand");
+                                + "), left behind by an earlier run, did not exit after SIGKILL; kill it manually");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while ending " + node.name(), e);
+            throw new ClusterException("interrupted while killing " + node.name(), e);
         }
     }
 
@@ -160,8 +157,8 @@ final class ProcessRecord {
 
     private static ClusterException unwritable(Path file, IOException e) {
         return new ClusterException(
-                "the record of running nodes " + file + " can't be written: " + IoReason.of(e)
-                        + "; free space or make it writable",
+                "the record of running nodes " + file + " cannot be written: " + IoReason.of(e)
+                        + "; free disk space or make it writable",
                 e);
     }
 }

@@ -15,13 +15,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * How a program of a target file is started. It knows nothing of Sunder, so it gets a process group of its own, which takes the
- * signals, and a guard that ends that group with the harness, and what has left it (see {@link OrphanGuard}). The process id is the program's.
+ * Starts the program of a target file. The program does not cooperate with Sunder, so it runs in its own process group,
+ * which receives the signals. When the harness exits, a guard kills the group and any process that has left it (see
+ * {@link OrphanGuard}). The pid is that of the program itself.
  *
- * @param ownHosts a command that runs another one with the node's hosts file as {@code /etc/hosts}; empty if it knows no other node
+ * @param hostsWrapper a wrapper command that mounts the node's hosts file as {@code /etc/hosts}; empty if nodes do not
+ *     connect to each other
  */
-record ProgramLaunch(NodeRecipe recipe, NodeFiles files, List<String> ownHosts) implements NodeLaunch {
-    /** The guard stands outside the group, so that a pause doesn't freeze it. Its pipe also closes when the program has ended. */
+record ProgramLaunch(NodeRecipe recipe, NodeFiles files, List<String> hostsWrapper) implements NodeLaunch {
+    /**
+     * The guard runs outside the group, so that a pause does not suspend it. Its pipe also closes when the program
+     * exits.
+     */
     private static final String GUARDED = """
             cd "$1" && shift || exit
             exec 3<&0 </dev/null
@@ -31,55 +36,55 @@ record ProgramLaunch(NodeRecipe recipe, NodeFiles files, List<String> ownHosts) 
             exec setsid "$@" 3<&-
             """.formatted(OrphanGuard.SWEEP, OrphanGuard.MARK);
 
-    private static final String BOUND = "mount --bind \"$1\" /etc/hosts && shift && exec \"$@\"";
+    private static final String BIND_HOSTS = "mount --bind \"$1\" /etc/hosts && shift && exec \"$@\"";
 
     /**
      * Writes the node's files.
      *
-     * @throws ClusterException if it needs a hosts file of its own, and the kernel forbids that
+     * @throws ClusterException if the node needs its own hosts file and the kernel does not allow that
      */
     static ProgramLaunch prepare(NodeRecipe recipe, Node node, NodeFiles files, Addresses addresses) {
         files.write(recipe.files(), addresses.hosts(node));
         boolean connects = addresses.topology().ports().values().stream()
                 .flatMap(List::stream)
                 .anyMatch(Topology.Port::isForNodes);
-        return new ProgramLaunch(recipe, files, connects ? ownHosts("unshare", files.hosts()) : List.of());
+        return new ProgramLaunch(recipe, files, connects ? hostsWrapper("unshare", files.hosts()) : List.of());
     }
 
-    /** Root needs a mount namespace; others a user namespace besides. */
-    static List<String> ownHosts(String unshare, Path hosts) {
-        String refusal = "";
+    /** Returns the wrapper command. Root needs only a mount namespace; other users also need a user namespace. */
+    static List<String> hostsWrapper(String unshare, Path hosts) {
+        String error = "";
         try {
-            // Programs look up this machine's own name, too.
+            // Programs also resolve the machine's own host name.
             Files.write(hosts, Files.readAllBytes(Path.of("/etc/hosts")), StandardOpenOption.APPEND);
             for (String namespaces : List.of("-m", "-rm")) {
                 List<String> command =
-                        List.of(unshare, namespaces, "/bin/sh", "-c", BOUND, "sunder-node", hosts.toString());
+                        List.of(unshare, namespaces, "/bin/sh", "-c", BIND_HOSTS, "sunder-node", hosts.toString());
                 Process trial =
                         new ProcessBuilder(command).redirectErrorStream(true).start();
-                refusal = new String(trial.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+                error = new String(trial.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
                 if (trial.onExit().join().exitValue() == 0) {
                     return command;
                 }
             }
         } catch (IOException e) {
-            refusal = String.valueOf(e.getMessage());
+            error = String.valueOf(e.getMessage());
         }
         throw new ClusterException(
-                "links between these nodes need a hosts file for each, in a mount namespace, which this machine refuses: "
-                        + refusal
+                "links between these nodes need a mount namespace for each node's hosts file, which this machine does not allow: "
+                        + error
                         + "\n        run the nodes in containers: --runtime docker, with an 'image' in the target file"
                         + "\n        or allow namespaces: see sysctl kernel.apparmor_restrict_unprivileged_userns and user.max_user_namespaces");
     }
 
     @Override
-    public Process launch(List<String> within, Map<String, String> environment) {
+    public Process launch(List<String> commandPrefix, Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(environment);
         all.putAll(recipe.environment());
         return NodeLaunch.start(
                 Stream.of(
-                                within,
-                                ownHosts,
+                                commandPrefix,
+                                hostsWrapper,
                                 List.of(
                                         "/bin/sh",
                                         "-c",

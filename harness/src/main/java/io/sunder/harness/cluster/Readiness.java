@@ -12,20 +12,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Waits until nodes serve, as their target sees it, and tells what is missing when they don't. */
+/** Waits until nodes are ready as their target defines it, and reports the unmet condition otherwise. */
 final class Readiness {
-    private static final Duration ASK_EVERY = Duration.ofMillis(25);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
     private static final int CONTROLLER_LINES = 5;
 
     private final Target target;
     private final Collection<ClusterNode> nodes;
     private final Function<Node, InetSocketAddress> listener;
-    private Optional<NotReady> missing = Optional.empty();
+    private Optional<NotReady> notReady = Optional.empty();
 
     /**
-     * For these nodes.
+     * Creates a check of the given nodes.
      *
-     * @param listener where a broker is asked
+     * @param listener returns the address at which to query a broker
      */
     Readiness(Target target, Collection<ClusterNode> nodes, Function<Node, InetSocketAddress> listener) {
         this.target = target;
@@ -34,56 +34,56 @@ final class Readiness {
     }
 
     /**
-     * Returns when nothing is missing.
+     * Waits until all nodes are ready.
      *
-     * @param failure what a failure's message begins with
-     * @throws ClusterException as soon as a node has ended
-     * @throws NeverReadyException at the deadline
+     * @param failure the prefix of the error message
+     * @throws ClusterException as soon as a node has exited
+     * @throws NeverReadyException if the timeout expires
      */
-    void await(String failure, Duration limit) {
+    void await(String failure, Duration timeout) {
         List<Node> members = nodes.stream().map(ClusterNode::node).toList();
         try {
-            boolean held = Deadline.after(limit)
+            boolean ready = Deadline.after(timeout)
                     .await(
                             () -> {
                                 requireAlive(failure);
-                                missing = nodes.stream()
-                                        .flatMap(node -> node.missing().stream())
+                                notReady = nodes.stream()
+                                        .flatMap(node -> node.unmetCondition().stream())
                                         .findFirst()
-                                        .or(() -> target.missing(members, listener));
-                                return missing.isEmpty();
+                                        .or(() -> target.checkReady(members, listener));
+                                return notReady.isEmpty();
                             },
-                            ASK_EVERY);
-            if (!held) {
-                throw new NeverReadyException(failure + " after " + limit.toMillis() + " ms: " + what(), logs());
+                            POLL_INTERVAL);
+            if (!ready) {
+                throw new NeverReadyException(failure + " after " + timeout.toMillis() + " ms: " + reason(), logs());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while waiting: " + failure + ": " + what(), e);
+            throw new ClusterException("interrupted while waiting: " + failure + ": " + reason(), e);
         }
     }
 
-    private String what() {
-        return missing.map(NotReady::what).orElse("");
+    private String reason() {
+        return notReady.map(NotReady::reason).orElse("");
     }
 
     private void requireAlive(String failure) {
         for (ClusterNode node : nodes) {
             NodeState state = node.state();
             if (state == NodeState.CRASHED) {
-                throw new ClusterException(failure + ": " + node.crash().orElse(node.node() + " ended by itself"));
+                throw new ClusterException(failure + ": " + node.crash().orElse(node.node() + " exited unexpectedly"));
             }
             if (state == NodeState.STOPPED) {
                 throw new ClusterException(
-                        failure + ": " + node.node() + " doesn't run; it was ended, or never started");
+                        failure + ": " + node.node() + " is not running; it was stopped or never started");
             }
         }
     }
 
-    /** The culprit's, and the controllers': a broker that can't register may wait for one of them. */
+    /** Returns the log tails of the unready node and of the controllers, which may be why a broker cannot register. */
     private String logs() {
         StringBuilder logs = new StringBuilder();
-        Optional<Node> culprit = missing.map(NotReady::node);
+        Optional<Node> culprit = notReady.map(NotReady::node);
         nodes.stream()
                 .filter(node -> culprit.equals(Optional.of(node.node())))
                 .forEach(node -> logs.append(node.files().logTail()));

@@ -1,6 +1,6 @@
 /**
- * A cluster as the rest of the harness sees it: which nodes and links it has, how to start it, what can be done to a node, and
- * that no node talks past the link mesh. What is particular to nodes that are local processes is here, too.
+ * The cluster abstraction: nodes, links, startup, node control, and the check that no connection bypasses the link
+ * mesh. Also contains the implementation for local processes.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.harness.cluster;

@@ -3,60 +3,59 @@ package io.sunder.harness.docker;
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.docker.RunNetwork.Subnet;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.target.Topology;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.IntFunction;
 
 /**
- * Where everything listens inside the run's network. Each node has an address, and so has the engine that carries its
- * outgoing links; there, target j is told by the port, which is the same as node j's own. So {@code broker-2:10002} is
- * the whole truth on every node, and each resolves the name to an engine of its own.
+ * The addresses inside a run's Docker network. Each node has an address, and so has the engine for its outgoing links.
+ * On an engine, the port selects the destination and equals the destination's own port. Every node can thus use
+ * {@code broker-2:10002}, and resolves that name to its own engine.
  */
 final class ContainerAddresses extends Addresses {
-    /** The network's gateway has the first. */
-    private static final int FIRST_PLACE = 2;
+    /** The first host address is the gateway's. */
+    private static final int FIRST_INDEX = 2;
 
     private final Subnet subnet;
     private final IntFunction<InetSocketAddress> outside;
 
     /**
-     * Those of one cluster.
+     * Creates the addresses of one cluster.
      *
-     * @param subnet the run's network
-     * @param outside where the harness's machine reaches a port of the clients' engine
+     * @param outside maps a port of the client engine to the address at which the harness reaches it
      */
     ContainerAddresses(Subnet subnet, Topology topology, IntFunction<InetSocketAddress> outside) {
         super(topology);
         this.subnet = subnet;
         this.outside = outside;
-        // Fails early if the network is too small.
+        // Fail early if the network is too small.
         clientEngine();
     }
 
     @Override
-    public InetAddress own(Node node) {
-        return subnet.address(FIRST_PLACE + 2 * nodes().indexOf(topology().host(node)));
+    public InetAddress bindAddress(Node node) {
+        return subnet.address(FIRST_INDEX + 2 * nodes().indexOf(topology().host(node)));
     }
 
-    /** The engine that carries this node's outgoing links. */
+    /** Returns the address of the engine for a node's outgoing links. */
     InetAddress engine(Node node) {
-        return subnet.address(FIRST_PLACE + 2 * nodes().indexOf(node) + 1);
+        return subnet.address(FIRST_INDEX + 2 * nodes().indexOf(node) + 1);
     }
 
-    /** The engine that carries the clients' links. */
+    /** Returns the address of the engine for the client links. */
     InetAddress clientEngine() {
-        return subnet.address(FIRST_PLACE + 2 * nodes().size());
+        return subnet.address(FIRST_INDEX + 2 * nodes().size());
     }
 
     @Override
-    protected InetAddress entrance(Node from, Node to) {
+    protected InetAddress linkAddress(Node from, Node to) {
         return engine(from);
     }
 
     @Override
-    protected InetAddress clientEntrance(Node broker) {
+    protected InetAddress clientLinkAddress(Node broker) {
         return clientEngine();
     }
 
@@ -69,7 +68,7 @@ final class ContainerAddresses extends Addresses {
     }
 
     @Override
-    public InetSocketAddress fromHere(Node broker, Purpose purpose) {
+    public InetSocketAddress addressFromHarness(Node broker, Purpose purpose) {
         return outside.apply(port(broker, purpose));
     }
 }

@@ -13,20 +13,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A small file system in memory in the place of a node's data: a volume, and a container that does nothing but have it
- * mounted, since such a file system goes with the last container that has.
+ * A size-limited tmpfs volume for a node's data. An idle keeper container keeps it mounted, because a tmpfs loses its
+ * data when the last container that uses it stops.
  */
 final class ContainerDisk implements ClusterNode.NodeDisk {
     private static final String BALLAST = ContainerSetup.DATA + "/.sunder-ballast";
     private static final String NO_SPACE = "No space left on device";
 
-    /** The broker may let go of a little while its disk is being filled. */
+    /** The broker may free a little space while its disk is being filled. */
     private static final int ATTEMPTS = 5;
 
     private final RunNetwork network;
     private final DockerDaemon daemon;
     private final String image;
-    /** Of the volume and of the container. */
+    /** The name of both the volume and the keeper container. */
     private final String name;
 
     private String keeper = "";
@@ -38,16 +38,16 @@ final class ContainerDisk implements ClusterNode.NodeDisk {
         this.name = name;
     }
 
-    /** Makes an empty one for a node, if it is to have any. The image of nodes has {@code sh} and {@code cat}. */
-    static Optional<ContainerDisk> make(RunNetwork network, Images images, Node node, FaultSupport wanted) {
-        if (wanted.diskBytes().isEmpty() || !node.isBroker()) {
+    /** Creates an empty disk if the node needs one. The node image must contain {@code sh} and {@code cat}. */
+    static Optional<ContainerDisk> create(RunNetwork network, Images images, Node node, FaultSupport support) {
+        if (support.diskBytes().isEmpty() || !node.isBroker()) {
             return Optional.empty();
         }
         String name = network.name() + "-" + node.name() + "-disk";
-        String options = "size=" + wanted.diskBytes().getAsLong() + ",mode=755";
+        String options = "size=" + support.diskBytes().getAsLong() + ",mode=755";
         network.daemon()
-                .tell(
-                        "make volume " + name + " in memory",
+                .execute(
+                        "create volume " + name + " in memory",
                         () -> network.daemon()
                                 .client()
                                 .createVolumeCmd()
@@ -61,14 +61,14 @@ final class ContainerDisk implements ClusterNode.NodeDisk {
         return Optional.of(disk);
     }
 
-    /** For a container whose data is to be on the disk. */
+    /** Returns the mount that puts a container's data on this disk. */
     Bind bind() {
         return new Bind(name, new Volume(ContainerSetup.DATA));
     }
 
     private synchronized void mount() {
-        keeper = daemon.ask(
-                "make container " + name,
+        keeper = daemon.call(
+                "create container " + name,
                 () -> daemon.client()
                         .createContainerCmd(image)
                         .withName(name)
@@ -81,13 +81,13 @@ final class ContainerDisk implements ClusterNode.NodeDisk {
                                 .withBinds(bind()))
                         .exec()
                         .getId());
-        daemon.tell(
+        daemon.execute(
                 "start container " + name,
                 () -> daemon.client().startContainerCmd(keeper).exec());
     }
 
-    /** Makes it empty. No other container may have it mounted. */
-    synchronized void renew() {
+    /** Empties the disk. No other container may have it mounted. */
+    synchronized void clear() {
         Leftovers.removeContainer(daemon, keeper);
         mount();
     }
@@ -100,7 +100,7 @@ final class ContainerDisk implements ClusterNode.NodeDisk {
         }
         if (!isFull(last)) {
             throw new ClusterException(
-                    "the disk " + name + " can't be filled: " + last.output().strip());
+                    "the disk " + name + " cannot be filled: " + last.output().strip());
         }
     }
 
@@ -113,11 +113,11 @@ final class ContainerDisk implements ClusterNode.NodeDisk {
     }
 
     @Override
-    public synchronized void relieve() {
+    public synchronized void free() {
         CommandResult emptied = inKeeper("if [ -e " + BALLAST + " ]; then : >" + BALLAST + "; fi");
         if (emptied.code() != 0) {
             throw new ClusterException(
-                    "the disk " + name + " can't be freed: " + emptied.output().strip());
+                    "the disk " + name + " cannot be freed: " + emptied.output().strip());
         }
     }
 

@@ -19,9 +19,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** Files into a container, and out of it. It need not run. */
+/** Copies files into and out of a container, which need not be running. */
 final class ContainerFiles {
-    private static final int BLOCK = 64 * 1024;
+    private static final int BLOCK_BYTES = 64 * 1024;
 
     private final DockerDaemon daemon;
     private final String container;
@@ -32,17 +32,17 @@ final class ContainerFiles {
     }
 
     /**
-     * Puts small files into a folder that is made with its parents.
+     * Writes small files to a directory, creating it and its parents.
      *
-     * @param folder absolute
-     * @param contents by file name; a name with a slash at its end is an empty folder
+     * @param directory an absolute path in the container
+     * @param contents file contents by name; a name that ends in a slash is an empty directory
      */
-    void put(String folder, Map<String, byte[]> contents) {
+    void put(String directory, Map<String, byte[]> contents) {
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes, StandardCharsets.UTF_8.name())) {
                 for (Map.Entry<String, byte[]> file : contents.entrySet()) {
-                    TarArchiveEntry entry = new TarArchiveEntry(folder.substring(1) + "/" + file.getKey());
+                    TarArchiveEntry entry = new TarArchiveEntry(directory.substring(1) + "/" + file.getKey());
                     entry.setMode(file.getKey().endsWith("/") ? 0777 : 0644);
                     entry.setSize(file.getValue().length);
                     tar.putArchiveEntry(entry);
@@ -50,7 +50,7 @@ final class ContainerFiles {
                     tar.closeArchiveEntry();
                 }
             }
-            daemon.tell(
+            daemon.execute(
                     "copy files into container " + container,
                     () -> daemon.client()
                             .copyArchiveToContainerCmd(container)
@@ -59,25 +59,25 @@ final class ContainerFiles {
                             .exec());
         } catch (IOException e) {
             throw new ClusterException(
-                    "files for container " + container + " can't be put together: " + IoReason.of(e), e);
+                    "files for container " + container + " cannot be archived: " + IoReason.of(e), e);
         }
     }
 
-    /** Puts all that a folder of this machine holds into one of the container. */
-    void putTree(Path source, String folder) {
-        daemon.tell(
+    /** Copies the contents of a local directory into a directory of the container. */
+    void putTree(Path source, String directory) {
+        daemon.execute(
                 "copy " + source + " into container " + container,
                 () -> daemon.client()
                         .copyArchiveToContainerCmd(container)
                         .withHostResource(source.toString())
                         .withDirChildrenOnly(true)
-                        .withRemotePath(folder)
+                        .withRemotePath(directory)
                         .exec());
     }
 
-    /** A small file's content; empty if there is no such file. */
+    /** Returns the content of a small file; empty if the file does not exist. */
     Optional<byte[]> read(String file) {
-        Optional<InputStream> archive = daemon.ask("copy " + file + " out of container " + container, () -> {
+        Optional<InputStream> archive = daemon.call("copy " + file + " out of container " + container, () -> {
             try {
                 return Optional.of(daemon.client()
                         .copyArchiveFromContainerCmd(container, file)
@@ -92,29 +92,29 @@ final class ContainerFiles {
         try (TarArchiveInputStream tar = new TarArchiveInputStream(archive.get(), StandardCharsets.UTF_8.name())) {
             return tar.getNextEntry() == null ? Optional.empty() : Optional.of(tar.readAllBytes());
         } catch (IOException e) {
-            throw new ClusterException(file + " of container " + container + " can't be read: " + IoReason.of(e), e);
+            throw new ClusterException(file + " of container " + container + " cannot be read: " + IoReason.of(e), e);
         }
     }
 
     /**
-     * Copies a folder out, in place of what the target holds under the same names.
+     * Copies the contents of a directory out of the container, overwriting existing files.
      *
-     * @param folder absolute, in the container
-     * @param target gets the folder's content
+     * @param directory an absolute path in the container
+     * @param target the local destination
      */
-    void fetch(String folder, Path target) {
-        try (InputStream in = daemon.ask(
-                        "copy " + folder + " out of container " + container,
+    void fetch(String directory, Path target) {
+        try (InputStream in = daemon.call(
+                        "copy " + directory + " out of container " + container,
                         () -> daemon.client()
-                                .copyArchiveFromContainerCmd(container, folder)
+                                .copyArchiveFromContainerCmd(container, directory)
                                 .exec());
                 TarArchiveInputStream tar = new TarArchiveInputStream(in, StandardCharsets.UTF_8.name())) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                // The first name is the folder's own.
+                // The first path element is the directory itself.
                 int slash = entry.getName().indexOf('/');
                 Path file = target.resolve(entry.getName().substring(slash + 1)).normalize();
                 if (!file.startsWith(target)) {
-                    throw new IOException(entry.getName() + " lies outside the folder");
+                    throw new IOException(entry.getName() + " is outside the directory");
                 }
                 if (entry.isDirectory()) {
                     Files.createDirectories(file);
@@ -125,20 +125,22 @@ final class ContainerFiles {
             }
         } catch (IOException e) {
             throw new ClusterException(
-                    folder + " of container " + container + " can't be copied to " + target + ": " + IoReason.of(e)
-                            + "; free space there",
+                    directory + " of container " + container + " cannot be copied to " + target + ": " + IoReason.of(e)
+                            + "; free disk space there",
                     e);
         }
     }
 
-    /** Index files are mostly holes: 10 MB each with a few bytes at the front. Zeros are skipped, so holes stay holes. */
+    /** Writes a sparse file by skipping zero blocks. Kafka's index files have 10 MB each but are almost empty. */
     private static void writeSparse(InputStream in, Path file) throws IOException {
         try (FileChannel out = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            byte[] block = new byte[BLOCK];
-            byte[] zeros = new byte[BLOCK];
+            byte[] block = new byte[BLOCK_BYTES];
+            byte[] zeros = new byte[BLOCK_BYTES];
             long position = 0;
-            for (int read = in.readNBytes(block, 0, BLOCK); read > 0; read = in.readNBytes(block, 0, BLOCK)) {
+            for (int read = in.readNBytes(block, 0, BLOCK_BYTES);
+                    read > 0;
+                    read = in.readNBytes(block, 0, BLOCK_BYTES)) {
                 if (java.util.Arrays.mismatch(block, 0, read, zeros, 0, read) >= 0) {
                     ByteBuffer bytes = ByteBuffer.wrap(block, 0, read);
                     while (bytes.hasRemaining()) {

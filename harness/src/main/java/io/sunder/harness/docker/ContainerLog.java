@@ -15,36 +15,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows what a container prints into a file. Docker keeps the output of all of a container's lives, so the container's
- * part of the file is written anew at each start; what former containers of the node printed stands before it.
+ * Streams a container's output to a file. Docker keeps the output across restarts, so this container's part of the file
+ * is rewritten at each start. It follows the output of the node's earlier containers.
  */
 final class ContainerLog {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerLog.class);
-    private static final int END_SECONDS = 5;
+    private static final int END_TIMEOUT_SECONDS = 5;
 
     private final DockerDaemon daemon;
     private final String container;
     private final Path file;
-    private final long from;
+    private final long startPosition;
     private @Nullable LogCopy copy;
 
     ContainerLog(DockerDaemon daemon, String container, Path file) {
         this.daemon = daemon;
         this.container = container;
         this.file = file;
-        this.from = file.toFile().length();
+        this.startPosition = file.toFile().length();
     }
 
-    /** Begins to follow; call it once the container runs. */
+    /** Starts streaming. Call this once the container is running. */
     synchronized void follow() {
         awaitEnd();
         try {
             FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            out.truncate(from);
-            out.position(from);
+            out.truncate(startPosition);
+            out.position(startPosition);
             LogCopy started = new LogCopy(Channels.newOutputStream(out));
             copy = started;
-            daemon.ask(
+            daemon.call(
                     "read the log of container " + container,
                     () -> daemon.client()
                             .logContainerCmd(container)
@@ -54,19 +54,22 @@ final class ContainerLog {
                             .withTailAll()
                             .exec(started));
         } catch (IOException e) {
-            throw new ClusterException("the log " + file + " can't be written: " + e, e);
+            throw new ClusterException("the log " + file + " cannot be written: " + e, e);
         }
     }
 
-    /** Waits until the last of an ended container's output is in the file. */
+    /** Waits until all output of the exited container is in the file. */
     synchronized void awaitEnd() {
         LogCopy current = copy;
         if (current == null) {
             return;
         }
         try {
-            if (!current.awaitCompletion(END_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("the end of {} may be missing: Docker didn't end it within {} s", file, END_SECONDS);
+            if (!current.awaitCompletion(END_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn(
+                        "the end of {} may be missing: Docker did not close the stream within {} s",
+                        file,
+                        END_TIMEOUT_SECONDS);
             }
             current.close();
         } catch (InterruptedException e) {
@@ -77,7 +80,7 @@ final class ContainerLog {
         copy = null;
     }
 
-    /** Writes each frame as it comes. */
+    /** Writes each frame as it arrives. */
     private static final class LogCopy extends ResultCallback.Adapter<Frame> {
         private final OutputStream out;
 

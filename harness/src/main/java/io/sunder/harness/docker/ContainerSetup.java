@@ -11,7 +11,7 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.JvmTarget.Server;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.NodePlace;
+import io.sunder.harness.target.NodeLayout;
 import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
 import io.sunder.histories.history.IoReason;
@@ -29,11 +29,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * What a node's containers are made of: the one that it begins with and, if it becomes another program or gets other data,
- * those that take its place. They all have the same name, address and files.
+ * Creates a node's containers: the initial one, and replacements after a change of target or data. All have the same
+ * name, address and files.
  */
 final class ContainerSetup {
-    /** Where the node's files are in the container. */
+    /** The node's directory inside the container. */
     static final String HOME = "/var/lib/sunder";
 
     static final String DATA = HOME + "/data";
@@ -42,7 +42,7 @@ final class ContainerSetup {
     private static final String LIBRARY = "libfaketime.so.1";
     private static final String LAUNCHER = "launcher.jar";
 
-    /** An image with another C library than this machine's can't load the library; its nodes don't start then, and say so. */
+    /** An image whose C library differs from the host's cannot load libfaketime. Its nodes then fail at startup. */
     private static final NodeClock CLOCK = new NodeClock(HOME + "/" + LIBRARY, HOME);
 
     private final RunNetwork network;
@@ -52,13 +52,13 @@ final class ContainerSetup {
     private final Optional<ContainerDisk> disk;
     private final Map<String, String> environment = new TreeMap<>();
     private final Optional<NodeRecipe> recipe;
-    /** The files in the node's folder, by name; a name with a slash at its end is an empty folder. */
+    /** The contents of the node's directory by file name. A name that ends in a slash is an empty directory. */
     private final Map<String, byte[]> contents = new ConcurrentHashMap<>();
 
     /**
-     * Writes the node's files, here for people and later into each container.
+     * Writes the node's files to the run directory for reference, and keeps them for each container.
      *
-     * @param disk holds the data if it is there; else the data goes with the container
+     * @param disk holds the data if present; otherwise the data is stored in the container
      */
     ContainerSetup(
             RunNetwork network,
@@ -76,27 +76,27 @@ final class ContainerSetup {
         this.recipe = addresses.recipe(node, spec, DATA, network.name());
         Map<String, String> texts = new TreeMap<>();
         spec.target().jvm().ifPresent(target -> texts.putAll(prepareJvm(target, spec)));
-        recipe.ifPresent(told -> {
-            texts.putAll(told.files());
-            environment.putAll(told.environment());
+        recipe.ifPresent(launch -> {
+            texts.putAll(launch.files());
+            environment.putAll(launch.environment());
         });
         files.write(texts, addresses.hosts(node));
         texts.forEach((name, text) -> contents.put(name, text.getBytes(StandardCharsets.UTF_8)));
         contents.put("data/", new byte[0]);
     }
 
-    /** Returns the files that people read, too. */
+    /** Prepares a JVM node, and returns the text files that are also written to the run directory. */
     private Map<String, String> prepareJvm(JvmTarget target, ClusterSpec spec) {
-        boolean clocked = spec.faultSupport().movableClocks();
+        boolean adjustableClock = spec.faultSupport().adjustableClocks();
         contents.put(LAUNCHER, NodeJar.content());
-        if (clocked) {
-            contents.put(LIBRARY, read(NodeClock.libraryHere()));
+        if (adjustableClock) {
+            contents.put(LIBRARY, read(NodeClock.findLibrary()));
             setClock(Duration.ZERO);
             environment.putAll(CLOCK.environment());
         }
-        NodePlace place = addresses.place(node, DATA);
-        Map<String, String> texts = new TreeMap<>(target.files(place, spec.propertiesOf(node)));
-        texts.put("start.sh", script(target, place, network.name(), spec.jvmOptions(), clocked));
+        NodeLayout layout = addresses.layout(node, DATA);
+        Map<String, String> texts = new TreeMap<>(target.files(layout, spec.propertiesOf(node)));
+        texts.put("start.sh", script(target, layout, network.name(), spec.jvmOptions(), adjustableClock));
         return texts;
     }
 
@@ -108,30 +108,30 @@ final class ContainerSetup {
         try {
             return Files.readAllBytes(file);
         } catch (IOException e) {
-            throw new ClusterException(file + " can't be read: " + IoReason.of(e), e);
+            throw new ClusterException(file + " cannot be read: " + IoReason.of(e), e);
         }
     }
 
     /**
-     * The script that a container runs in each of its lives: it formats the data folder if the server needs that and
-     * it hasn't been done, and becomes the server. It is started by its main class, not by an image's own scripts, so
-     * that every image with the jars in the usual place behaves the same.
+     * Returns the container's start script, which formats the data directory if necessary and runs the server. It
+     * bypasses the image's own scripts, so that every image with jars in the usual location behaves the same.
      *
-     * @param cluster tells this cluster's ids apart from any other's
-     * @param clocked whether the node has a clock that can be set, which it tells
+     * @param cluster a string unique to this cluster, from which its ids are derived
+     * @param adjustableClock whether the node has an adjustable clock, which it must report
      */
-    static String script(JvmTarget target, NodePlace place, String cluster, List<String> userOptions, boolean clocked) {
+    static String script(
+            JvmTarget target, NodeLayout layout, String cluster, List<String> userOptions, boolean adjustableClock) {
         Server server = target.server();
-        List<String> options = new ArrayList<>(server.jvmOptions(server.heapMb(place.node())));
+        List<String> options = new ArrayList<>(server.jvmOptions(server.heapMb(layout.node())));
         options.add("-Dlog4j2.configurationFile=" + HOME + "/log4j2.properties");
         options.add("-Dlog4j2.disable.jmx=true");
         options.add("-Dsunder.node.container=true");
-        if (clocked) {
+        if (adjustableClock) {
             options.add(CLOCK.option());
         }
         options.addAll(userOptions);
         List<String> arguments = new ArrayList<>(List.of(NodeJar.MAIN_CLASS, server.mainClass(), PROPERTIES, DATA));
-        arguments.addAll(target.formatArguments(place, cluster));
+        arguments.addAll(target.formatArguments(layout, cluster));
         return """
                 #!/bin/sh
                 [ -e %1$s ] && shared=-XX:SharedArchiveFile=%1$s
@@ -145,30 +145,28 @@ final class ContainerSetup {
                         quoted(arguments));
     }
 
-    private static String quoted(List<String> words) {
-        return words.stream()
-                .map(word -> word.matches("[A-Za-z0-9_./:=,@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+    private static String quoted(List<String> arguments) {
+        return arguments.stream()
+                .map(argument -> argument.matches("[A-Za-z0-9_./:=,@%+-]+")
+                        ? argument
+                        : "'" + argument.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" "));
     }
 
-    /** What the file that sets the clock holds from now on, in later containers, too. */
-    Map<String, byte[]> setClock(Duration by) {
-        byte[] setting = NodeClock.setting(by).getBytes(StandardCharsets.UTF_8);
-        contents.put(NodeClock.SETTING, setting);
-        return Map.of(NodeClock.SETTING, setting);
+    /** Sets the clock offset for future containers, and returns the file to write to the current one. */
+    Map<String, byte[]> setClock(Duration skew) {
+        byte[] setting = NodeClock.setting(skew).getBytes(StandardCharsets.UTF_8);
+        contents.put(NodeClock.OFFSET_FILE, setting);
+        return Map.of(NodeClock.OFFSET_FILE, setting);
     }
 
-    /** The name of each of the containers. */
+    /** Returns the container name. */
     String name() {
         return network.name() + "-" + node.name();
     }
 
-    /**
-     * Makes a container that doesn't run yet.
-     *
-     * @return its id
-     */
-    String make(Target program) {
+    /** Creates a container without starting it, and returns its id. */
+    String create(Target program) {
         DockerDaemon daemon = network.daemon();
         HostConfig host = HostConfig.newHostConfig()
                 .withNetworkMode(network.id())
@@ -184,15 +182,15 @@ final class ContainerSetup {
                 .withHostName(node.name())
                 .withLabels(network.labels())
                 .withUser("0:0")
-                .withIpv4Address(addresses.own(node).getHostAddress())
+                .withIpv4Address(addresses.bindAddress(node).getHostAddress())
                 .withWorkingDir(HOME)
                 .withEntrypoint(recipe.map(NodeRecipe::commandInImage).orElse(List.of("/bin/sh", HOME + "/start.sh")))
                 .withEnv(environment.entrySet().stream()
                         .map(entry -> entry.getKey() + "=" + entry.getValue())
                         .toList())
                 .withHostConfig(host);
-        String id = daemon.ask(
-                "make the container of " + node + " of image " + image,
+        String id = daemon.call(
+                "create the container of " + node + " from image " + image,
                 () -> command.exec().getId());
         new ContainerFiles(daemon, id).put(HOME, contents);
         return id;

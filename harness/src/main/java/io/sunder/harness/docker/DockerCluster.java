@@ -11,7 +11,7 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.KafkaConfiguration;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.toxiproxy.EngineAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -21,11 +21,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /**
- * A cluster in containers. Its network and engines run from creation on, since links must listen before nodes start; the next
- * start removes what is left of one whose JVM was killed.
+ * A cluster in containers. Its network and engines start at creation, because links must listen before nodes start. If
+ * the JVM is killed, the next run removes the leftovers.
  */
 public final class DockerCluster extends BrokerCluster {
     private final RunNetwork network;
@@ -45,14 +46,13 @@ public final class DockerCluster extends BrokerCluster {
     }
 
     /**
-     * Prepares everything short of starting a node: removes what earlier runs left, makes the network, starts the
-     * engines and makes the nodes' containers.
+     * Prepares a cluster without starting it: removes leftovers of earlier runs, creates the network, starts the
+     * engines and creates the nodes' containers.
      *
-     * @param images what the containers are made of
-     * @param runDirectory where {@code nodes/NAME} is made for each node
-     * @param seed where the engines' chance comes from
-     * @param progress hears what takes long
-     * @throws ClusterException if the daemon refuses; nothing is left then
+     * @param runDirectory the parent of each node's {@code nodes/NAME} directory
+     * @param seed the engines' random seed
+     * @param progress receives messages about slow steps
+     * @throws ClusterException if the daemon rejects a request; everything created so far is removed
      */
     public static DockerCluster create(
             DockerDaemon daemon,
@@ -72,29 +72,29 @@ public final class DockerCluster extends BrokerCluster {
             ContainerAddresses addresses = new ContainerAddresses(
                     network.subnet(),
                     spec.topology(),
-                    port -> engines.get(Addresses.CLIENT).reach(port));
+                    port -> engines.get(Addresses.CLIENT).hostAddress(port));
             startEngines(network, addresses, images, seed, engines);
-            progress.step("making the nodes' containers");
+            progress.step("creating the nodes' containers");
             List<NodeContainer> containers = new ArrayList<>();
             for (Node node : spec.topology().hosts()) {
                 NodeFiles files = NodeFiles.of(directory, node);
-                Optional<ContainerDisk> disk = ContainerDisk.make(network, images, node, spec.faultSupport());
+                Optional<ContainerDisk> disk = ContainerDisk.create(network, images, node, spec.faultSupport());
                 ContainerSetup setup = new ContainerSetup(network, images, addresses, node, spec, files, disk);
                 containers.add(new NodeContainer(daemon, node, files, spec, setup, disk));
             }
             return new DockerCluster(spec, addresses, network, engines, containers);
         } catch (RuntimeException e) {
             try {
-                // Also what was made but, since its making failed half-way, is known by its label alone.
+                // Removing by label also finds resources whose creation failed halfway.
                 Leftovers.removeRun(daemon, name);
-            } catch (ClusterException also) {
-                e.addSuppressed(also);
+            } catch (ClusterException cleanupFailure) {
+                e.addSuppressed(cleanupFailure);
             }
             throw e;
         }
     }
 
-    /** Unique on the daemon: another process, or another run of this one, has another pid or folder. */
+    /** Returns a name that is unique on the daemon, derived from the run directory, the pid and the time. */
     private static String nameOf(Path runDirectory) {
         String id = KafkaConfiguration.id(
                 runDirectory + "/" + ProcessHandle.current().pid() + "/" + System.nanoTime());
@@ -102,7 +102,9 @@ public final class DockerCluster extends BrokerCluster {
                 + id.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "").substring(0, 12);
     }
 
-    /** One for each node's outgoing links, and one for the clients'; by the {@code from} of these links. */
+    /**
+     * Starts one engine for each node's outgoing links and one for the client links, keyed by the links' {@code from}.
+     */
     private static void startEngines(
             RunNetwork network,
             ContainerAddresses addresses,
@@ -116,7 +118,12 @@ public final class DockerCluster extends BrokerCluster {
             engines.put(
                     Integer.toString(node.id()),
                     EngineContainer.start(
-                            network, images, node.name(), addresses.engine(node), List.of(), seed + node.id()));
+                            network,
+                            images,
+                            node.name(),
+                            addresses.engine(node),
+                            List.of(),
+                            new SplittableRandom(seed).nextLong() + node.id()));
         }
         List<Integer> published = new ArrayList<>();
         for (Node broker : addresses.brokers()) {
@@ -126,42 +133,44 @@ public final class DockerCluster extends BrokerCluster {
         EngineContainer clients =
                 EngineContainer.start(network, images, Addresses.CLIENT, addresses.clientEngine(), published, seed);
         engines.put(Addresses.CLIENT, clients);
-        engines.values().forEach(EngineContainer::awaitAnswer);
+        engines.values().forEach(EngineContainer::awaitReady);
         for (Node broker : addresses.brokers()) {
             int port = addresses.port(broker, Purpose.DIRECT);
             clients.passThrough(
                     "direct-to-" + broker.id(),
                     new InetSocketAddress(addresses.clientEngine(), port),
-                    addresses.observed(broker));
+                    addresses.observerAddress(broker));
         }
     }
 
-    /** What the names of the run's network and containers begin with, such as {@code sunder-4f3k2x}. */
+    /** Returns the name prefix of the run's network and containers, such as {@code sunder-4f3k2x}. */
     public String runName() {
         return network.name();
     }
 
-    /** Where the engines serve their API, by the {@code from} of the links that each carries. */
+    /** Returns each engine's API address, keyed by the {@code from} of its links. */
     public Map<String, EngineAddress> engines() {
         return engines.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().api()));
     }
 
-    /** Where the engines' sockets can be seen, likewise. */
+    /** Returns the socket inspector of each engine, keyed like {@link #engines()}. */
     public Map<String, EngineSockets> engineSockets() {
         return engines.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().sockets()));
     }
 
-    /** Nobody here can tell: the links listen in the run's network. A node whose links are missing never gets ready. */
+    /**
+     * Does nothing: links inside the run's network cannot be probed from here. Nodes without links never become ready.
+     */
     @Override
     protected void requireLinks() {}
 
-    /** Nothing can be started in a paused container; a paused node opens no connections either. */
+    /** Skips paused containers, which cannot run commands and open no connections. */
     @Override
-    protected List<MeshCheck.NodeConnections> look() {
+    protected List<MeshCheck.NodeConnections> connections() {
         return containers.stream()
                 .filter(each -> each.state() == NodeState.RUNNING)
                 .map(each -> new MeshCheck.NodeConnections(each.node(), "", each.connections()))
@@ -169,7 +178,7 @@ public final class DockerCluster extends BrokerCluster {
     }
 
     @Override
-    protected void release(boolean allEnded) {
+    protected void release(boolean allExited) {
         Leftovers.removeRun(network.daemon(), network.name());
     }
 }

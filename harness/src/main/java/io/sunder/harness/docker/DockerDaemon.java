@@ -24,65 +24,65 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
- * A daemon that answers. Testcontainers finds it: {@code DOCKER_HOST}, {@code ~/.testcontainers.properties}, the usual
- * sockets, Docker Desktop's, a rootless one's. Thread-safe.
+ * A connection to a Docker daemon. Testcontainers locates the daemon through {@code DOCKER_HOST},
+ * {@code ~/.testcontainers.properties}, or the default, Docker Desktop and rootless sockets. Thread-safe.
  */
 public final class DockerDaemon {
-    /** Docker 20.10; older ones lack what the harness relies on, and nobody mends them any more. */
-    private static final int LEAST_API_MINOR = 41;
+    /** Docker 20.10. Older versions lack features that the harness needs, and are no longer maintained. */
+    private static final int MIN_API_MINOR = 41;
 
-    private static final int COMMAND_SECONDS = 20;
-    private static final long SCARCE_BYTES = 1L << 30;
-    private static final Path USUAL_SOCKET = Path.of("/var/run/docker.sock");
+    private static final int COMMAND_TIMEOUT_SECONDS = 20;
+    private static final long LOW_SPACE_BYTES = 1L << 30;
+    private static final Path DEFAULT_SOCKET = Path.of("/var/run/docker.sock");
 
     private final DockerClient client;
     private final String version;
 
-    private final long scarceBytes;
+    private final long lowSpaceBytes;
 
     /**
-     * A daemon that was found.
+     * Wraps a connected client.
      *
-     * @param scarceBytes with less than this left on the daemon's disk, a refusal may come from that
+     * @param lowSpaceBytes the free space below which errors mention the daemon's disk as a possible cause
      */
-    DockerDaemon(DockerClient client, String version, long scarceBytes) {
+    DockerDaemon(DockerClient client, String version, long lowSpaceBytes) {
         this.client = client;
         this.version = version;
-        this.scarceBytes = scarceBytes;
+        this.lowSpaceBytes = lowSpaceBytes;
     }
 
     /**
-     * Finds a daemon.
+     * Connects to a daemon.
      *
-     * @throws ClusterException if none answers, this user may not talk to it, or it is too old; says what to do
+     * @throws ClusterException if no daemon responds, access is denied, or the daemon is too old
      */
     public static DockerDaemon connect() {
         requireSocket();
         try {
-            List<DockerClientProviderStrategy> ways = new ArrayList<>();
-            ServiceLoader.load(DockerClientProviderStrategy.class).forEach(ways::add);
-            DockerClientProviderStrategy way = DockerClientProviderStrategy.getFirstValidStrategy(ways);
-            requireNamed(way.getTransportConfig().getDockerHost());
-            DockerClient client = way.getDockerClient();
+            List<DockerClientProviderStrategy> strategies = new ArrayList<>();
+            ServiceLoader.load(DockerClientProviderStrategy.class).forEach(strategies::add);
+            DockerClientProviderStrategy strategy = DockerClientProviderStrategy.getFirstValidStrategy(strategies);
+            requireConfiguredHost(strategy.getTransportConfig().getDockerHost());
+            DockerClient client = strategy.getDockerClient();
             Version version = client.versionCmd().exec();
             String api = String.valueOf(version.getApiVersion());
             requireApi(api, String.valueOf(version.getVersion()));
-            return new DockerDaemon(client, "Docker " + version.getVersion() + " (API " + api + ")", SCARCE_BYTES);
+            return new DockerDaemon(client, "Docker " + version.getVersion() + " (API " + api + ")", LOW_SPACE_BYTES);
         } catch (IllegalStateException | DockerException e) {
             throw new ClusterException(
-                    "no Docker daemon answers (" + e.getMessage() + "); start one, name it with DOCKER_HOST, or run"
+                    "no Docker daemon responds (" + e.getMessage() + "); start one, set DOCKER_HOST, or run"
                             + " with --runtime process",
                     e);
         }
     }
 
-    /** Looks first at what is certain without asking: there is no socket, or this user may not use it. */
+    /** Detects a missing or inaccessible socket before contacting the daemon. */
     private static void requireSocket() {
         String host = System.getenv().getOrDefault("DOCKER_HOST", "");
         if (host.startsWith("unix://")) {
             requireSocket(Path.of(host.substring("unix://".length())));
-        } else if (host.isEmpty() && Files.exists(USUAL_SOCKET)) {
-            requireSocket(USUAL_SOCKET);
+        } else if (host.isEmpty() && Files.exists(DEFAULT_SOCKET)) {
+            requireSocket(DEFAULT_SOCKET);
         }
     }
 
@@ -91,45 +91,47 @@ public final class DockerDaemon {
     }
 
     /**
-     * Requires a socket that can be opened.
+     * Requires a socket that exists and is accessible.
      *
-     * @param mayOpen whether this user may read and write it
+     * @param mayOpen tests whether this user may read and write the socket
      */
     static void requireSocket(Path socket, Predicate<Path> mayOpen) {
         if (!Files.exists(socket)) {
             throw new ClusterException("no Docker daemon: DOCKER_HOST names " + socket
-                    + ", which doesn't exist; start the daemon,"
+                    + ", which does not exist; start the daemon,"
                     + " or run with --runtime process");
         }
         if (!mayOpen.test(socket)) {
-            throw new ClusterException("no permission to use Docker: " + socket + " can't be opened by "
+            throw new ClusterException("no permission to use Docker: " + socket + " cannot be opened by "
                     + System.getProperty("user.name") + "; add this user to the group docker and log in again, or run"
                     + " with --runtime process");
         }
     }
 
-    /** Testcontainers goes on to other daemons if the one that was named is silent; the user meant that one. */
-    private static void requireNamed(URI found) {
-        String named = System.getenv().getOrDefault("DOCKER_HOST", "");
-        boolean meant = TestcontainersConfiguration.getInstance()
+    /**
+     * Testcontainers falls back to other daemons if the one in DOCKER_HOST does not respond. Rejects such a fallback.
+     */
+    private static void requireConfiguredHost(URI found) {
+        String configured = System.getenv().getOrDefault("DOCKER_HOST", "");
+        boolean environmentDecides = TestcontainersConfiguration.getInstance()
                         .getUserProperty("docker.host", "")
                         .isEmpty()
                 && TestcontainersConfiguration.getInstance()
                         .getUserProperty("tc.host", "")
                         .isEmpty();
-        if (meant && !named.isEmpty() && !found.equals(URI.create(named))) {
-            throw new ClusterException("no Docker daemon answers at DOCKER_HOST=" + named + " (one does at " + found
-                    + "); start that one, unset DOCKER_HOST, or run with --runtime process");
+        if (environmentDecides && !configured.isEmpty() && !found.equals(URI.create(configured))) {
+            throw new ClusterException("no Docker daemon responds at DOCKER_HOST=" + configured + " (one does at "
+                    + found + "); start that one, unset DOCKER_HOST, or run with --runtime process");
         }
     }
 
     static void requireApi(String api, String version) {
         String[] parts = api.split("\\.", -1);
-        boolean known = parts.length == 2 && parts[0].matches("[0-9]{1,4}") && parts[1].matches("[0-9]{1,4}");
-        int major = known ? Integer.parseInt(parts[0]) : 0;
-        if (!known || major < 1 || (major == 1 && Integer.parseInt(parts[1]) < LEAST_API_MINOR)) {
+        boolean wellFormed = parts.length == 2 && parts[0].matches("[0-9]{1,4}") && parts[1].matches("[0-9]{1,4}");
+        int major = wellFormed ? Integer.parseInt(parts[0]) : 0;
+        if (!wellFormed || major < 1 || (major == 1 && Integer.parseInt(parts[1]) < MIN_API_MINOR)) {
             throw new ClusterException("Docker " + version + " with API " + api + " is too old: 20.10 (API 1."
-                    + LEAST_API_MINOR + ") or newer is needed; update it, or run with --runtime process");
+                    + MIN_API_MINOR + ") or newer is needed; update it, or run with --runtime process");
         }
     }
 
@@ -137,50 +139,45 @@ public final class DockerDaemon {
         return client;
     }
 
-    /** {@code Docker 20.10.24 (API 1.41)}. */
+    /** Returns a description such as {@code Docker 20.10.24 (API 1.41)}. */
     public String version() {
         return version;
     }
 
     /**
-     * Has the daemon do something.
+     * Sends a request to the daemon and returns the result.
      *
-     * @param what in words, such as {@code start broker-1}
-     * @throws ClusterException with the daemon's words if it refuses
+     * @param action describes the request in an error message, such as {@code start broker-1}
+     * @throws ClusterException with the daemon's message if the request fails
      */
-    public <T> T ask(String what, Supplier<T> request) {
+    public <T> T call(String action, Supplier<T> request) {
         try {
             return request.get();
         } catch (DockerException e) {
-            throw refused(what, e);
+            throw failure(action, e);
         }
     }
 
-    /** The same for a request that has no answer. */
-    public void tell(String what, Runnable request) {
+    /** Like {@link #call}, for a request without a result. */
+    public void execute(String action, Runnable request) {
         try {
             request.run();
         } catch (DockerException e) {
-            throw refused(what, e);
+            throw failure(action, e);
         }
     }
 
-    /**
-     * What a command that ran in a container came to.
-     *
-     * @param code its exit code
-     * @param output all that it printed
-     */
+    /** The exit code and the combined output of a command in a container. */
     record CommandResult(long code, String output) {}
 
     /**
-     * Runs a command in a running container, as its user, and waits for its end.
+     * Runs a command in a running container, as the container's user, and waits for it to exit.
      *
-     * @param what it is for, as a failure says it
+     * @param action describes the command in an error message
      */
-    CommandResult run(String container, String what, List<String> command) {
-        ExecCreateCmdResponse exec = ask(
-                what,
+    CommandResult run(String container, String action, List<String> command) {
+        ExecCreateCmdResponse exec = call(
+                action,
                 () -> client.execCreateCmd(container)
                         .withAttachStdout(true)
                         .withAttachStderr(true)
@@ -195,36 +192,39 @@ public final class DockerDaemon {
                             out.writeBytes(frame.getPayload());
                         }
                     })
-                    .awaitCompletion(COMMAND_SECONDS, TimeUnit.SECONDS);
+                    .awaitCompletion(COMMAND_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (!complete) {
-                throw new ClusterException("'" + command.get(0) + "' in container " + container + " doesn't end");
+                throw new ClusterException("'" + command.get(0) + "' in container " + container + " timed out");
             }
         } catch (DockerException e) {
-            throw refused(what, e);
+            throw failure(action, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted; it was about to " + what, e);
+            throw new ClusterException("interrupted while trying to " + action, e);
         }
-        Long code = ask(what, () -> client.inspectExecCmd(exec.getId()).exec().getExitCodeLong());
+        Long code =
+                call(action, () -> client.inspectExecCmd(exec.getId()).exec().getExitCodeLong());
         return new CommandResult(code == null ? -1 : code, out.toString(StandardCharsets.UTF_8));
     }
 
-    /** The daemon's refusal in words for a person, with what is known of its disk. */
-    public ClusterException refused(String what, DockerException e) {
+    /** Converts a daemon error to a readable exception, with a hint if the daemon's disk is nearly full. */
+    public ClusterException failure(String action, DockerException e) {
         return new ClusterException(
-                "Docker can't " + what + ": " + String.valueOf(e.getMessage()).strip() + spaceHint(), e);
+                "Docker cannot " + action + ": "
+                        + String.valueOf(e.getMessage()).strip() + spaceHint(),
+                e);
     }
 
-    /** A full disk shows itself in many messages; looking at the disk tells it for certain, where it is this machine's. */
+    /** A full disk causes many different errors, so check the daemon's disk directly if it is local. */
     private String spaceHint() {
         try {
             String root = client.infoCmd().exec().getDockerRootDir();
             if (root != null && Files.isDirectory(Path.of(root))) {
                 long free = Files.getFileStore(Path.of(root)).getUsableSpace();
-                if (free < scarceBytes) {
+                if (free < lowSpaceBytes) {
                     return String.format(
                             Locale.ROOT,
-                            "; its folder %s has only %d MiB left: free some space; 'docker system df' shows what uses it",
+                            "; its directory %s has only %d MiB left: free some space; 'docker system df' shows what uses it",
                             root,
                             free >> 20);
                 }

@@ -8,6 +8,7 @@ import com.github.dockerjava.api.model.Ports;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.link.EngineSockets;
+import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.toxiproxy.EngineAddress;
 import io.sunder.harness.toxiproxy.EngineMain;
@@ -22,32 +23,33 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A link engine in a container. It is never stopped while its run lasts, so what was mapped stays mapped.
+ * A link engine in a container. It runs for the entire run, so its port mappings are stable.
  *
- * <p>The harness reaches it by ports that are bound on the loopback interface alone: whoever reaches an engine commands it. Where
- * the daemon's loopback interface is not the harness's (a remote daemon, or a harness that is in a container itself),
- * {@code TESTCONTAINERS_HOST_OVERRIDE} names the host to reach them at, and they are bound on all its addresses.
+ * <p>Its ports are published only on loopback, because anyone who can reach an engine can control it. If the daemon is
+ * remote or the harness itself runs in a container, {@code TESTCONTAINERS_HOST_OVERRIDE} names the host to connect to,
+ * and the ports are published on all addresses.
  *
- * @param id the container
- * @param outside where the harness's machine reaches a port, by the port inside
- * @param api where it takes orders; a Toxiproxy has no token
+ * @param id the container id
+ * @param outside the address at which the harness reaches each container port
+ * @param api the API address; the real Toxiproxy has no token
  */
 record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAddress> outside, EngineAddress api) {
-    private static final int API = 8474;
+    private static final int API_PORT = 8474;
     private static final String LOOPBACK = "127.0.0.1";
-    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(60);
-    private static final Duration ASK_EVERY = Duration.ofMillis(50);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /**
-     * A killed container takes its address with it, and whoever still knows its neighbour sends into the void: connecting
-     * then takes half a minute to fail, as long as clients wait for any answer. Two attempts make it three seconds.
+     * A killed container's address disappears, and packets to it are dropped while the neighbor entry is cached.
+     * Connecting then takes 30 seconds to fail, as long as a client's request timeout. One SYN retry reduces that to
+     * three seconds.
      */
-    private static final Map<String, String> GIVE_UP_EARLY = Map.of("net.ipv4.tcp_syn_retries", "1");
+    private static final Map<String, String> FAST_CONNECT_FAILURE = Map.of("net.ipv4.tcp_syn_retries", "1");
 
     static final String CLASS_PATH =
             "/opt/sunder/lib/*:/opt/sunder/lib/classes-0:/opt/sunder/lib/classes-1:/opt/sunder/lib/classes-2";
 
-    /** Several of these JVMs share a small machine with the brokers. */
+    /** Keeps the JVM small, because several engines share the machine with the brokers. */
     private static final List<String> JAVA = List.of(
             "java",
             "-Xmx128m",
@@ -61,22 +63,22 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
             "io.sunder.harness.toxiproxy.EngineMain");
 
     /**
-     * Starts one; {@link #awaitAnswer} tells when it serves.
+     * Starts an engine. Use {@link #awaitReady} to wait for its API.
      *
-     * @param from whose links it carries
-     * @param address in the run's network
-     * @param published ports that the harness's machine reaches, besides the API's
-     * @param seed where the embedded engine's chance comes from
+     * @param from the source of the links that the engine carries
+     * @param address the engine's address in the run's network
+     * @param published ports to publish in addition to the API port
+     * @param seed the embedded engine's random seed
      */
     static EngineContainer start(
             RunNetwork network, Images images, String from, InetAddress address, List<Integer> published, long seed) {
         DockerDaemon daemon = network.daemon();
         String name = network.name() + "-links-" + from;
         List<Integer> ports = new ArrayList<>(published);
-        ports.add(API);
+        ports.add(API_PORT);
         HostConfig host = HostConfig.newHostConfig()
                 .withNetworkMode(network.id())
-                .withSysctls(GIVE_UP_EARLY)
+                .withSysctls(FAST_CONNECT_FAILURE)
                 .withPortBindings(bindings(ports));
         CreateContainerCmd command = daemon.client()
                 .createContainerCmd(images.links())
@@ -87,24 +89,24 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
                 .withHostConfig(host);
         String token = images.engine() == EngineKind.EMBEDDED ? EngineAddress.newToken() : "";
         switch (images.engine()) {
-            case TOXIPROXY -> command.withCmd("-host=0.0.0.0", "-port=" + API, "-proxy-metrics");
+            case TOXIPROXY -> command.withCmd("-host=0.0.0.0", "-port=" + API_PORT, "-proxy-metrics");
             case EMBEDDED -> {
                 command.withEnv(EngineMain.TOKEN + "=" + token);
                 command.withEntrypoint(JAVA);
-                command.withCmd("0.0.0.0", Integer.toString(API), Long.toString(seed), "anywhere");
+                command.withCmd("0.0.0.0", Integer.toString(API_PORT), Long.toString(seed), "anywhere");
             }
         }
-        String id = daemon.ask(
-                "make container " + name + " of image " + images.links(),
+        String id = daemon.call(
+                "create container " + name + " from image " + images.links(),
                 () -> command.exec().getId());
-        daemon.tell(
+        daemon.execute(
                 "start container " + name,
                 () -> daemon.client().startContainerCmd(id).exec());
         Map<Integer, InetSocketAddress> outside = outside(daemon, id, ports);
-        return new EngineContainer(daemon, id, outside, new EngineAddress(reach(outside, API), token));
+        return new EngineContainer(daemon, id, outside, new EngineAddress(hostAddress(outside, API_PORT), token));
     }
 
-    /** Lets the daemon choose the outer ports. */
+    /** Lets the daemon choose the host ports. */
     private static Ports bindings(Collection<Integer> ports) {
         Ports bindings = new Ports();
         String address = host().equals(LOOPBACK) ? LOOPBACK : "0.0.0.0";
@@ -113,14 +115,14 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
     }
 
     private static String host() {
-        String named = System.getenv().getOrDefault("TESTCONTAINERS_HOST_OVERRIDE", LOOPBACK);
-        return named.isEmpty() || named.equals("localhost") ? LOOPBACK : named;
+        String override = System.getenv().getOrDefault("TESTCONTAINERS_HOST_OVERRIDE", LOOPBACK);
+        return override.isEmpty() || override.equals("localhost") ? LOOPBACK : override;
     }
 
     private static Map<Integer, InetSocketAddress> outside(
             DockerDaemon daemon, String container, Collection<Integer> ports) {
-        InspectContainerResponse state = daemon.ask(
-                "describe container " + container,
+        InspectContainerResponse state = daemon.call(
+                "inspect container " + container,
                 () -> daemon.client().inspectContainerCmd(container).exec());
         Map<ExposedPort, Ports.Binding[]> bindings =
                 state.getNetworkSettings().getPorts().getBindings();
@@ -129,7 +131,7 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
             Ports.Binding[] bound = bindings.get(ExposedPort.tcp(port));
             if (bound == null || bound.length == 0) {
                 throw new ClusterException("Docker gave container " + container
-                        + " no port on this machine for its port " + port + "; does the container still run? ("
+                        + " no host port for its port " + port + "; is the container still running? ("
                         + state.getState().getStatus() + ")");
             }
             outside.put(port, new InetSocketAddress(host(), Integer.parseInt(bound[0].getHostPortSpec())));
@@ -137,40 +139,41 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
         return outside;
     }
 
-    /** Where the harness's machine reaches a port. */
-    InetSocketAddress reach(int port) {
-        return reach(outside, port);
+    /** Returns the address at which the harness reaches a container port. */
+    InetSocketAddress hostAddress(int port) {
+        return hostAddress(outside, port);
     }
 
-    private static InetSocketAddress reach(Map<Integer, InetSocketAddress> outside, int port) {
+    private static InetSocketAddress hostAddress(Map<Integer, InetSocketAddress> outside, int port) {
         InetSocketAddress address = outside.get(port);
         if (address == null) {
-            throw new IllegalArgumentException("port " + port + " is not mapped; there are " + outside.keySet());
+            throw new IllegalArgumentException("port " + port + " is not mapped; mapped ports: " + outside.keySet());
         }
         return address;
     }
 
-    /** Its sockets, which root sees where the daemon is this machine's. */
+    /** Returns the inspector of the engine's sockets. It works only for root, with a local daemon. */
     EngineSockets sockets() {
-        Long pid = describe().getPidLong();
-        return pid == null || pid <= 0 ? EngineSockets.UNSEEN : EngineSockets.ofNamespace(pid);
+        Long pid = inspect().getPidLong();
+        return pid == null || pid <= 0 ? EngineSockets.UNAVAILABLE : EngineSockets.ofNamespace(pid);
     }
 
-    private InspectContainerResponse.ContainerState describe() {
-        return daemon.ask(
-                "describe container " + id,
+    private InspectContainerResponse.ContainerState inspect() {
+        return daemon.call(
+                "inspect container " + id,
                 () -> daemon.client().inspectContainerCmd(id).exec().getState());
     }
 
-    /** Waits until it serves its API. */
-    void awaitAnswer() {
+    /** Waits until the API responds. */
+    void awaitReady() {
         try {
-            if (!Deadline.after(ANSWERS_WITHIN).await(this::answers, ASK_EVERY)) {
-                throw new ClusterException("the link engine in container " + id.substring(0, 12) + " doesn't answer at "
-                        + api + " (the container is " + describe().getStatus() + "); see 'docker logs "
-                        + id.substring(0, 12)
-                        + "'. If its image is older than this Sunder, build it again: sunder images build."
-                        + " If Docker is not on this machine, name its host with TESTCONTAINERS_HOST_OVERRIDE");
+            if (!Deadline.after(READY_TIMEOUT).await(this::responds, POLL_INTERVAL)) {
+                throw new ClusterException(
+                        "the link engine in container " + id.substring(0, 12) + " does not respond at "
+                                + api + " (the container is " + inspect().getStatus() + "); see 'docker logs "
+                                + id.substring(0, 12)
+                                + "'. If its image is older than this Sunder, rebuild it: sunder setup images."
+                                + " If Docker is not on this machine, set TESTCONTAINERS_HOST_OVERRIDE to its host");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -178,7 +181,7 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
         }
     }
 
-    private boolean answers() {
+    private boolean responds() {
         try {
             api.client().version();
             return true;
@@ -187,16 +190,12 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
         }
     }
 
-    /** Leads a port to an address without being a link: no fault ever touches it. */
+    /** Creates a proxy that is not part of the mesh, and so is never affected by faults. */
     void passThrough(String name, InetSocketAddress listen, InetSocketAddress upstream) {
         try {
-            api.client().createProxy(name, text(listen), text(upstream));
+            api.client().createProxy(name, LinkMesh.format(listen), LinkMesh.format(upstream));
         } catch (IOException e) {
-            throw new ClusterException("the way past the mesh to " + upstream + " can't be made: " + e.getMessage(), e);
+            throw new ClusterException("the direct route to " + upstream + " cannot be created: " + e.getMessage(), e);
         }
-    }
-
-    private static String text(InetSocketAddress address) {
-        return address.getAddress().getHostAddress() + ":" + address.getPort();
     }
 }

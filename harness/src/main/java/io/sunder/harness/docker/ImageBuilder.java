@@ -28,39 +28,42 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Builds images without a registry: {@code sunder/java} from this JVM, or whatever base the user names; on it
- * {@code sunder/kafka} with the jars that Maven gives, {@code sunder/target-broker} with those of the build, {@code sunder/links} with the embedded engine, and
- * {@code sunder/toxiproxy} with a real one where the user has its program.
+ * Builds images without a registry. The base is {@code sunder/java}, made from this JVM, or an image that the user
+ * names. On top of it come {@code sunder/kafka} (jars from Maven), {@code sunder/target-broker} (jars from the build),
+ * {@code sunder/links} (the embedded engine) and optionally {@code sunder/toxiproxy} (the user's binary).
  */
 public final class ImageBuilder {
-    /** In our own images: the archive of classes with which their JVMs start in half the time. */
+    /** The class data archive in Sunder's images, which halves JVM startup time. */
     static final String CLASS_DATA = "/opt/classes.jsa";
 
     private static final String CLASS_LIST = "/opt/classes.list";
     private static final String PATH = "/opt/java/bin:/usr/bin:/bin";
-    private static final int ALONE_HEAP_MB = 512;
-    private static final int FILE = 0644;
-    private static final int PROGRAM = 0755;
+    private static final int STANDALONE_HEAP_MB = 512;
+    private static final int FILE_MODE = 0644;
+    private static final int EXECUTABLE_MODE = 0755;
 
     /**
-     * One file or folder of the archive.
+     * A file or directory in the build context.
      *
-     * @param path in the archive, without a leading slash
-     * @param mode permissions
-     * @param source the file that is copied, links followed; empty for a folder or for text
-     * @param text the content if there is no source; empty for a folder
+     * @param path the path in the archive, without a leading slash
+     * @param mode the POSIX permissions
+     * @param source the file to copy, following links; empty for a directory or inline text
+     * @param text the inline content; empty for a directory or a copied file
      */
     record ContextEntry(String path, int mode, Optional<Path> source, Optional<String> text) {
         static ContextEntry file(String path, Path source) {
             return new ContextEntry(
-                    path, Files.isExecutable(source) ? PROGRAM : FILE, Optional.of(source), Optional.empty());
+                    path,
+                    Files.isExecutable(source) ? EXECUTABLE_MODE : FILE_MODE,
+                    Optional.of(source),
+                    Optional.empty());
         }
 
         static ContextEntry text(String path, String text) {
-            return new ContextEntry(path, FILE, Optional.empty(), Optional.of(text));
+            return new ContextEntry(path, FILE_MODE, Optional.empty(), Optional.of(text));
         }
 
-        static ContextEntry folder(String path, int mode) {
+        static ContextEntry directory(String path, int mode) {
             return new ContextEntry(path + "/", mode, Optional.empty(), Optional.empty());
         }
     }
@@ -70,10 +73,10 @@ public final class ImageBuilder {
     private final ClusterProgress progress;
 
     /**
-     * A builder.
+     * Creates a builder.
      *
-     * @param cache where Kafka's jars are remembered, and archives are made
-     * @param progress hears each step
+     * @param cache the directory for cached class paths and temporary build contexts
+     * @param progress receives a message for each step
      */
     public ImageBuilder(DockerDaemon daemon, Path cache, ClusterProgress progress) {
         this.daemon = daemon;
@@ -82,29 +85,29 @@ public final class ImageBuilder {
     }
 
     /**
-     * Builds all that a run on each of these targets needs.
+     * Builds all images needed to run the given targets.
      *
-     * @param base an image that has {@code java}, {@code sh} and {@code cat} on its path; empty to make one
-     * @param toxiproxy a {@code toxiproxy-server} program for Linux to make an image of, too
-     * @param fresh whether to make the Java runtime again although there is one
-     * @return the names of the images, in the order in which they were built
-     * @throws ClusterException if one can't be built
+     * @param base an image with {@code java}, {@code sh} and {@code cat} on its path; empty to build one
+     * @param toxiproxy a Linux {@code toxiproxy-server} binary to build an additional image from
+     * @param fresh whether to rebuild an existing Java runtime image
+     * @return the image names, in build order
+     * @throws ClusterException if a build fails
      */
     public List<String> build(List<JvmTarget> targets, Optional<String> base, Optional<Path> toxiproxy, boolean fresh) {
         List<String> names = new ArrayList<>();
-        String under = base.orElseGet(() -> java(fresh, names));
-        targets.forEach(target -> names.add(nodes(target, under)));
-        names.add(links(under));
+        String baseImage = base.orElseGet(() -> java(fresh, names));
+        targets.forEach(target -> names.add(nodes(target, baseImage)));
+        names.add(links(baseImage));
         toxiproxy.ifPresent(program -> names.add(build(
                 Images.LOCAL_TOXIPROXY,
                 "toxiproxy",
-                under,
+                baseImage,
                 "COPY toxiproxy /toxiproxy\nENTRYPOINT [\"/toxiproxy\"]",
                 List.of(ContextEntry.file("toxiproxy", program)))));
         return names;
     }
 
-    private String nodes(JvmTarget target, String under) {
+    private String nodes(JvmTarget target, String baseImage) {
         progress.step("looking for the jars of " + target);
         List<ContextEntry> content = new ArrayList<>();
         target.jars(cache, progress).forEach(jar -> content.add(ContextEntry.file("jars/" + jar.getFileName(), jar)));
@@ -115,34 +118,34 @@ public final class ImageBuilder {
             steps += "\nCOPY classes " + CLASS_LIST + "\nRUN "
                     + archiveClasses(jarsIn(target.image().jars()));
         }
-        if (!target.aloneInContainer().isEmpty()) {
-            String command = "exec java " + String.join(" ", target.server().jvmOptions(ALONE_HEAP_MB))
+        if (!target.standaloneArguments().isEmpty()) {
+            String command = "exec java " + String.join(" ", target.server().jvmOptions(STANDALONE_HEAP_MB))
                     + " -XX:SharedArchiveFile=" + CLASS_DATA + " -cp "
                     + jarsIn(target.image().jars()) + " " + target.server().mainClass() + " "
-                    + String.join(" ", target.aloneInContainer()) + " \"$@\"";
+                    + String.join(" ", target.standaloneArguments()) + " \"$@\"";
             steps += "\nEXPOSE 9092\nENTRYPOINT "
                     + JsonMapper.shared().writeValueAsString(List.of("/bin/sh", "-c", command, target.family()));
         }
-        return build(target.image().local(), target.family(), under, steps, content);
+        return build(target.image().local(), target.family(), baseImage, steps, content);
     }
 
-    private String links(String under) {
+    private String links(String baseImage) {
         String classPath = "'" + EngineContainer.CLASS_PATH + "'";
         String steps =
                 "COPY lib/ /opt/sunder/lib/\nRUN java -XX:DumpLoadedClassList=" + CLASS_LIST + " -cp " + classPath + " "
                         + EngineMain.class.getName() + " " + EngineMain.WARM_UP + " && " + archiveClasses(classPath);
-        return build(Images.LINKS, "links", under, steps, ownClasses());
+        return build(Images.LINKS, "links", baseImage, steps, ownClasses());
     }
 
-    /** Only ever a help: an image without the archive works all the same. */
+    /** Returns a command that creates the class data archive. A failure is ignored, because the archive is optional. */
     private static String archiveClasses(String classPath) {
         return "java -Xshare:dump -XX:SharedClassListFile=" + CLASS_LIST + " -XX:SharedArchiveFile=" + CLASS_DATA
                 + " -cp " + classPath + " >/dev/null 2>&1 || true";
     }
 
-    /** A word for a shell: the jars of a folder in the order of their names, each followed by a colon. */
-    static String jarsIn(String folder) {
-        return "\"$(printf '%s:' " + folder + "/*.jar)\"";
+    /** Returns a shell expression for the jars of a directory, sorted by name, each followed by a colon. */
+    static String jarsIn(String directory) {
+        return "\"$(printf '%s:' " + directory + "/*.jar)\"";
     }
 
     private String java(boolean fresh, List<String> names) {
@@ -150,25 +153,25 @@ public final class ImageBuilder {
         if (!fresh && new ImageFinder(daemon, progress).isPresent(name)) {
             return name;
         }
-        progress.step("making a Java runtime with jlink");
-        inFolder(folder -> build(
+        progress.step("building a Java runtime with jlink");
+        withTemporaryDirectory(directory -> build(
                 name,
                 "java",
                 "scratch",
                 "COPY rootfs/ /\nENV PATH=" + PATH + " LANG=C.UTF-8",
-                JavaRuntime.make(folder)));
+                JavaRuntime.build(directory)));
         names.add(name);
         return name;
     }
 
-    /** Everything that the harness itself runs with, bar what only its tests need. */
+    /** Returns the harness's own class path, without test classes. */
     private static List<ContextEntry> ownClasses() {
         List<ContextEntry> entries = new ArrayList<>();
         int number = 0;
         for (String element : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             Path path = Path.of(element);
             if (Files.isDirectory(path) && !path.endsWith("test-classes")) {
-                addTree(entries, path, "lib/classes-" + number++);
+                entries.addAll(tree(path, "lib/classes-" + number++));
             } else if (Files.isRegularFile(path)) {
                 entries.add(ContextEntry.file("lib/" + path.getFileName(), path));
             }
@@ -176,13 +179,15 @@ public final class ImageBuilder {
         return entries;
     }
 
-    private static void addTree(List<ContextEntry> entries, Path root, String prefix) {
+    /** Returns an entry for every file under a directory, sorted by path. */
+    static List<ContextEntry> tree(Path root, String prefix) {
         try (var files = Files.walk(root)) {
-            files.filter(Files::isRegularFile)
+            return files.filter(Files::isRegularFile)
                     .sorted()
-                    .forEach(file -> entries.add(ContextEntry.file(prefix + "/" + root.relativize(file), file)));
+                    .map(file -> ContextEntry.file(prefix + "/" + root.relativize(file), file))
+                    .toList();
         } catch (IOException e) {
-            throw new ClusterException(root + " can't be read: " + IoReason.of(e), e);
+            throw new ClusterException(root + " cannot be read: " + IoReason.of(e), e);
         }
     }
 
@@ -191,8 +196,8 @@ public final class ImageBuilder {
         String dockerfile = "FROM " + base + "\n" + step + "\nLABEL " + Images.PURPOSE + "=" + purpose + "\n";
         List<ContextEntry> entries = new ArrayList<>(content);
         entries.add(ContextEntry.text("Dockerfile", dockerfile));
-        inFolder(folder -> {
-            Path archive = folder.resolve("context.tar");
+        withTemporaryDirectory(directory -> {
+            Path archive = directory.resolve("context.tar");
             writeContext(entries, archive);
             try (InputStream in = Files.newInputStream(archive)) {
                 return daemon.client()
@@ -203,35 +208,38 @@ public final class ImageBuilder {
                         .exec(new BuildImageResultCallback())
                         .awaitImageId();
             } catch (DockerException e) {
-                throw daemon.refused("build " + name, e);
+                throw daemon.failure("build " + name, e);
             } catch (DockerClientException e) {
-                throw new ClusterException("Docker can't build " + name + ": " + e.getMessage(), e);
+                throw new ClusterException("Docker cannot build " + name + ": " + e.getMessage(), e);
             }
         });
         return name;
     }
 
-    /** Work that needs a folder for a while. */
-    private interface FolderWork {
-        String in(Path folder) throws IOException;
+    /** An action that needs a temporary directory. */
+    private interface DirectoryAction {
+        String in(Path directory) throws IOException;
     }
 
-    private String inFolder(FolderWork work) {
+    private String withTemporaryDirectory(DirectoryAction work) {
         try {
             Files.createDirectories(cache);
-            Path folder = Files.createTempDirectory(cache, "image-");
+            Path directory = Files.createTempDirectory(cache, "image-");
             try {
-                return work.in(folder);
+                return work.in(directory);
             } finally {
-                DirectoryTree.delete(folder);
+                DirectoryTree.delete(directory);
             }
         } catch (IOException e) {
             throw new ClusterException(
-                    "an image can't be prepared in " + cache + ": " + IoReason.of(e) + "; free space there", e);
+                    "cannot prepare an image in " + cache + ": " + IoReason.of(e) + "; free disk space there", e);
         }
     }
 
-    /** Writes what an image is built from, as the tar archive that the daemon takes; a path that occurs twice is written once. All files have the same time, for a stable cache. */
+    /**
+     * Writes the build context as a tar archive, skipping duplicate paths. A fixed modification time keeps Docker's
+     * cache valid.
+     */
     private static void writeContext(List<ContextEntry> entries, Path archive) throws IOException {
         Set<String> written = new HashSet<>();
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(archive));

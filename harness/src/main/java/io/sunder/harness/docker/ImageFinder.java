@@ -20,11 +20,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Finds a run's images. A named one is used or nothing; else the published image if it is there, else the one that was
- * built here, else the published one is pulled.
+ * Selects the images for a run. An image that the user names is always used. Otherwise the order of preference is a
+ * published image that is present, a locally built image, and pulling the published image.
  */
 public final class ImageFinder {
-    private static final int PULL_MINUTES = 10;
+    private static final int PULL_TIMEOUT_MINUTES = 10;
 
     private final DockerDaemon daemon;
     private final ClusterProgress progress;
@@ -35,29 +35,31 @@ public final class ImageFinder {
     }
 
     /**
-     * The images for a target, pulled where necessary.
+     * Returns the images for a target, pulling them if necessary.
      *
-     * @param further programs that nodes may become; a named image is not one of these
-     * @param engine the one that has to drive the links; empty for either
-     * @throws ClusterException if one can't be had; says how to build or name it
+     * @param additionalTargets targets that nodes may switch to; an image that the user names does not apply to them
+     * @param engine the required link engine; empty for either
+     * @throws ClusterException if an image is unavailable; the message explains how to build or name it
      */
-    public Images find(Target target, List<Target> further, Optional<EngineKind> engine, ImageSettings settings) {
+    public Images find(
+            Target target, List<Target> additionalTargets, Optional<EngineKind> engine, ImageSettings settings) {
         String nodes = target.file()
                 .map(this::ofFile)
-                .or(() -> settings.nodes(target).map(image -> named(image, target.family())))
+                .or(() -> settings.nodes(target).map(image -> ensurePresent(image, target.family())))
                 .orElseGet(() -> nodes(target.jvm().orElseThrow()));
-        String links =
-                settings.toxiproxy().map(image -> named(image, "toxiproxy")).orElseGet(() -> links(engine));
+        String links = settings.toxiproxy()
+                .map(image -> ensurePresent(image, "toxiproxy"))
+                .orElseGet(() -> links(engine));
         EngineKind found = kindOf(links);
         if (engine.isPresent() && engine.get() != found) {
-            throw new ClusterException(unfit(links, engine.get()));
+            throw new ClusterException(wrongEngineMessage(links, engine.get()));
         }
         Map<Target, String> others = new LinkedHashMap<>();
-        further.forEach(each -> others.put(each, nodes(each.jvm().orElseThrow())));
+        additionalTargets.forEach(each -> others.put(each, nodes(each.jvm().orElseThrow())));
         return new Images(nodes, others, links, found);
     }
 
-    /** The same without pulling: empty if an image isn't here. */
+    /** Like {@link #find}, but returns empty instead of pulling a missing image. */
     public Optional<Images> findPresent(JvmTarget target, ImageSettings settings) {
         Optional<String> nodes =
                 firstPresent(settings.nodes(target).map(List::of).orElseGet(() -> nodeNames(target)));
@@ -66,11 +68,11 @@ public final class ImageFinder {
         return nodes.flatMap(n -> links.map(l -> new Images(n, Map.of(), l, kindOf(l))));
     }
 
-    /** Sees to the images of all its nodes, and returns the brokers'. */
+    /** Ensures that the images of all nodes are present, and returns the broker image. */
     private String ofFile(TargetFile file) {
         List<String> images = new ArrayList<>();
         file.samples()
-                .forEach((node, recipe) -> images.add(named(
+                .forEach((node, recipe) -> images.add(ensurePresent(
                         recipe.image()
                                 .orElseThrow(() -> new ClusterException(file + " names no 'image' for " + node
                                         + "; add one, or use --runtime process")),
@@ -84,7 +86,7 @@ public final class ImageFinder {
                 return pull(target.image().published().get(), target.family());
             }
             throw new ClusterException("there is no image " + target.image().local() + " of " + target
-                    + "; build it with: sunder images build --target " + target
+                    + "; build it with: sunder setup images --target " + target
                     + ", or name one with --image " + target.family() + "=IMAGE");
         });
     }
@@ -93,21 +95,21 @@ public final class ImageFinder {
         return firstPresent(linkNames(engine)).orElseGet(() -> {
             if (engine.equals(Optional.of(EngineKind.EMBEDDED))) {
                 throw new ClusterException("there is no image " + Images.LINKS
-                        + " of the embedded engine, which this run needs; build it with: sunder images build");
+                        + " of the embedded engine, which this run needs; build it with: sunder setup images");
             }
             return pull(Images.TOXIPROXY, "toxiproxy");
         });
     }
 
-    private static String unfit(String image, EngineKind wanted) {
-        return switch (wanted) {
+    private static String wrongEngineMessage(String image, EngineKind required) {
+        return switch (required) {
             case EMBEDDED ->
-                "the image " + image + " holds a Toxiproxy, but this run needs the embedded engine, since"
-                        + " that is what was asked for or a fault acts on Kafka frames; name no image for toxiproxy, or "
+                "the image " + image + " contains Toxiproxy, but this run needs the embedded engine, because"
+                        + " it was requested or a fault acts on Kafka frames; name no image for toxiproxy, or "
                         + Images.LINKS;
             case TOXIPROXY ->
-                "the image " + image + " holds the embedded engine, but a Toxiproxy was asked for; leave"
-                        + " --toxiproxy container out, or name an image of Toxiproxy";
+                "the image " + image + " contains the embedded engine, but Toxiproxy was requested; omit"
+                        + " --toxiproxy container, or name a Toxiproxy image";
         };
     }
 
@@ -124,7 +126,7 @@ public final class ImageFinder {
                 .orElseGet(() -> List.of(Images.TOXIPROXY, Images.LOCAL_TOXIPROXY, Images.LINKS));
     }
 
-    private String named(String image, String key) {
+    private String ensurePresent(String image, String key) {
         return isPresent(image) ? image : pull(image, key);
     }
 
@@ -132,13 +134,13 @@ public final class ImageFinder {
         return names.stream().filter(this::isPresent).findFirst();
     }
 
-    /** Whether the daemon has the image. */
+    /** Returns whether the daemon has the image. */
     public boolean isPresent(String image) {
         return inspect(image).isPresent();
     }
 
     private Optional<InspectImageResponse> inspect(String image) {
-        return daemon.ask("look for image " + image, () -> {
+        return daemon.call("look for image " + image, () -> {
             try {
                 return Optional.of(daemon.client().inspectImageCmd(image).exec());
             } catch (NotFoundException e) {
@@ -160,11 +162,11 @@ public final class ImageFinder {
             boolean done = daemon.client()
                     .pullImageCmd(image)
                     .exec(new PullImageResultCallback())
-                    .awaitCompletion(PULL_MINUTES, TimeUnit.MINUTES);
+                    .awaitCompletion(PULL_TIMEOUT_MINUTES, TimeUnit.MINUTES);
             if (done && isPresent(image)) {
                 return image;
             }
-            throw unavailable(image, key, "the pull didn't end with an image", null);
+            throw unavailable(image, key, "the pull did not produce an image", null);
         } catch (DockerException e) {
             throw unavailable(image, key, String.valueOf(e.getMessage()).strip(), e);
         } catch (InterruptedException e) {
@@ -176,12 +178,12 @@ public final class ImageFinder {
     private static ClusterException unavailable(
             String image, String key, String reason, @org.jspecify.annotations.Nullable Exception cause) {
         return new ClusterException(
-                "the image " + image + " is not here and can't be pulled: " + reason
+                "the image " + image + " is not present and cannot be pulled: " + reason
                         + (key.isEmpty()
                                 ? "\n        name another in the target file"
-                                : "\n        build images without a registry: sunder images build"
-                                        + "\n        or name one that is here:        --image " + key + "=IMAGE")
-                        + "\n        or do without containers:        --runtime process",
+                                : "\n        build images without a registry: sunder setup images"
+                                        + "\n        or name a local image:           --image " + key + "=IMAGE")
+                        + "\n        or run without containers:       --runtime process",
                 cause == null ? new IllegalStateException(reason) : cause);
     }
 }

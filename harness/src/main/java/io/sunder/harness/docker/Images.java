@@ -4,43 +4,43 @@ import io.sunder.harness.target.Target;
 import java.util.Map;
 
 /**
- * The images of a run, all of them present.
+ * The images of a run. All are present on the daemon.
  *
- * @param nodes runs the nodes
- * @param further runs nodes that have become another program
- * @param links runs the links
- * @param engine what {@code links} holds
+ * @param nodes the node image
+ * @param additional the images of targets that nodes may switch to
+ * @param links the link engine image
+ * @param engine the engine that {@code links} contains
  */
-public record Images(String nodes, Map<Target, String> further, String links, EngineKind engine) {
-    /** The real Toxiproxy. */
+public record Images(String nodes, Map<Target, String> additional, String links, EngineKind engine) {
+    /** The official Toxiproxy image. */
     public static final String TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.12.0";
 
-    /** The real Toxiproxy, as built here from a program that the user names. */
+    /** A Toxiproxy image built locally from the user's binary. */
     public static final String LOCAL_TOXIPROXY = "sunder/toxiproxy:local";
 
-    /** The embedded engine, as built here. */
+    /** The locally built image of the embedded engine. */
     public static final String LINKS = "sunder/links:local";
 
     /**
-     * Says in an image's labels what the image is for: {@code java}, {@code kafka}, {@code target-broker},
-     * {@code toxiproxy} or {@code links}.
+     * The label that states an image's purpose: {@code java}, {@code kafka}, {@code target-broker}, {@code toxiproxy}
+     * or {@code links}.
      */
     static final String PURPOSE = "io.sunder.image";
 
     public Images {
-        further = Map.copyOf(further);
+        additional = Map.copyOf(additional);
     }
 
-    /** The image of nodes that run this program. */
+    /** Returns the node image for a target. */
     public String nodes(Target program) {
-        return further.getOrDefault(program, nodes);
+        return additional.getOrDefault(program, nodes);
     }
 
-    /** Which engine an image holds. */
+    /** The link engine that an image contains. */
     public enum EngineKind {
-        /** The real Toxiproxy, or something that is started in the same way. */
+        /** The real Toxiproxy, or a program with the same command line. */
         TOXIPROXY,
-        /** Sunder's own, in an image that {@code sunder images build} made. */
+        /** Sunder's engine, in an image built by {@code sunder setup images}. */
         EMBEDDED
     }
 }

@@ -4,6 +4,7 @@ import io.sunder.harness.docker.ImageBuilder.ContextEntry;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
+import java.lang.module.ModuleFinder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,14 +16,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The files of an image that holds this JVM's Java and little else: a runtime made by {@code jlink}, a shell to start it
- * with, {@code cat} to look at it with, and the libraries of all these. A third of the size of the smallest distribution
- * with Java, and built without any registry.
+ * The contents of a minimal Java image: a {@code jlink} runtime of this JVM, {@code sh}, {@code cat} and their shared
+ * libraries. It is a third of the size of the smallest distribution image with Java, and needs no registry.
  */
 final class JavaRuntime {
-    /** What the brokers and the engine need; a module too many costs little, one that is missing shows only in a run. */
+    /**
+     * The modules that the brokers and the engine need. An extra module is cheap; a missing one fails only at run time.
+     */
     private static final String MODULES = "java.base,java.logging,java.management,java.management.rmi,java.naming,"
             + "java.net.http,java.rmi,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.management,"
             + "jdk.management.agent,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.security.jgss,jdk.unsupported,jdk.zipfs,"
@@ -30,50 +34,52 @@ final class JavaRuntime {
 
     private static final List<Path> TOOLS = List.of(Path.of("/bin/sh"), Path.of("/bin/cat"));
 
-    /** Opened by name at run time, so that no loader lists them: native parts in Kafka's jars, and name look-up. */
-    private static final List<String> BY_NAME =
+    /**
+     * Libraries that ldd does not list because they are loaded at run time, by Kafka's native code and for name
+     * resolution.
+     */
+    private static final List<String> DYNAMICALLY_LOADED =
             List.of("libstdc++.so.6", "libgcc_s.so.1", "libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2");
 
-    /** {@code libz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x...)}, and the loader itself without an arrow. */
+    /** Matches {@code libz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x...)}, and the loader's line without an arrow. */
     private static final Pattern LIBRARY = Pattern.compile("\\s*(?:\\S+ => )?(/\\S+) \\(0x[0-9a-f]+\\)");
 
     private JavaRuntime() {}
 
     /**
-     * Makes them.
+     * Builds the runtime and returns the image contents.
      *
-     * @param folder empty, for {@code jlink}'s output
-     * @return the image's content
-     * @throws ClusterException if this machine can't make it; says what else to do
+     * @param directory an empty directory for the output of {@code jlink}
+     * @throws ClusterException if the runtime cannot be built on this machine
      */
-    static List<ContextEntry> make(Path folder) {
+    static List<ContextEntry> build(Path directory) {
         requireLinux();
         try {
-            Path java = folder.resolve("java");
+            Path java = directory.resolve("java");
             jlink(java);
-            List<ContextEntry> entries = new ArrayList<>();
-            addTree(entries, java, "rootfs/opt/java");
+            List<ContextEntry> entries = new ArrayList<>(ImageBuilder.tree(java, "rootfs/opt/java"));
+            entries.removeIf(entry -> entry.path().startsWith("rootfs/opt/java/legal/"));
             List<Path> programs = new ArrayList<>(programsIn(java));
             programs.addAll(TOOLS);
             Set<Path> libraries = new LinkedHashSet<>(librariesOf(programs));
             libraries.removeIf(library -> library.startsWith(java));
-            libraries.addAll(byName(libraries));
+            libraries.addAll(dynamicallyLoaded(libraries));
             TOOLS.forEach(tool -> entries.add(ContextEntry.file("rootfs" + tool, tool)));
             libraries.forEach(library -> entries.add(ContextEntry.file("rootfs" + library, library)));
-            entries.add(ContextEntry.folder("rootfs/tmp", 01777));
+            entries.add(ContextEntry.directory("rootfs/tmp", 01777));
             entries.add(ContextEntry.text("rootfs/etc/passwd", "root:x:0:0:root:/root:/bin/sh\n"));
             entries.add(ContextEntry.text("rootfs/etc/group", "root:x:0:\n"));
             entries.add(ContextEntry.text("rootfs/etc/nsswitch.conf", "hosts: files dns\n"));
             return entries;
         } catch (IOException e) {
             throw new ClusterException(
-                    "the Java runtime for images can't be made in " + folder + ": " + IoReason.of(e), e);
+                    "cannot build the Java runtime for images in " + directory + ": " + IoReason.of(e), e);
         }
     }
 
     private static void requireLinux() {
         if (!System.getProperty("os.name").equals("Linux")) {
-            throw new ClusterException("this system's Java doesn't run in Linux containers; build on an image that has"
+            throw new ClusterException("this system's Java does not run in Linux containers; build on an image that has"
                     + " Java: sunder images build --base IMAGE (for example eclipse-temurin:17-jre)");
         }
     }
@@ -82,7 +88,7 @@ final class JavaRuntime {
         Path jlink = Path.of(System.getProperty("java.home"), "bin", "jlink");
         if (!Files.isExecutable(jlink)) {
             throw new ClusterException(
-                    jlink + " doesn't exist; run Sunder with a complete JDK, or build on an image that"
+                    jlink + " does not exist; run Sunder with a complete JDK, or build on an image that"
                             + " has Java: sunder images build --base IMAGE");
         }
         Process process = new ProcessBuilder(
@@ -102,45 +108,34 @@ final class JavaRuntime {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while jlink ran", e);
+            throw new ClusterException("interrupted while waiting for jlink", e);
         }
     }
 
-    /** Those of the list that this JVM has: some were merged into others over the years. */
+    /** Returns the listed modules that this JVM has. Newer JDKs have merged some of them. */
     private static String modules() {
-        return String.join(
-                ",",
-                List.of(MODULES.split(",", -1)).stream()
-                        .filter(name -> ModuleLayer.boot().findModule(name).isPresent()
-                                || java.lang.module.ModuleFinder.ofSystem()
-                                        .find(name)
-                                        .isPresent())
-                        .toList());
+        return Stream.of(MODULES.split(",", -1))
+                .filter(name -> ModuleFinder.ofSystem().find(name).isPresent())
+                .collect(Collectors.joining(","));
     }
 
-    private static void addTree(List<ContextEntry> entries, Path root, String prefix) throws IOException {
-        try (var files = Files.walk(root)) {
-            files.filter(Files::isRegularFile)
-                    .filter(file -> !root.relativize(file).startsWith("legal"))
-                    .sorted()
-                    .forEach(file -> entries.add(ContextEntry.file(prefix + "/" + root.relativize(file), file)));
-        }
-    }
-
-    private static List<Path> byName(Set<Path> libraries) {
-        Set<Path> folders = new LinkedHashSet<>();
-        libraries.forEach(library -> folders.add(library.getParent()));
+    private static List<Path> dynamicallyLoaded(Set<Path> libraries) {
+        Set<Path> directories = new LinkedHashSet<>();
+        libraries.forEach(library -> directories.add(library.getParent()));
         List<Path> found = new ArrayList<>();
-        for (Path folder : folders) {
-            BY_NAME.stream().map(folder::resolve).filter(Files::isRegularFile).forEach(found::add);
+        for (Path directory : directories) {
+            DYNAMICALLY_LOADED.stream()
+                    .map(directory::resolve)
+                    .filter(Files::isRegularFile)
+                    .forEach(found::add);
         }
         return found;
     }
 
     /**
-     * The shared libraries of this machine that programs need, by the paths under which its own loader finds them.
+     * Returns the paths of the shared libraries that the programs need.
      *
-     * @throws ClusterException if this machine has no {@code ldd}
+     * @throws ClusterException if {@code ldd} is not installed
      */
     private static Set<Path> librariesOf(Collection<Path> programs) {
         Set<Path> found = new TreeSet<>();
@@ -161,7 +156,7 @@ final class JavaRuntime {
         return found;
     }
 
-    /** It fails for a file that is no program and needs nothing; what it printed tells all the same. */
+    /** Ignores the exit code: ldd fails for files that are not dynamic executables, and these need no libraries. */
     private static List<String> ldd(Path program) {
         try {
             Process process = new ProcessBuilder("ldd", program.toString())
@@ -172,7 +167,7 @@ final class JavaRuntime {
             return output.lines().toList();
         } catch (IOException e) {
             throw new ClusterException(
-                    "the libraries that Java needs can't be found out with ldd (" + e.getMessage()
+                    "cannot list the libraries that Java needs with ldd (" + e.getMessage()
                             + "); build on an image that has Java: sunder images build --base IMAGE",
                     e);
         } catch (InterruptedException e) {
@@ -181,9 +176,9 @@ final class JavaRuntime {
         }
     }
 
-    /** Everything below a folder that a loader could be asked about. */
-    private static List<Path> programsIn(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
+    /** Returns all executables and shared libraries under a directory. */
+    private static List<Path> programsIn(Path directory) throws IOException {
+        try (var files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile)
                     .filter(file -> file.toString().endsWith(".so") || Files.isExecutable(file))
                     .toList();

@@ -17,62 +17,62 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds by their labels what runs left behind whose harness died without removing it, and removes that. */
+/** Removes the containers, networks and volumes of runs, identified by their labels. */
 public final class Leftovers {
     /**
-     * What marks a run's containers and networks.
+     * The labels on a run's containers, networks and volumes.
      *
-     * @param run tells this run's from any other's
-     * @param place the machine and, on Linux, the process namespace that the harness's pid counts in; a daemon may serve
-     *     harnesses that can't see one another
-     * @param harness the process that made them
+     * @param run the unique name of the run
+     * @param pidScope the host name and, on Linux, the pid namespace of the harness; a daemon may serve harnesses that
+     *     cannot see each other
+     * @param harness the process that created the resources
      */
-    public record RunLabels(String run, String place, ProcessIdentity harness) {
-        /** On everything that a run makes. */
+    public record RunLabels(String run, String pidScope, ProcessIdentity harness) {
+        /** The label with the run's name. */
         public static final String RUN = "io.sunder.run";
 
-        private static final String PLACE = "io.sunder.harness.place";
+        private static final String PID_SCOPE = "io.sunder.harness.place";
         private static final String PID = "io.sunder.harness.pid";
         private static final String START = "io.sunder.harness.start";
         private static final Path PID_NAMESPACE = Path.of("/proc/self/ns/pid");
 
-        /** Those of this very process. */
+        /** Returns the labels for a run of this process. */
         public static RunLabels of(String run) {
-            return new RunLabels(run, here(), ProcessIdentity.ofThisProcess());
+            return new RunLabels(run, currentPidScope(), ProcessIdentity.ofThisProcess());
         }
 
-        /** Reads them back; empty if they are incomplete. */
+        /** Parses labels; empty if they are incomplete. */
         static Optional<RunLabels> parse(Map<String, String> labels) {
             String pid = labels.getOrDefault(PID, "");
             String start = labels.getOrDefault(START, "");
             if (!labels.containsKey(RUN)
-                    || !labels.containsKey(PLACE)
+                    || !labels.containsKey(PID_SCOPE)
                     || !pid.matches("[0-9]{1,18}")
                     || start.isEmpty()) {
                 return Optional.empty();
             }
-            return Optional.of(
-                    new RunLabels(labels.get(RUN), labels.get(PLACE), new ProcessIdentity(Long.parseLong(pid), start)));
+            return Optional.of(new RunLabels(
+                    labels.get(RUN), labels.get(PID_SCOPE), new ProcessIdentity(Long.parseLong(pid), start)));
         }
 
-        /** As Docker takes them. */
+        /** Returns the labels in the form that Docker's API takes. */
         public Map<String, String> asMap() {
-            return Map.of(RUN, run, PLACE, place, PID, Long.toString(harness.pid()), START, harness.start());
+            return Map.of(RUN, run, PID_SCOPE, pidScope, PID, Long.toString(harness.pid()), START, harness.start());
         }
 
-        /** Whether this process can tell that the harness is gone, and it is. */
+        /** Returns whether the harness is known to have exited. */
         boolean isAbandoned() {
-            return place.equals(here()) && !harness.isAlive();
+            return pidScope.equals(currentPidScope()) && !harness.isAlive();
         }
 
-        private static String here() {
+        private static String currentPidScope() {
             try {
                 String namespace = Files.isSymbolicLink(PID_NAMESPACE)
                         ? Files.readSymbolicLink(PID_NAMESPACE).toString()
                         : "";
                 return hostName() + " " + namespace;
             } catch (IOException e) {
-                throw new ClusterException("this process's namespace can't be read: " + e, e);
+                throw new ClusterException("cannot read this process's pid namespace: " + e, e);
             }
         }
 
@@ -80,7 +80,7 @@ public final class Leftovers {
             try {
                 return InetAddress.getLocalHost().getHostName();
             } catch (UnknownHostException e) {
-                // A machine that doesn't know its own name still has only one.
+                // The host name is not resolvable. Any constant name will do.
                 return "localhost";
             }
         }
@@ -89,51 +89,50 @@ public final class Leftovers {
     private Leftovers() {}
 
     /**
-     * Looks through everything that is marked as a run's.
+     * Removes the resources of all runs whose harness has exited.
      *
-     * @return a line for each dead run of which something was removed; empty if there was none
+     * @return a message for each removed resource
      */
     public static List<String> remove(DockerDaemon daemon) {
         List<String> lines = new ArrayList<>();
-        List<Container> containers = daemon.ask(
-                "list containers",
-                () -> daemon.client()
-                        .listContainersCmd()
-                        .withShowAll(true)
-                        .withLabelFilter(List.of(RunLabels.RUN))
-                        .exec());
-        for (Container container : containers) {
+        for (Container container : containers(daemon, RunLabels.RUN)) {
             abandoned(container.getLabels()).ifPresent(labels -> {
                 removeContainer(daemon, container.getId());
-                lines.add("removed container " + container.getNames()[0].substring(1)
-                        + ", left behind by a harness (pid " + labels.harness().pid() + ") that is gone");
+                lines.add(removed("container " + container.getNames()[0].substring(1), labels));
             });
         }
-        List<Network> networks = daemon.ask(
-                "list networks",
-                () -> daemon.client()
-                        .listNetworksCmd()
-                        .withFilter("label", List.of(RunLabels.RUN))
-                        .exec());
-        for (Network network : networks) {
+        for (Network network : networks(daemon, RunLabels.RUN)) {
             abandoned(network.getLabels()).ifPresent(labels -> {
                 removeNetwork(daemon, network.getId());
-                lines.add("removed network " + network.getName() + ", left behind by a harness (pid "
-                        + labels.harness().pid() + ") that is gone");
+                lines.add(removed("network " + network.getName(), labels));
             });
         }
         for (InspectVolumeResponse volume : volumes(daemon, RunLabels.RUN)) {
             abandoned(labels(volume)).ifPresent(labels -> {
                 removeVolume(daemon, volume.getName());
-                lines.add("removed volume " + volume.getName() + ", left behind by a harness (pid "
-                        + labels.harness().pid() + ") that is gone");
+                lines.add(removed("volume " + volume.getName(), labels));
             });
         }
         return lines;
     }
 
+    private static String removed(String resource, RunLabels labels) {
+        return "removed " + resource + ", left behind by a harness (pid "
+                + labels.harness().pid() + ") that has exited";
+    }
+
+    private static List<Container> containers(DockerDaemon daemon, String label) {
+        var command = daemon.client().listContainersCmd().withShowAll(true).withLabelFilter(List.of(label));
+        return daemon.call("list containers", command::exec);
+    }
+
+    private static List<Network> networks(DockerDaemon daemon, String label) {
+        return daemon.call(
+                "list networks", daemon.client().listNetworksCmd().withFilter("label", List.of(label))::exec);
+    }
+
     private static List<InspectVolumeResponse> volumes(DockerDaemon daemon, String label) {
-        List<InspectVolumeResponse> found = daemon.ask(
+        List<InspectVolumeResponse> found = daemon.call(
                 "list volumes",
                 () -> daemon.client()
                         .listVolumesCmd()
@@ -148,36 +147,21 @@ public final class Leftovers {
         return labels == null ? Map.of() : labels;
     }
 
-    /** Removes every container, network and volume of one run; it may be this process's. */
+    /** Removes every container, network and volume of one run, even if its harness is alive. */
     public static void removeRun(DockerDaemon daemon, String run) {
-        List<String> label = List.of(RunLabels.RUN + "=" + run);
-        daemon
-                .ask(
-                        "list containers",
-                        () -> daemon.client()
-                                .listContainersCmd()
-                                .withShowAll(true)
-                                .withLabelFilter(label)
-                                .exec())
-                .parallelStream()
-                .forEach(container -> removeContainer(daemon, container.getId()));
-        daemon.ask(
-                        "list networks",
-                        () -> daemon.client()
-                                .listNetworksCmd()
-                                .withFilter("label", label)
-                                .exec())
-                .forEach(network -> removeNetwork(daemon, network.getId()));
-        volumes(daemon, label.get(0)).forEach(volume -> removeVolume(daemon, volume.getName()));
+        String label = RunLabels.RUN + "=" + run;
+        containers(daemon, label).parallelStream().forEach(container -> removeContainer(daemon, container.getId()));
+        networks(daemon, label).forEach(network -> removeNetwork(daemon, network.getId()));
+        volumes(daemon, label).forEach(volume -> removeVolume(daemon, volume.getName()));
     }
 
     private static Optional<RunLabels> abandoned(Map<String, String> labels) {
         return RunLabels.parse(labels).filter(RunLabels::isAbandoned);
     }
 
-    /** Removes a container with its volumes, whatever it is doing; no effect if it is gone or on its way out. */
+    /** Force-removes a container and its volumes. Has no effect if it is already removed or being removed. */
     public static void removeContainer(DockerDaemon daemon, String id) {
-        daemon.tell("remove container " + id, () -> {
+        daemon.execute("remove container " + id, () -> {
             try {
                 daemon.client()
                         .removeContainerCmd(id)
@@ -185,29 +169,29 @@ public final class Leftovers {
                         .withRemoveVolumes(true)
                         .exec();
             } catch (NotFoundException | ConflictException e) {
-                // Gone, or being removed by another start at this moment.
+                // Already removed, or being removed by another run.
             }
         });
     }
 
-    /** Removes a network; no effect if it is gone. */
+    /** Removes a network if it exists. */
     public static void removeNetwork(DockerDaemon daemon, String id) {
-        daemon.tell("remove network " + id, () -> {
+        daemon.execute("remove network " + id, () -> {
             try {
                 daemon.client().removeNetworkCmd(id).exec();
             } catch (NotFoundException e) {
-                // Another start was quicker.
+                // Another run removed it first.
             }
         });
     }
 
-    /** Removes a volume, which no container has any more; no effect if it is gone. */
+    /** Removes an unused volume if it exists. */
     private static void removeVolume(DockerDaemon daemon, String name) {
-        daemon.tell("remove volume " + name, () -> {
+        daemon.execute("remove volume " + name, () -> {
             try {
                 daemon.client().removeVolumeCmd(name).exec();
             } catch (NotFoundException e) {
-                // Another start was quicker.
+                // Another run removed it first.
             }
         });
     }

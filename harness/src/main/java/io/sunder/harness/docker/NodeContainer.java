@@ -27,10 +27,7 @@ import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node that is a container. It is started again with the data and the address that it had, or another container takes its
- * place.
- */
+/** A node that runs in a container. It keeps its data and address when it is restarted or its container is replaced. */
 final class NodeContainer extends ClusterNode {
     private static final Logger LOG = LoggerFactory.getLogger(NodeContainer.class);
     private static final int FREEZE_ATTEMPTS = 4;
@@ -53,18 +50,18 @@ final class NodeContainer extends ClusterNode {
         this.daemon = daemon;
         this.setup = setup;
         this.disk = disk;
-        this.id = setup.make(spec.target());
+        this.id = setup.create(spec.target());
         this.log = new ContainerLog(daemon, id, files.log());
     }
 
     private ContainerState inspect() {
-        return daemon.ask(
-                "describe the container of " + node(),
+        return daemon.call(
+                "inspect the container of " + node(),
                 () -> daemon.client().inspectContainerCmd(id).exec().getState());
     }
 
     @Override
-    protected NodeState present() {
+    protected NodeState processState() {
         ContainerState state = inspect();
         if (Boolean.TRUE.equals(state.getPaused())) {
             return NodeState.PAUSED;
@@ -72,9 +69,9 @@ final class NodeContainer extends ClusterNode {
         return Boolean.TRUE.equals(state.getRunning()) ? NodeState.RUNNING : NodeState.STOPPED;
     }
 
-    /** A node that ended in the very moment is as it should be: the daemon's answer says so by its code. */
-    private void tell(String verb, Runnable request) {
-        daemon.tell(verb + " " + node(), () -> {
+    /** Sends a request, and ignores the errors that the daemon returns if the container has just changed state. */
+    private void request(String verb, Runnable request) {
+        daemon.execute(verb + " " + node(), () -> {
             try {
                 request.run();
             } catch (NotModifiedException | ConflictException e) {
@@ -90,42 +87,42 @@ final class NodeContainer extends ClusterNode {
 
     @Override
     protected void launch() {
-        tell("start", () -> daemon.client().startContainerCmd(id).exec());
+        request("start", () -> daemon.client().startContainerCmd(id).exec());
         log.follow();
     }
 
     @Override
-    protected void endNow() {
-        tell("kill", () -> daemon.client().killContainerCmd(id).exec());
+    protected void sendKill() {
+        request("kill", () -> daemon.client().killContainerCmd(id).exec());
     }
 
     @Override
-    protected void askToEnd() {
-        // A frozen process acts on the request to end only after it was let go.
-        if (present() == NodeState.PAUSED) {
+    protected void sendTerminate() {
+        // A paused process handles the signal only after it is resumed.
+        if (processState() == NodeState.PAUSED) {
             thaw();
         }
-        tell(
+        request(
                 "stop",
                 () -> daemon.client()
                         .stopContainerCmd(id)
-                        .withTimeout(Math.toIntExact(ORDERLY_END.toSeconds()))
+                        .withTimeout(Math.toIntExact(SHUTDOWN_TIMEOUT.toSeconds()))
                         .exec());
     }
 
     @Override
     protected void freeze() {
-        insist(() -> tell("pause", () -> daemon.client().pauseContainerCmd(id).exec()));
+        retryPause(() ->
+                request("pause", () -> daemon.client().pauseContainerCmd(id).exec()));
     }
 
     /**
-     * Asks to freeze again as long as that may help. The kernel freezes one thread after the other, and on a busy machine with
-     * control groups of version 1 the runtime gives up on a JVM that goes on making new ones ("unable to freeze"): it thaws the
-     * container and says so, and may well succeed the next time.
+     * Retries a pause request. The kernel freezes threads one at a time. On a busy machine with cgroup v1, the runtime
+     * gives up on a JVM that keeps creating threads ("unable to freeze") and thaws the container; a retry may succeed.
      *
-     * @throws ClusterException if the daemon refuses for another reason, or every time
+     * @throws ClusterException if the daemon fails for another reason, or on every attempt
      */
-    static void insist(Runnable request) {
+    static void retryPause(Runnable request) {
         for (int attempt = 1; attempt < FREEZE_ATTEMPTS; attempt++) {
             try {
                 request.run();
@@ -142,12 +139,12 @@ final class NodeContainer extends ClusterNode {
 
     @Override
     protected void thaw() {
-        tell("resume", () -> daemon.client().unpauseContainerCmd(id).exec());
+        request("resume", () -> daemon.client().unpauseContainerCmd(id).exec());
     }
 
     @Override
     protected String process() {
-        return "start " + lives() + " of container " + id.substring(0, SHORT_ID);
+        return "start " + startCount() + " of container " + id.substring(0, SHORT_ID);
     }
 
     @Override
@@ -157,10 +154,10 @@ final class NodeContainer extends ClusterNode {
     }
 
     @Override
-    protected String ending(int status) {
+    protected String describeExit(int status) {
         return Boolean.TRUE.equals(inspect().getOOMKilled())
-                ? "ran out of the memory that Docker has"
-                : super.ending(status);
+                ? "exceeded the memory available to Docker"
+                : super.describeExit(status);
     }
 
     @Override
@@ -168,10 +165,10 @@ final class NodeContainer extends ClusterNode {
         log.awaitEnd();
     }
 
-    /** The connections in the container, where nobody but the node has any; but for those on its loopback interface, which is its own. */
+    /** Returns the container's connections, except loopback ones. All belong to the node. */
     List<TcpConnection> connections() {
         List<String> command = List.of("cat", "/proc/net/tcp", "/proc/net/tcp6");
-        List<String> lines = daemon.run(id, "look at the connections of " + node(), command)
+        List<String> lines = daemon.run(id, "list the connections of " + node(), command)
                 .output()
                 .lines()
                 .toList();
@@ -180,7 +177,7 @@ final class NodeContainer extends ClusterNode {
                 .toList();
     }
 
-    /** A container can't change its program, so another one takes its place; the data moves over. */
+    /** Replaces the container and moves the data, because a container's image cannot be changed. */
     @Override
     protected void prepareFor(Target next) {
         if (disk.isPresent()) {
@@ -193,19 +190,19 @@ final class NodeContainer extends ClusterNode {
                 return next;
             });
         } catch (IOException e) {
-            throw new ClusterException("the data of " + node() + " can't be moved to another container: " + e, e);
+            throw new ClusterException("the data of " + node() + " cannot be moved to another container: " + e, e);
         }
     }
 
     /**
-     * Changes a copy of the data, which a new container takes over, since nothing can be deleted in one that doesn't run. If
-     * the change fails, nothing is changed.
+     * Modifies a copy of the data and moves it to a new container, because files cannot be deleted in a stopped
+     * container. If the change fails, the original data is kept.
      */
     @Override
     protected <T> T change(DataChange<T> change) throws IOException {
         return withCopy(data -> {
-            T outcome = change.to(data);
-            disk.ifPresent(ContainerDisk::renew);
+            T outcome = change.apply(data);
+            disk.ifPresent(ContainerDisk::clear);
             replace(target(), Optional.of(data));
             return outcome;
         });
@@ -214,51 +211,51 @@ final class NodeContainer extends ClusterNode {
     private <T> T withCopy(DataChange<T> work) throws IOException {
         Path copy = Files.createTempDirectory(files().directory(), "data-");
         try {
-            disk.ifPresent(ContainerDisk::relieve);
-            inside().fetch(ContainerSetup.DATA, copy);
-            return work.to(copy);
+            disk.ifPresent(ContainerDisk::free);
+            containerFiles().fetch(ContainerSetup.DATA, copy);
+            return work.apply(copy);
         } finally {
             DirectoryTree.delete(copy);
         }
     }
 
-    /** Makes a container that takes the place of the one that there is, which stays until all else has been done. */
+    /** Replaces the container. The old one is removed only after the new one is complete. */
     private void replace(Target program, Optional<Path> data) {
         log.awaitEnd();
-        String former = id;
-        daemon.tell(
+        String previous = id;
+        daemon.execute(
                 "rename the container of " + node(),
                 () -> daemon.client()
-                        .renameContainerCmd(former)
-                        .withName(setup.name() + "-until-" + lives())
+                        .renameContainerCmd(previous)
+                        .withName(setup.name() + "-until-" + startCount())
                         .exec());
-        String next = setup.make(program);
+        String next = setup.create(program);
         data.ifPresent(each -> new ContainerFiles(daemon, next).putTree(each, ContainerSetup.DATA));
-        Leftovers.removeContainer(daemon, former);
+        Leftovers.removeContainer(daemon, previous);
         id = next;
         log = new ContainerLog(daemon, next, files().log());
         LOG.info("{} is now container {} of {}", node(), next, program);
     }
 
-    private ContainerFiles inside() {
+    private ContainerFiles containerFiles() {
         return new ContainerFiles(daemon, id);
     }
 
     @Override
-    protected void setClock(Duration by) {
-        inside().put(ContainerSetup.HOME, setup.setClock(by));
+    protected void setClock(Duration skew) {
+        containerFiles().put(ContainerSetup.HOME, setup.setClock(skew));
     }
 
-    /** A fraction of a second old. */
+    /** Uses the node's latest report, which is a fraction of a second old. */
     @Override
-    protected Duration shownClock() {
+    protected Duration reportedClockSkew() {
         if (state() != NodeState.RUNNING) {
             return Duration.ZERO;
         }
-        Optional<byte[]> told = inside().read(ContainerSetup.HOME + "/" + NodeClock.TOLD);
+        Optional<byte[]> report = containerFiles().read(ContainerSetup.HOME + "/" + NodeClock.REPORT_FILE);
         long now = System.currentTimeMillis();
         try {
-            return told.map(bytes ->
+            return report.map(bytes ->
                             Duration.ofMillis(Long.parseLong(new String(bytes, StandardCharsets.UTF_8).strip()) - now))
                     .orElse(Duration.ZERO);
         } catch (NumberFormatException e) {
@@ -266,13 +263,13 @@ final class NodeContainer extends ClusterNode {
         }
     }
 
-    /** Its last words and its data come into the run's folder; the container goes with the run. */
+    /** Copies the remaining output and the data to the run directory. The container is removed with the run. */
     @Override
     protected void release() {
-        if (lives() > 0) {
+        if (startCount() > 0) {
             log.awaitEnd();
-            disk.ifPresent(ContainerDisk::relieve);
-            inside().fetch(ContainerSetup.DATA, files().data());
+            disk.ifPresent(ContainerDisk::free);
+            containerFiles().fetch(ContainerSetup.DATA, files().data());
         }
     }
 }

@@ -11,21 +11,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A network of the run's own, with addresses that can be given out. All containers of the run are in it.
+ * The private network of a run, with statically assigned addresses. All the run's containers are attached to it.
  *
- * @param daemon that has it
- * @param name what everything of the run is named by
- * @param labels what everything of the run is marked with
- * @param id Docker's
- * @param subnet its addresses
+ * @param name the name prefix of all the run's resources
+ * @param labels the labels of all the run's resources
+ * @param id Docker's network id
  */
 record RunNetwork(DockerDaemon daemon, String name, Map<String, String> labels, String id, Subnet subnet) {
     private static final int ATTEMPTS = 10;
 
     /**
-     * Makes it. Docker knows which addresses are free, but lets nobody choose one in a network whose addresses it chose
-     * itself; so it is asked for a network, and asked again for the same one by name. Another run may be quicker in
-     * between; then it is done over.
+     * Creates the network. Docker knows which subnets are free, but allows static addresses only in an explicitly
+     * configured subnet. This method therefore creates and removes a probe network, and then requests its subnet. It
+     * retries if another run takes the subnet in between.
      */
     static RunNetwork create(DockerDaemon daemon, String name) {
         Map<String, String> labels = RunLabels.of(name).asMap();
@@ -47,15 +45,15 @@ record RunNetwork(DockerDaemon daemon, String name, Map<String, String> labels, 
                 return new RunNetwork(daemon, name, labels, id, Subnet.parse(free.getSubnet()));
             } catch (DockerException e) {
                 if (attempt == ATTEMPTS) {
-                    throw daemon.refused("make the run's network " + name + " (" + ATTEMPTS + " attempts)", e);
+                    throw daemon.failure("create the run's network " + name + " (" + ATTEMPTS + " attempts)", e);
                 }
             }
         }
     }
 
     private static Network.Ipam.Config freeAddresses(DockerDaemon daemon, String name, Map<String, String> labels) {
-        String id = daemon.ask(
-                "make a network; remove unused ones with 'docker network prune' if it has no addresses left",
+        String id = daemon.call(
+                "create a network; remove unused ones with 'docker network prune' if it has no addresses left",
                 () -> daemon.client()
                         .createNetworkCmd()
                         .withName(name)
@@ -64,8 +62,8 @@ record RunNetwork(DockerDaemon daemon, String name, Map<String, String> labels, 
                         .exec()
                         .getId());
         try {
-            List<Network.Ipam.Config> configs = daemon.ask(
-                    "describe network " + name,
+            List<Network.Ipam.Config> configs = daemon.call(
+                    "inspect network " + name,
                     () -> daemon.client()
                             .inspectNetworkCmd()
                             .withNetworkId(id)
@@ -76,61 +74,61 @@ record RunNetwork(DockerDaemon daemon, String name, Map<String, String> labels, 
                     .filter(config -> config.getSubnet().indexOf(':') < 0)
                     .findFirst()
                     .orElseThrow(() -> new ClusterException(
-                            "Docker made a network without IPv4 addresses; enable IPv4 in its configuration"));
+                            "Docker created a network without IPv4 addresses; enable IPv4 in its configuration"));
         } finally {
             Leftovers.removeNetwork(daemon, id);
         }
     }
 
     /**
-     * Its addresses, which are IPv4.
+     * An IPv4 subnet.
      *
-     * @param first the first one, as a number
-     * @param bits how many leading bits they share
+     * @param first the network address
+     * @param bits the prefix length
      */
     record Subnet(int first, int bits) {
-        /** Reads {@code 172.18.0.0/16}. */
+        /** Parses CIDR notation such as {@code 172.18.0.0/16}. */
         static Subnet parse(String text) {
             int slash = text.indexOf('/');
             if (!text.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}/[0-9]{1,2}")) {
-                throw new ClusterException("Docker gave a network with the addresses '" + text
+                throw new ClusterException("Docker returned a network with the subnet '" + text
                         + "'; an IPv4 network such as 172.18.0.0/16 was expected");
             }
             try {
                 byte[] bytes = InetAddress.getByName(text.substring(0, slash)).getAddress();
                 return new Subnet(ByteBuffer.wrap(bytes).getInt(), Integer.parseInt(text.substring(slash + 1)));
             } catch (UnknownHostException e) {
-                throw new ClusterException("'" + text + "' is no network: " + e.getMessage(), e);
+                throw new ClusterException("'" + text + "' is not a subnet: " + e.getMessage(), e);
             }
         }
 
         /**
-         * The address at this place; 0 is the network itself, the first for a host is 1.
+         * Returns the address at an index. Index 1 is the first host address.
          *
-         * @throws ClusterException if the network is too small
+         * @throws ClusterException if the subnet is too small
          */
-        InetAddress address(int place) {
+        InetAddress address(int index) {
             long size = 1L << (32 - bits);
-            if (place <= 0 || place >= size - 1) {
-                throw new ClusterException("the network " + this + " that Docker gave has only " + (size - 2)
-                        + " addresses, too few for this cluster; give Docker larger ones (default-address-pools in its"
-                        + " daemon.json), or take fewer brokers");
+            if (index <= 0 || index >= size - 1) {
+                throw new ClusterException("the network " + this + " that Docker allocated has only " + (size - 2)
+                        + " addresses, too few for this cluster; configure larger subnets (default-address-pools in Docker's"
+                        + " daemon.json), or use fewer brokers");
             }
-            return numbered(first + place);
+            return toAddress(first + index);
         }
 
-        private static InetAddress numbered(int number) {
+        private static InetAddress toAddress(int number) {
             try {
                 return InetAddress.getByAddress(
                         ByteBuffer.allocate(4).putInt(number).array());
             } catch (UnknownHostException e) {
-                throw new IllegalStateException("four bytes are always an address", e);
+                throw new IllegalStateException("four bytes are always a valid address", e);
             }
         }
 
         @Override
         public String toString() {
-            return numbered(first).getHostAddress() + "/" + bits;
+            return toAddress(first).getHostAddress() + "/" + bits;
         }
     }
 }

@@ -1,7 +1,7 @@
 /**
- * A cluster in containers: every node in one of its own, and one link engine for each node's outgoing links and one for
- * the clients', all on a network of the run's own. The harness reaches containers by mapped ports on its loopback
- * interface alone, so that it works where containers live in a virtual machine.
+ * A cluster in containers on a private network: one container per node, one link engine for each node's outgoing links,
+ * and one for the client links. The harness uses only ports published on loopback, so it also works when containers run
+ * in a virtual machine.
  */
 @NullMarked
 package io.sunder.harness.docker;

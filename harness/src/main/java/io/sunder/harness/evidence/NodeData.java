@@ -22,41 +22,41 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Turns the data directories of a run's stopped nodes into evidence. As Kafka leaves them they take 200 MB in an archive, nearly all of
- * it zeros in index files.
+ * Condenses the data directories of stopped nodes. Kafka's own directories take 200 MB in an archive, nearly all of it
+ * zeros in preallocated index files.
  */
 public final class NodeData {
-    /** A node whose logs have fewer bytes keeps them, and their dumps are whole. */
-    private static final long SMALL = 300_000;
+    /** Logs up to this total size for each node are kept and dumped in full. */
+    private static final long MAX_KEPT_BYTES = 300_000;
 
-    /** Of a long range of offsets with findings, so many at each end are dumped. */
-    private static final int EDGE = 200;
+    /** The number of offsets dumped at each end of a long range with findings. */
+    private static final int RANGE_EDGE_OFFSETS = 200;
 
-    private static final int MOST_RANGES = 50;
+    private static final int MAX_RANGES = 50;
 
     private NodeData() {}
 
     /**
-     * Writes a {@link ReplicaDump} of each replica, then removes index files, and logs that don't fit a small folder.
+     * Writes a {@link ReplicaDump} of each replica, then deletes index files and logs that exceed the size limit.
      *
-     * @param run the run's folder
-     * @param findings what the dumps are to show
-     * @param keep whether all logs stay, and are dumped whole
+     * @param run the run directory
+     * @param findings the findings whose offsets the dumps must include
+     * @param keep whether to keep all logs and dump them in full
      */
     public static void condense(Path run, List<Findings> findings, boolean keep) throws IOException {
         for (Path node : list(run.resolve("nodes"))) {
-            long room = keep ? Long.MAX_VALUE : SMALL;
-            for (Path partition : byNeed(list(new NodeFiles(node).data()), findings)) {
-                // What is in another format than Kafka's stays as it is.
+            long remainingBytes = keep ? Long.MAX_VALUE : MAX_KEPT_BYTES;
+            for (Path partition : byPriority(list(new NodeFiles(node).data()), findings)) {
+                // Leave directories that are not in Kafka's log format unchanged.
                 if (list(partition).stream()
                         .anyMatch(file -> file.getFileName().toString().matches("\\d{20}\\.\\w*(log|index).*"))) {
-                    String key = partition.getFileName().toString();
+                    String name = partition.getFileName().toString();
                     long bytes = dropIndexes(partition);
-                    boolean fits = bytes <= room;
-                    ReplicaDump.of(partition, fits ? (first, last) -> true : matters(key, findings))
-                            .write(run, node.getFileName().toString(), key);
+                    boolean fits = bytes <= remainingBytes;
+                    ReplicaDump.of(partition, fits ? (first, last) -> true : relevantOffsets(name, findings))
+                            .write(run, node.getFileName().toString(), name);
                     if (fits) {
-                        room -= bytes;
+                        remainingBytes -= bytes;
                     } else {
                         DirectoryTree.delete(partition);
                     }
@@ -65,12 +65,14 @@ public final class NodeData {
         }
     }
 
-    /** Those with a violation first. By name the internal topics come next, of which a dump tells the least. */
-    private static List<Path> byNeed(List<Path> partitions, List<Findings> findings) {
+    /**
+     * Sorts partitions with violations first. Internal topics follow by name order; their dumps are the least useful.
+     */
+    private static List<Path> byPriority(List<Path> partitions, List<Findings> findings) {
         Set<String> violated = findings.stream()
                 .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
                 .flatMap(found -> found.extents().stream())
-                .map(Extent::key)
+                .map(Extent::partition)
                 .collect(Collectors.toSet());
         return partitions.stream()
                 .sorted(Comparator.comparing(
@@ -79,17 +81,19 @@ public final class NodeData {
     }
 
     /**
-     * Copies what {@link #condense} and a person need of nodes that still run: what they printed, and their logs in Kafka's format.
-     * What they delete meanwhile, or have renamed in order to delete it, is left out.
+     * Copies the server logs and Kafka log segments of running nodes, for {@link #condense} and for manual inspection.
+     * Skips files that are deleted during the copy or marked for deletion.
      *
-     * @param from a folder that has {@code nodes}
-     * @param run the folder that gets them
+     * @param from a directory that contains {@code nodes}
+     * @param run the destination run directory
      */
     public static void copy(Path from, Path run) throws IOException {
         Files.walkFileTree(from.resolve("nodes"), new SimpleFileVisitor<>() {
             @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                return folder.toString().endsWith("-delete") ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                return directory.toString().endsWith("-delete")
+                        ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
             }
 
             @Override
@@ -113,7 +117,7 @@ public final class NodeData {
         });
     }
 
-    /** A broker builds them again. Returns the bytes of what is left. */
+    /** Deletes the index files, which a broker can rebuild. Returns the size of the remaining files in bytes. */
     private static long dropIndexes(Path partition) throws IOException {
         long bytes = 0;
         for (Path file : list(partition)) {
@@ -126,16 +130,16 @@ public final class NodeData {
         return bytes;
     }
 
-    private static BiPredicate<Long, Long> matters(String key, List<Findings> findings) {
+    private static BiPredicate<Long, Long> relevantOffsets(String name, List<Findings> findings) {
         NavigableSet<Long> offsets = new TreeSet<>();
         findings.stream()
                 .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION
-                        || found.kind().followsTruncation())
+                        || found.kind().canResultFromTruncation())
                 .flatMap(found -> found.extents().stream())
-                .filter(extent -> extent.key().equals(key))
-                .flatMap(extent -> extent.offsets().stream().limit(MOST_RANGES))
+                .filter(extent -> extent.partition().equals(name))
+                .flatMap(extent -> extent.offsets().stream().limit(MAX_RANGES))
                 .forEach(range -> {
-                    for (long step = 0; step < EDGE && step <= range.last() - range.first(); step++) {
+                    for (long step = 0; step < RANGE_EDGE_OFFSETS && step <= range.last() - range.first(); step++) {
                         offsets.add(range.first() + step);
                         offsets.add(range.last() - step);
                     }
@@ -144,12 +148,12 @@ public final class NodeData {
                 first <= last && !offsets.subSet(first, true, last, true).isEmpty();
     }
 
-    /** What is in a folder, by name; nothing if it is none. */
-    static List<Path> list(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    /** Returns the entries of a directory sorted by name, or an empty list if the path is not a directory. */
+    static List<Path> list(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
         }
     }

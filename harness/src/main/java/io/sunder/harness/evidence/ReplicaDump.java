@@ -33,22 +33,23 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What one replica had on disk when its run ended, without the records' bytes: {@code replicas/broker-2/orders-0.json.gz}.
+ * A summary of one replica's log at the end of a run, without record payloads. It is stored in a file such as
+ * {@code replicas/broker-2/orders-0.json.gz}.
  *
- * @param start its first offset
- * @param end its log end offset
- * @param total how many batches it had
- * @param epochs the entries of its {@code leader-epoch-checkpoint}
- * @param batches those that were kept, in order
- * @param damage what could not be read, a sentence each
+ * @param start the first offset
+ * @param end the log end offset
+ * @param total the number of batches in the log
+ * @param epochs the entries of the {@code leader-epoch-checkpoint} file
+ * @param batches the retained batches, in log order
+ * @param damage one message for each part of the log that could not be read
  */
 public record ReplicaDump(
         long start, long end, long total, List<EpochStart> epochs, List<DumpedBatch> batches, List<String> damage) {
-    private static final String FOLDER = "replicas";
+    private static final String DIRECTORY = "replicas";
     private static final String SUFFIX = ".json.gz";
 
-    /** How many batches are kept on either side of one that matters. */
-    private static final int AROUND = 20;
+    /** The number of batches retained on each side of a relevant batch. */
+    private static final int CONTEXT_BATCHES = 20;
 
     /** A leader epoch and the offset at which it starts. */
     public record EpochStart(long epoch, long offset) {
@@ -61,11 +62,12 @@ public record ReplicaDump(
     /**
      * One record batch.
      *
-     * @param number its place in the log, from 0
+     * @param number the position in the log, counted from 0
      * @param epoch the leader epoch
-     * @param intact whether its bytes have its CRC
-     * @param transaction empty, {@code open}, {@code committed}, {@code aborted}, or what a control batch is: {@code COMMIT marker}
-     * @param values by offset, as the history has them; none in internal topics
+     * @param intact whether the CRC is valid
+     * @param transaction empty, {@code open}, {@code committed}, {@code aborted}, or a control type such as
+     *     {@code COMMIT marker}
+     * @param values the history values by offset; empty for internal topics
      */
     public record DumpedBatch(
             long number,
@@ -85,7 +87,7 @@ public record ReplicaDump(
         }
     }
 
-    /** The batch that has an offset, if it was kept. */
+    /** Returns the batch that contains an offset, if it was retained. */
     public Optional<DumpedBatch> at(long offset) {
         return batches.stream()
                 .filter(batch -> batch.first <= offset && offset <= batch.last)
@@ -93,14 +95,14 @@ public record ReplicaDump(
     }
 
     /**
-     * Reads a partition's folder in Kafka's format. Keeps the batches that matter, those around them, around each change of the
-     * leader epoch and at both ends, and the markers of their transactions.
+     * Reads a partition directory in Kafka's format. Retains the relevant batches with their neighbours, the batches
+     * around each leader epoch change and at both ends of the log, and their transaction markers.
      *
-     * @param matters is asked with a batch's first and last offset
+     * @param relevant tests whether a batch is relevant, given its first and last offset
      */
-    static ReplicaDump of(Path partition, BiPredicate<Long, Long> matters) throws IOException {
+    static ReplicaDump of(Path partition, BiPredicate<Long, Long> relevant) throws IOException {
         Excerpt excerpt =
-                new Excerpt(matters, !partition.getFileName().toString().startsWith("__"));
+                new Excerpt(relevant, !partition.getFileName().toString().startsWith("__"));
         List<String> damage = new ArrayList<>();
         for (Path segment : NodeData.list(partition)) {
             if (segment.toString().endsWith(".log")) {
@@ -114,10 +116,10 @@ public record ReplicaDump(
                     }
                     if (read < records.sizeInBytes()) {
                         damage.add(segment.getFileName() + " ends with " + (records.sizeInBytes() - read)
-                                + " bytes that are no batch");
+                                + " bytes that are not a complete batch");
                     }
                 } catch (KafkaException e) {
-                    damage.add(segment.getFileName() + " can't be read beyond offset " + excerpt.end + ": "
+                    damage.add(segment.getFileName() + " cannot be read beyond offset " + excerpt.end + ": "
                             + e.getMessage());
                 }
             }
@@ -142,12 +144,12 @@ public record ReplicaDump(
     }
 
     private static final class Excerpt {
-        private final BiPredicate<Long, Long> matters;
+        private final BiPredicate<Long, Long> relevant;
         private final boolean withValues;
         private final NavigableMap<Long, DumpedBatch> kept = new TreeMap<>();
-        /** The newest batches, kept on trial: they go unless one that matters comes soon. */
-        private final Deque<Long> onTrial = new ArrayDeque<>();
-        /** By producer, the number of the first batch of its open transaction. */
+        /** The latest batches. They are dropped unless a relevant batch follows soon. */
+        private final Deque<Long> tentative = new ArrayDeque<>();
+        /** The number of the first batch of each producer's open transaction. */
         private final Map<Long, Long> open = new HashMap<>();
 
         private long keepUntil;
@@ -155,16 +157,16 @@ public record ReplicaDump(
         private long end;
         private int epoch = Integer.MIN_VALUE;
 
-        Excerpt(BiPredicate<Long, Long> matters, boolean withValues) {
-            this.matters = matters;
+        Excerpt(BiPredicate<Long, Long> relevant, boolean withValues) {
+            this.relevant = relevant;
             this.withValues = withValues;
         }
 
         void add(RecordBatch batch) {
             DumpedBatch dumped = dump(batch, total++);
-            if (dumped.epoch != epoch || !dumped.intact || matters.test(dumped.first, dumped.last)) {
-                onTrial.clear();
-                keepUntil = dumped.number + AROUND;
+            if (dumped.epoch != epoch || !dumped.intact || relevant.test(dumped.first, dumped.last)) {
+                tentative.clear();
+                keepUntil = dumped.number + CONTEXT_BATCHES;
             }
             boolean endsKept = batch.isControlBatch() && dumped.intact && endTransaction(dumped);
             if (batch.isTransactional() && !batch.isControlBatch()) {
@@ -172,16 +174,16 @@ public record ReplicaDump(
             }
             kept.put(dumped.number, dumped);
             if (dumped.number > keepUntil && !endsKept) {
-                onTrial.add(dumped.number);
+                tentative.add(dumped.number);
             }
-            if (onTrial.size() > AROUND) {
-                kept.remove(onTrial.remove());
+            if (tentative.size() > CONTEXT_BATCHES) {
+                kept.remove(tentative.remove());
             }
             epoch = dumped.epoch;
             end = dumped.last + 1;
         }
 
-        /** Returns whether a batch of the transaction is kept for good. */
+        /** Applies a transaction marker, and returns whether any batch of the transaction is retained permanently. */
         private boolean endTransaction(DumpedBatch marker) {
             Long since = open.remove(marker.producer);
             if (since == null) {
@@ -191,7 +193,7 @@ public record ReplicaDump(
             String outcome = marker.transaction.startsWith("COMMIT") ? "committed" : "aborted";
             within.replaceAll((number, batch) -> batch.producer == marker.producer ? batch.ended(outcome) : batch);
             return within.values().stream()
-                    .anyMatch(batch -> batch.producer == marker.producer && !onTrial.contains(batch.number));
+                    .anyMatch(batch -> batch.producer == marker.producer && !tentative.contains(batch.number));
         }
 
         private DumpedBatch dump(RecordBatch batch, long number) {
@@ -227,17 +229,18 @@ public record ReplicaDump(
     }
 
     void write(Path run, String node, String key) throws IOException {
-        Path file = Files.createDirectories(run.resolve(FOLDER).resolve(node)).resolve(key + SUFFIX);
+        Path file =
+                Files.createDirectories(run.resolve(DIRECTORY).resolve(node)).resolve(key + SUFFIX);
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
             out.write(JsonMapper.shared().writeValueAsBytes(this));
         }
     }
 
-    /** The files of a run's dumps, by partition and node id; none if it has none. */
+    /** Returns a run's dump files by partition and node id. */
     public static SortedMap<String, SortedMap<Integer, Path>> files(Path run) throws IOException {
         SortedMap<String, SortedMap<Integer, Path>> files = new TreeMap<>();
         Pattern name = Pattern.compile("[a-z]+-(\\d{1,9})/(.+)" + Pattern.quote(SUFFIX));
-        for (Path node : NodeData.list(run.resolve(FOLDER))) {
+        for (Path node : NodeData.list(run.resolve(DIRECTORY))) {
             for (Path file : NodeData.list(node)) {
                 Matcher parts = name.matcher(node.getFileName() + "/" + file.getFileName());
                 if (parts.matches()) {

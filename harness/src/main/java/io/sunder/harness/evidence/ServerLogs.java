@@ -29,39 +29,39 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Follows the logs of all nodes. Their decisive lines go into {@value #FILE}, with the run's time; elections and truncations are
- * also handed on as rows for the history. Thread-safe.
+ * Tails the server logs of all nodes. Important lines are written to {@value #FILE} with the run's time. Elections and
+ * truncations are also reported as history events. Thread-safe.
  */
 public final class ServerLogs {
-    /** In a run's folder; each line is a {@link LogLine} as JSON. */
+    /** The file in the run directory. Each line is a {@link LogLine} in JSON. */
     public static final String FILE = "log-lines.jsonl";
 
-    private static final int MOST_CHARS = 400;
-    private static final int MOST_BYTES_AT_ONCE = 4 << 20;
-    private static final int MOST_TROUBLE = 5_000;
-    private static final int SHAPE_CHARS = 100;
+    private static final int MAX_LINE_CHARS = 400;
+    private static final int MAX_READ_BYTES = 4 << 20;
+    private static final int MAX_WARNINGS = 5_000;
+    private static final int WARNING_PREFIX_CHARS = 100;
 
     /**
-     * One line of a node's log.
+     * One line of a server log.
      *
-     * @param ms since the run's start; negative while the cluster starts
-     * @param node such as {@code broker-3}
+     * @param ms the milliseconds since the start of the run; negative during cluster startup
+     * @param node the node's name, such as {@code broker-3}
      */
     public record LogLine(long ms, String node, String text) {}
 
-    /** How far the logs of a cluster have been read; it may serve one run after another. */
+    /** The read positions in a cluster's server logs. They carry over between runs on a reused cluster. */
     public static final class LogPositions {
-        private final Path folder;
+        private final Path directory;
         private final List<Node> nodes;
         private final Map<Node, Long> read = new ConcurrentHashMap<>();
 
-        /** @param folder the one that has {@code nodes} */
-        public LogPositions(Path folder, List<Node> nodes) {
-            this.folder = folder;
+        /** Starts at the beginning of each log. {@code directory} contains {@code nodes}. */
+        public LogPositions(Path directory, List<Node> nodes) {
+            this.directory = directory;
             this.nodes = nodes;
         }
 
-        /** Returns what brings them back to where they are now, so that the lines in between are read once more. */
+        /** Returns an action that rewinds to the current positions, so that later lines are read again. */
         public Runnable mark() {
             Map<Node, Long> marked = Map.copyOf(read);
             return () -> nodes.forEach(node -> read.put(node, marked.getOrDefault(node, 0L)));
@@ -72,16 +72,20 @@ public final class ServerLogs {
     private final LogPatterns patterns;
     private final Instant start;
     private final boolean skewed;
-    private final BiConsumer<String, Map<String, Object>> rows;
+    private final BiConsumer<String, Map<String, Object>> events;
     private final LogPositions logs;
-    private final Set<String> troubles = new HashSet<>();
-    private long lastLookMs = Long.MIN_VALUE;
+    private final Set<String> seenWarnings = new HashSet<>();
+    private long lastPollMs = Long.MIN_VALUE;
 
     /**
-     * @param run the run's folder
-     * @param start the wall clock at the run's time 0
-     * @param skewed whether nodes' clocks may be wrong; then a line whose time can't be true gets that at which it is read
-     * @param rows takes a partition and what its replica did, as {@link io.sunder.histories.check.ReplicaTimeline} reads it
+     * Creates a tailer.
+     *
+     * @param run the run directory
+     * @param start the wall-clock time at run time 0
+     * @param skewed whether node clocks may be skewed; if so, an impossible timestamp is replaced by the time of
+     *     reading
+     * @param events receives a partition and a replica event in the format of
+     *     {@link io.sunder.histories.check.ReplicaTimeline}
      */
     public ServerLogs(
             Path run,
@@ -89,32 +93,32 @@ public final class ServerLogs {
             LogPatterns patterns,
             Instant start,
             boolean skewed,
-            BiConsumer<String, Map<String, Object>> rows) {
+            BiConsumer<String, Map<String, Object>> events) {
         this.run = run;
         this.patterns = patterns;
         this.start = start;
         this.skewed = skewed;
-        this.rows = rows;
+        this.events = events;
         this.logs = logs;
     }
 
     /**
-     * Reads what is new; call it a few times a second.
+     * Reads new log lines. Call it several times a second.
      *
-     * @param now since the run's start
-     * @throws UncheckedIOException if a log can't be read or the lines can't be written
+     * @param now the time since the start of the run
+     * @throws UncheckedIOException if a log cannot be read or the output cannot be written
      */
-    public synchronized void look(Duration now) {
+    public synchronized void poll(Duration now) {
         try {
             StringBuilder kept = new StringBuilder();
             for (Node node : logs.nodes) {
-                for (String line : news(node)) {
-                    take(node, line, now.toMillis())
+                for (String line : newLines(node)) {
+                    parse(node, line, now.toMillis())
                             .ifPresent(one -> kept.append(JsonMapper.shared().writeValueAsString(one))
                                     .append('\n'));
                 }
             }
-            lastLookMs = now.toMillis();
+            lastPollMs = now.toMillis();
             if (!kept.isEmpty()) {
                 Files.writeString(run.resolve(FILE), kept, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             }
@@ -123,15 +127,15 @@ public final class ServerLogs {
         }
     }
 
-    /** Whole lines only: the rest of the last one comes later. */
-    private List<String> news(Node node) throws IOException {
-        File file = NodeFiles.of(logs.folder, node).log().toFile();
+    /** Returns the new complete lines. An incomplete last line is read by a later call. */
+    private List<String> newLines(Node node) throws IOException {
+        File file = NodeFiles.of(logs.directory, node).log().toFile();
         long from = logs.read.getOrDefault(node, 0L);
         long fresh = file.length() - from;
         if (fresh <= 0) {
             return List.of();
         }
-        byte[] bytes = new byte[(int) Math.min(MOST_BYTES_AT_ONCE, fresh)];
+        byte[] bytes = new byte[(int) Math.min(MAX_READ_BYTES, fresh)];
         try (RandomAccessFile log = new RandomAccessFile(file, "r")) {
             log.seek(from);
             log.readFully(bytes);
@@ -140,54 +144,57 @@ public final class ServerLogs {
         while (end > 0 && bytes[end - 1] != '\n') {
             end--;
         }
-        logs.read.put(node, from + (end == 0 && bytes.length == MOST_BYTES_AT_ONCE ? bytes.length : end));
+        logs.read.put(node, from + (end == 0 && bytes.length == MAX_READ_BYTES ? bytes.length : end));
         return new String(bytes, 0, end, StandardCharsets.UTF_8).lines().toList();
     }
 
-    private Optional<LogLine> take(Node node, String whole, long nowMs) {
-        String line = head(whole.replace(logs.folder + "/", ""), MOST_CHARS);
-        Matcher stamp = patterns.stamp().matcher(line);
+    private Optional<LogLine> parse(Node node, String rawLine, long nowMs) {
+        String line = head(rawLine.replace(logs.directory + "/", ""), MAX_LINE_CHARS);
+        Matcher stamp = patterns.timestamp().matcher(line);
         if (!stamp.find()) {
             return Optional.empty();
         }
-        long told = Duration.between(start, Instant.parse(stamp.group(1))).toMillis();
-        long ms = skewed && (told < lastLookMs || told > nowMs) ? nowMs : told;
+        long loggedMs = Duration.between(start, Instant.parse(stamp.group(1))).toMillis();
+        long ms = skewed && (loggedMs < lastPollMs || loggedMs > nowMs) ? nowMs : loggedMs;
         String text = line.substring(stamp.end());
-        boolean kept = tell(node, line, ms)
-                || patterns.decisive().matcher(line).find()
-                || (troubles.size() < MOST_TROUBLE
-                        && patterns.trouble().matcher(line).find()
-                        && troubles.add(node.id() + " " + ms / 1000 + head(text.replaceAll("\\d+", ""), SHAPE_CHARS)));
+        boolean kept = reportReplicaEvent(node, line, ms)
+                || patterns.important().matcher(line).find()
+                || (seenWarnings.size() < MAX_WARNINGS
+                        && patterns.warning().matcher(line).find()
+                        && seenWarnings.add(
+                                node.id() + " " + ms / 1000 + head(text.replaceAll("\\d+", ""), WARNING_PREFIX_CHARS)));
         return kept ? Optional.of(new LogLine(ms, node.name(), text)) : Optional.empty();
     }
 
-    private static String head(String text, int most) {
-        return text.length() <= most ? text : text.substring(0, most) + "...";
+    private static String head(String text, int maxChars) {
+        return text.length() <= maxChars ? text : text.substring(0, maxChars) + "...";
     }
 
-    /** Hands on an election or a truncation, if the line tells of one. */
-    private boolean tell(Node node, String line, long ms) {
-        Map<String, Object> row = new LinkedHashMap<>();
-        row.put("replica", node.id());
-        row.put("at", TimeUnit.MILLISECONDS.toNanos(ms));
+    /** Reports the election or truncation that a line describes, and returns whether there was one. */
+    private boolean reportReplicaEvent(Node node, String line, long ms) {
+        Map<String, Object> event = new LinkedHashMap<>();
+        event.put("replica", node.id());
+        event.put("at", TimeUnit.MILLISECONDS.toNanos(ms));
         Matcher role = patterns.role().matcher(line);
         if (role.find()) {
-            row.put("role", role.group("role").toLowerCase(Locale.ROOT));
-            List.of("epoch", "leo", "hw").forEach(name -> row.put(name, Long.valueOf(role.group(name))));
-            rows.accept(role.group("key"), row);
+            event.put("role", role.group("role").toLowerCase(Locale.ROOT));
+            List.of("epoch", "leo", "hw").forEach(name -> event.put(name, Long.valueOf(role.group(name))));
+            events.accept(role.group("key"), event);
             return true;
         }
         Matcher truncation = patterns.truncation().matcher(line);
         if (truncation.find()) {
-            row.put("truncated-to", Long.valueOf(truncation.group("to")));
-            Optional.ofNullable(truncation.group("from")).ifPresent(from -> row.put("leo", Long.valueOf(from)));
-            rows.accept(truncation.group("key"), row);
+            event.put("truncated-to", Long.valueOf(truncation.group("to")));
+            Optional.ofNullable(truncation.group("from")).ifPresent(from -> event.put("leo", Long.valueOf(from)));
+            events.accept(truncation.group("key"), event);
             return true;
         }
         return false;
     }
 
-    /** The lines that a run has kept, of all nodes by time; none if it has no such file. A torn last line is left out. */
+    /**
+     * Returns the saved lines of all nodes in time order, or none if the file is absent. Skips an incomplete last line.
+     */
     public static List<LogLine> kept(Path run) throws IOException {
         if (!Files.isRegularFile(run.resolve(FILE))) {
             return List.of();

@@ -1,6 +1,6 @@
 /**
- * What the nodes can tell about a run, taken while they exist and kept small: the decisive lines of their server logs, and
- * their replicas' logs around what matters. Reports read these files, never a node's own.
+ * Collects compact evidence from the nodes while they exist: important server log lines, and dumps of the replica logs
+ * around findings. Reports read only these files, never a node's own.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.harness.evidence;

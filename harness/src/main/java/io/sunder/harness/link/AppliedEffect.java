@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * An effect that is, or was, in force on a link: puts it in force, measures it, and undoes it. Thread-safe; the link's lock guards
- * its state.
- */
+/** An effect on a link, which this class applies, measures and heals. Thread-safe: the link's lock guards its state. */
 public final class AppliedEffect implements AutoCloseable {
-    /** Readings after heal of an engine that counts when connections end; it ends them within a few. */
-    private static final int READINGS_AFTER_HEAL = 50;
+    /**
+     * How often to poll after healing an engine that counts bytes only when connections close. A few polls usually
+     * suffice.
+     */
+    private static final int MAX_POLLS_AFTER_HEAL = 50;
 
     private final Link link;
     private final LinkEffect effect;
@@ -25,8 +25,8 @@ public final class AppliedEffect implements AutoCloseable {
     private final Consumer<AppliedEffect> whenHealed;
     private final Set<String> toxics = new LinkedHashSet<>();
     private EngineMetrics before = EngineMetrics.NONE;
-    private EngineMetrics begun = EngineMetrics.NONE;
-    private Optional<HeldInside> heldInside = Optional.empty();
+    private EngineMetrics afterApply = EngineMetrics.NONE;
+    private Optional<HeldBytes> heldBytes = Optional.empty();
     private boolean disabling;
     private boolean healed;
     private Optional<String> witnessAtHeal = Optional.empty();
@@ -38,16 +38,16 @@ public final class AppliedEffect implements AutoCloseable {
         this.whenHealed = whenHealed;
     }
 
-    /** Puts the effect in force. If this fails, {@link #heal} takes back what was done of it. */
-    void begin() throws IOException {
+    /** Applies the effect. If this fails, {@link #heal} undoes the completed part. */
+    void apply() throws IOException {
         synchronized (link) {
             before = link.metrics();
             if (effect.holdsAll() && !before.countsLive(link.name())) {
-                heldInside = Optional.of(new HeldInside(link, direction));
+                heldBytes = Optional.of(new HeldBytes(link, direction));
             }
             String prefix = effect.kind() + "-" + link.nextEffect() + "-";
             for (ToxicDirection stream : Link.streams(direction)) {
-                // Noted first: the engine may have added the toxic even if its answer never arrives.
+                // Record the name first: the engine may add the toxic even if its response is lost.
                 String name = prefix + stream.name().toLowerCase(Locale.ROOT);
                 toxics.add(name);
                 link.add(name, stream, effect.toxic());
@@ -56,18 +56,18 @@ public final class AppliedEffect implements AutoCloseable {
                 disabling = true;
                 link.disable(before);
             }
-            begun = link.metrics();
+            afterApply = link.metrics();
             requireReadable();
         }
     }
 
-    /** An effect on frames can do nothing on connections that are encrypted: better said than found out later. */
+    /** Fails early if a frame effect can have no impact, for example because all connections are encrypted. */
     private void requireReadable() throws IOException {
-        long open = begun.connections(link.name(), "open");
-        long unreadable = ofToxics(begun, "unreadable_connections_total");
-        if (effect instanceof OnFrames && unreadable > 0 && unreadable >= open) {
+        long open = afterApply.connections(link.name(), "open");
+        long unreadable = toxicCounter(afterApply, "unreadable_connections_total");
+        if (effect instanceof FrameEffect && unreadable > 0 && unreadable >= open) {
             throw new IOException("the link's " + Impact.connections(unreadable)
-                    + " carry no Kafka frames that can be read: TLS, raw SASL tokens, or no Kafka at all");
+                    + " carry no readable Kafka frames: TLS, raw SASL tokens, or another protocol");
         }
     }
 
@@ -83,7 +83,7 @@ public final class AppliedEffect implements AutoCloseable {
         return direction;
     }
 
-    /** Undoes the effect; does nothing when called again. Throws {@link LinkException} if the engine fails. */
+    /** Undoes the effect. Idempotent. Throws {@link LinkException} if the engine fails. */
     public void heal() {
         synchronized (link) {
             if (healed) {
@@ -112,7 +112,7 @@ public final class AppliedEffect implements AutoCloseable {
             link.enable();
             disabling = false;
         }
-        for (int i = 0; i < READINGS_AFTER_HEAL && witnessAtHeal.isEmpty() && heldInside.isEmpty(); i++) {
+        for (int i = 0; i < MAX_POLLS_AFTER_HEAL && witnessAtHeal.isEmpty() && heldBytes.isEmpty(); i++) {
             EngineMetrics after = link.metrics();
             if (after.isEmpty() || after.countsLive(link.name())) {
                 break;
@@ -122,8 +122,8 @@ public final class AppliedEffect implements AutoCloseable {
     }
 
     /**
-     * Proof that the effect touched traffic, such as {@code "81234 bytes swallowed"}; empty while nothing shows that it did. After
-     * heal it stays as it was at heal.
+     * Returns evidence that the effect has affected traffic, such as {@code "81234 bytes dropped"}; empty if there is
+     * none yet. The result does not change after healing.
      */
     public Optional<String> witness() {
         synchronized (link) {
@@ -139,36 +139,36 @@ public final class AppliedEffect implements AutoCloseable {
         return effect.witness(impact(now), direction);
     }
 
-    /** What the operating system shows to be held; nothing unless the engine still has the toxics. */
-    private long heldInside() throws IOException {
-        return heldInside.isPresent() && link.hasAll(toxics) ? heldInside.get().bytes() : 0;
+    /** Returns the bytes held according to the operating system, or 0 if the engine no longer has the toxics. */
+    private long heldBytes() throws IOException {
+        return heldBytes.isPresent() && link.hasAll(toxics) ? heldBytes.get().bytes() : 0;
     }
 
     private Impact impact(EngineMetrics now) throws IOException {
         return new Impact(
-                ofToxics(now, "entered_bytes_total") + heldInside(),
-                ofToxics(now, "held_bytes"),
-                ofToxics(now, "struck_connections_total"),
+                toxicCounter(now, "entered_bytes_total") + heldBytes(),
+                toxicCounter(now, "held_bytes"),
+                toxicCounter(now, "affected_connections_total"),
                 disabling ? link.connectionsCut(now) : 0,
-                sent(now) - sent(begun),
-                ended(now),
+                sent(now) - sent(afterApply),
+                closedConnections(now),
                 new Impact.Frames(
-                        ofToxics(now, "frames_struck_total"),
-                        ofToxics(now, "frames_abandoned_total"),
-                        ofToxics(now, "frame_longest_wait_milliseconds")));
+                        toxicCounter(now, "frames_affected_total"),
+                        toxicCounter(now, "frames_abandoned_total"),
+                        toxicCounter(now, "frame_longest_wait_milliseconds")));
     }
 
-    private Impact.Ended ended(EngineMetrics now) {
+    private Impact.ClosedConnections closedConnections(EngineMetrics now) {
         if (now.countsLive(link.name())) {
-            return Impact.Ended.NOTHING;
+            return Impact.ClosedConnections.NONE;
         }
         long received = received(now) - received(before);
-        return new Impact.Ended(received, Math.max(0, received - (sent(now) - sent(before))));
+        return new Impact.ClosedConnections(received, Math.max(0, received - (sent(now) - sent(before))));
     }
 
-    private long ofToxics(EngineMetrics now, String what) {
+    private long toxicCounter(EngineMetrics now, String counter) {
         return toxics.stream()
-                .mapToLong(toxic -> now.toxic(link.name(), toxic, what))
+                .mapToLong(toxic -> now.toxic(link.name(), toxic, counter))
                 .sum();
     }
 
@@ -196,39 +196,42 @@ public final class AppliedEffect implements AutoCloseable {
     }
 
     /**
-     * How many bytes an engine keeps of a link that is stalled, told by the operating system's counts for the engine's
-     * sockets: what came in while the effect was in force and had not gone out. For engines that count bytes only when a
-     * connection ends.
+     * Measures the bytes that an engine holds on a stalled link, from the operating system's socket counters: bytes
+     * received while the effect is active, and not sent. Used for engines that count bytes only when a connection
+     * closes.
      */
-    private static final class HeldInside {
+    private static final class HeldBytes {
         private final Link link;
-        private final List<Direction> ways;
+        private final List<Direction> directions;
         private final Optional<SocketTable> before;
-        private long most;
+        private long cachedBytes;
 
-        /** To be made before the effect begins. */
-        HeldInside(Link link, Direction direction) {
+        /** Must be called before the effect is applied. */
+        HeldBytes(Link link, Direction direction) {
             this.link = link;
-            ways = direction == Direction.BOTH ? List.of(Direction.REQUEST, Direction.RESPONSE) : List.of(direction);
+            directions =
+                    direction == Direction.BOTH ? List.of(Direction.REQUEST, Direction.RESPONSE) : List.of(direction);
             before = link.sockets().read();
         }
 
         /**
-         * The bytes held; once there are any, those that were seen first, as looking is not free. To be asked only while the
-         * effect is in force: then what has come in and not gone out is waiting, and not merely on its way.
+         * Returns the bytes held. The first nonzero result is cached, because reading the counters is expensive. Valid
+         * only while the effect is active: otherwise unsent bytes may simply be in transit.
          */
         long bytes() {
-            if (most == 0 && before.isPresent()) {
+            if (cachedBytes == 0 && before.isPresent()) {
                 SocketTable earlier = before.get();
-                most = link.sockets().read().map(now -> held(earlier, now)).orElse(0L);
+                cachedBytes =
+                        link.sockets().read().map(now -> held(earlier, now)).orElse(0L);
             }
-            return most;
+            return cachedBytes;
         }
 
         private long held(SocketTable earlier, SocketTable now) {
-            return ways.stream()
-                    .mapToLong(way -> Math.min(
-                            now.of(link.endpoint(), way).inside(), now.enteredSince(earlier, link.endpoint(), way)))
+            return directions.stream()
+                    .mapToLong(direction -> Math.min(
+                            now.of(link.endpoint(), direction).held(),
+                            now.enteredSince(earlier, link.endpoint(), direction)))
                     .sum();
         }
     }

@@ -4,18 +4,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Swallows the bytes while connections stay open. What was swallowed is gone for good, so the connections
- * that were open are closed at heal.
+ * Drops all bytes but keeps connections open. Healing closes the affected connections, because their streams have a
+ * gap.
  */
 public record Blackhole() implements LinkEffect {
     @Override
     public String kind() {
         return "blackhole";
-    }
-
-    @Override
-    public boolean parts() {
-        return true;
     }
 
     @Override
@@ -25,7 +20,7 @@ public record Blackhole() implements LinkEffect {
 
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {
-        long bytes = Math.max(impact.enteredBytes(), impact.ended().lostBytes());
-        return Impact.ifAny(bytes, bytes + " bytes swallowed");
+        long bytes = Math.max(impact.enteredBytes(), impact.closed().lostBytes());
+        return Impact.ifAny(bytes, bytes + " bytes dropped");
     }
 }

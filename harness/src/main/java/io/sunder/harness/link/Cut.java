@@ -5,18 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Breaks the link. In both directions: established connections are reset, new ones are refused. In one
- * direction: connections can still be opened, and the first bytes sent that way reset the connection.
+ * Breaks the link. A cut in both directions resets established connections and refuses new ones. A one-way cut accepts
+ * connections, and resets them on the first bytes in that direction.
  */
 public record Cut() implements LinkEffect {
     @Override
     public String kind() {
         return "cut";
-    }
-
-    @Override
-    public boolean parts() {
-        return true;
     }
 
     @Override
@@ -35,23 +30,24 @@ public record Cut() implements LinkEffect {
     }
 
     private static Optional<String> fullCut(Impact impact) {
-        long connections = impact.cutConnections() + impact.struckConnections();
+        long connections = impact.cutConnections() + impact.affectedConnections();
         if (connections > 0) {
-            String since = impact.forwardedBytes() == 0 ? "no byte" : impact.forwardedBytes() + " bytes";
+            String since = impact.forwardedBytes() == 0 ? "no bytes" : impact.forwardedBytes() + " bytes";
             return Optional.of(Impact.connections(connections) + " cut, " + since + " passed since");
         }
-        // While the proxy is disabled no connection can begin: those that ended were cut.
-        long bytes = impact.ended().receivedBytes();
+        // A disabled proxy accepts no connections, so every connection that closed was cut.
+        long bytes = impact.closed().receivedBytes();
         return Impact.ifAny(bytes, "connections that had carried " + bytes + " bytes cut");
     }
 
     private static Optional<String> oneWayCut(Impact impact, Direction direction) {
-        String way = direction.name().toLowerCase(Locale.ROOT);
-        long connections = impact.struckConnections();
+        String directionName = direction.name().toLowerCase(Locale.ROOT);
+        long connections = impact.affectedConnections();
         if (connections > 0) {
-            return Optional.of(Impact.connections(connections) + " reset at the first " + way + " bytes, none passed");
+            return Optional.of(
+                    Impact.connections(connections) + " reset at the first " + directionName + " bytes, none passed");
         }
-        long lost = impact.ended().lostBytes();
-        return Impact.ifAny(lost, lost + " " + way + " bytes lost with their connections");
+        long lost = impact.closed().lostBytes();
+        return Impact.ifAny(lost, lost + " " + directionName + " bytes lost with their connections");
     }
 }

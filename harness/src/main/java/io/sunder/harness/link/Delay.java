@@ -5,23 +5,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Delivers bytes late.
+ * Delays bytes.
  *
- * @param latency added to every chunk of bytes; whole milliseconds
- * @param jitter the latency varies evenly by up to this much in either direction; at most the latency
+ * @param latency added to every chunk; millisecond precision
+ * @param jitter the maximum deviation from the latency, uniformly distributed; at most the latency
  */
 public record Delay(Duration latency, Duration jitter) implements LinkEffect {
     public Delay {
         if (latency.toMillis() < 1) {
-            throw new IllegalArgumentException("a delay's latency is at least 1 ms, not " + latency);
+            throw new IllegalArgumentException("a delay's latency must be at least 1 ms, not " + latency);
         }
         if (jitter.isNegative() || jitter.compareTo(latency) > 0) {
             throw new IllegalArgumentException(
-                    "a delay's jitter is between 0 and its latency of " + latency + ", not " + jitter);
+                    "a delay's jitter must be between 0 and its latency of " + latency + ", not " + jitter);
         }
     }
 
-    /** A delay without jitter. */
+    /** Creates a delay without jitter. */
     public Delay(Duration latency) {
         this(latency, Duration.ZERO);
     }
@@ -29,11 +29,6 @@ public record Delay(Duration latency, Duration jitter) implements LinkEffect {
     @Override
     public String kind() {
         return "delay";
-    }
-
-    @Override
-    public boolean parts() {
-        return true;
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.sunder.harness.link;
 
-/** Which bytes of a link an effect acts on, seen from the end that opened the connection. */
+/** The direction of traffic that an effect applies to. */
 public enum Direction {
-    /** From the end that connects to the end that accepts (Toxiproxy's {@code upstream}). */
+    /** From the connecting side to the accepting side (Toxiproxy's {@code upstream}). */
     REQUEST,
-    /** The way back (Toxiproxy's {@code downstream}). */
+    /** From the accepting side to the connecting side (Toxiproxy's {@code downstream}). */
     RESPONSE,
-    /** Both ways. */
+    /** Both directions. */
     BOTH
 }

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An engine as the mesh sees it: the Toxiproxy client for proxies, its HTTP API by hand for toxics of any type, and its counters. */
+/**
+ * A client of one engine. It uses the Toxiproxy client for proxies, and plain HTTP for counters and for toxics of any
+ * type.
+ */
 final class EngineApi {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -22,25 +25,25 @@ final class EngineApi {
 
     private final EngineAddress address;
     private final EngineSockets sockets;
-    private final Optional<ToxiproxyServer> inside;
+    private final Optional<ToxiproxyServer> inProcess;
     private final ToxiproxyClient client;
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
 
-    /** An engine that is reached over the network. */
+    /** Creates a client of a remote engine. */
     EngineApi(EngineAddress address, EngineSockets sockets) {
         this(address, sockets, Optional.empty());
     }
 
-    /** The embedded engine of this process. */
-    EngineApi(ToxiproxyServer inside) {
-        this(inside.address(), EngineSockets.UNSEEN, Optional.of(inside));
+    /** Creates a client of an engine in this process. */
+    EngineApi(ToxiproxyServer inProcess) {
+        this(inProcess.address(), EngineSockets.UNAVAILABLE, Optional.of(inProcess));
     }
 
-    private EngineApi(EngineAddress address, EngineSockets sockets, Optional<ToxiproxyServer> inside) {
+    private EngineApi(EngineAddress address, EngineSockets sockets, Optional<ToxiproxyServer> inProcess) {
         this.address = address;
         this.sockets = sockets;
-        this.inside = inside;
+        this.inProcess = inProcess;
         this.client = address.client();
     }
 
@@ -56,25 +59,24 @@ final class EngineApi {
         return sockets;
     }
 
-    /** Whether it can act on chosen Kafka frames. */
-    boolean knowsKafka() {
+    /** Returns whether the engine supports toxics on Kafka frames. */
+    boolean supportsKafkaFrames() {
         try {
             return client.version().contains("+sunder");
         } catch (IOException e) {
-            throw new LinkException("the link engine at " + address + " does not tell its version", e);
+            throw new LinkException("the link engine at " + address + " does not report its version", e);
         }
     }
 
-    /** The counters now; none of an engine that publishes none. */
+    /** Returns the current counters; empty if the engine publishes none. */
     EngineMetrics metrics() throws IOException {
-        if (inside.isPresent()) {
-            return inside.get().metrics();
+        if (inProcess.isPresent()) {
+            return inProcess.get().metrics();
         }
-        HttpResponse<String> page = send("metrics", HttpRequest.newBuilder());
-        return page.statusCode() == OK ? EngineMetrics.parse(page.body()) : EngineMetrics.NONE;
+        HttpResponse<String> response = send("metrics", HttpRequest.newBuilder());
+        return response.statusCode() == OK ? EngineMetrics.parse(response.body()) : EngineMetrics.NONE;
     }
 
-    /** Whether it has this toxic now. */
     boolean hasToxic(String proxy, String name) throws IOException {
         return send("proxies/" + proxy + "/toxics/" + name, HttpRequest.newBuilder())
                         .statusCode()
@@ -84,23 +86,23 @@ final class EngineApi {
     void addToxic(String proxy, String name, String stream, LinkEffect.LinkToxic toxic) throws IOException {
         String body = JSON.writeValueAsString(
                 Map.of("name", name, "type", toxic.type(), "stream", stream, "attributes", toxic.attributes()));
-        HttpResponse<String> answer = send(
+        HttpResponse<String> response = send(
                 "proxies/" + proxy + "/toxics",
                 HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.ofString(body)));
-        if (answer.statusCode() != OK) {
-            throw new IOException("the engine refuses the toxic " + toxic.type()
-                    + (toxic.type().startsWith("kafka_") ? ", which only the embedded one has: " : ": ")
-                    + answer.body().strip());
+        if (response.statusCode() != OK) {
+            throw new IOException("the engine rejected the toxic " + toxic.type()
+                    + (toxic.type().startsWith("kafka_") ? ", which only the embedded engine supports: " : ": ")
+                    + response.body().strip());
         }
     }
 
-    /** Removes a toxic if it is there. */
+    /** Removes a toxic if it exists. */
     void removeToxic(String proxy, String name) throws IOException {
-        HttpResponse<String> answer = send(
+        HttpResponse<String> response = send(
                 "proxies/" + proxy + "/toxics/" + name, HttpRequest.newBuilder().DELETE());
-        if (answer.statusCode() / 100 != 2 && answer.statusCode() != NOT_FOUND) {
-            throw new IOException("the engine does not remove the toxic " + name + ": "
-                    + answer.body().strip());
+        if (response.statusCode() / 100 != 2 && response.statusCode() != NOT_FOUND) {
+            throw new IOException("the engine failed to remove the toxic " + name + ": "
+                    + response.body().strip());
         }
     }
 
@@ -111,7 +113,7 @@ final class EngineApi {
                     HttpResponse.BodyHandlers.ofString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while the engine was asked at " + address, e);
+            throw new IOException("interrupted while waiting for the engine at " + address, e);
         }
     }
 }

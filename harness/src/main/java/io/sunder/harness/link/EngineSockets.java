@@ -10,37 +10,37 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where the operating system shows the sockets of an engine that has no counters for open connections. Linux's {@code ss}
- * (iproute2) reads them. Where it isn't installed, or may not look, nothing is seen, and so nothing is proved by it.
+ * Reads an engine's sockets with Linux's {@code ss} (iproute2), for engines that have no counters for open connections.
+ * If {@code ss} is missing or lacks permission, it yields no data and thus no witness.
  *
- * @param command that prints the sockets
- * @param only what a line has to contain to be the engine's; empty if all are
+ * @param command the command that lists the sockets
+ * @param filter a substring that selects the engine's lines; empty for all lines
  */
-public record EngineSockets(List<String> command, String only) {
-    private static final int LIMIT_SECONDS = 5;
+public record EngineSockets(List<String> command, String filter) {
+    private static final int TIMEOUT_SECONDS = 5;
 
-    /** Of an engine whose sockets can't be seen. */
-    public static final EngineSockets UNSEEN = new EngineSockets(List.of(), "");
+    /** For an engine whose sockets cannot be inspected. */
+    public static final EngineSockets UNAVAILABLE = new EngineSockets(List.of(), "");
 
     public EngineSockets {
         command = List.copyOf(command);
     }
 
-    /** Of an engine that is a process of this machine and this user. */
+    /** Returns an instance for a local process of this user. */
     public static EngineSockets ofProcess(long pid) {
         return new EngineSockets(List.of("ss", "-tinpHO"), "pid=" + pid + ",");
     }
 
     /**
-     * Of an engine that is alone in a network namespace, as in a container. Only root may look into it.
+     * Returns an instance for an engine with its own network namespace, as in a container. Requires root.
      *
-     * @param pid of a process in the namespace, as this machine numbers processes
+     * @param pid the host pid of a process in the namespace
      */
     public static EngineSockets ofNamespace(long pid) {
         return new EngineSockets(List.of("nsenter", "--net=/proc/" + pid + "/ns/net", "ss", "-tinHO"), "");
     }
 
-    /** Looks; empty if that can't be done here. */
+    /** Reads the sockets; empty if that is not possible on this machine. */
     Optional<SocketTable> read() {
         if (command.isEmpty()) {
             return Optional.empty();
@@ -56,9 +56,9 @@ public record EngineSockets(List<String> command, String only) {
         try {
             List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .filter(line -> line.contains(only))
+                    .filter(line -> line.contains(filter))
                     .toList();
-            boolean read = process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0;
+            boolean read = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0;
             return read ? Optional.of(SocketTable.parse(lines)) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
@@ -71,12 +71,12 @@ public record EngineSockets(List<String> command, String only) {
     }
 
     /**
-     * The TCP sockets of one engine at one moment, as the operating system counts their bytes.
+     * A snapshot of an engine's TCP sockets, with the operating system's byte counters.
      *
-     * @param sockets all that aren't listening
+     * @param sockets all sockets except listening ones
      */
     record SocketTable(List<Socket> sockets) {
-        /** State, Recv-Q, Send-Q, local and remote address, and then what {@code ss -i} tells, on the same line. */
+        /** Matches the state, Recv-Q, Send-Q, local and remote address, and the details of {@code ss -i}. */
         private static final Pattern LINE = Pattern.compile("[A-Z0-9-]+ +\\d+ +(\\d+) +(\\S+:\\d+) +(\\S+:\\d+) (.*)");
 
         private static final Pattern RECEIVED = Pattern.compile("\\bbytes_received:(\\d+)");
@@ -85,24 +85,24 @@ public record EngineSockets(List<String> command, String only) {
         static final SocketTable EMPTY = new SocketTable(List.of());
 
         /**
-         * One socket.
+         * The counters of one socket.
          *
          * @param local {@code address:port}
          * @param remote {@code address:port}
-         * @param received bytes that came in since it was opened
-         * @param acknowledged bytes that the other end has taken; the end that opened the connection counts one more
-         * @param unsent bytes that the engine has handed over and the other end has not taken
+         * @param received bytes received since the socket was opened
+         * @param acknowledged bytes acknowledged by the peer; one higher on the connecting side
+         * @param unsent bytes written by the engine and not yet acknowledged
          */
         record Socket(String local, String remote, long received, long acknowledged, long unsent) {}
 
-        /** Bytes of a link in one direction: {@code entered} came to the engine, {@code left} of them were handed on by it. */
-        record Bytes(long entered, long left) {
-            long inside() {
-                return Math.max(0, entered - left);
+        /** The bytes of a link in one direction that the engine has received and forwarded. */
+        record Bytes(long entered, long forwarded) {
+            long held() {
+                return Math.max(0, entered - forwarded);
             }
         }
 
-        /** Reads what {@code ss -tinHO} prints; lines that aren't about a socket are passed over. */
+        /** Parses the output of {@code ss -tinHO}, skipping lines that do not describe a socket. */
         static SocketTable parse(List<String> lines) {
             List<Socket> sockets = new ArrayList<>();
             for (String line : lines) {
@@ -120,7 +120,7 @@ public record EngineSockets(List<String> command, String only) {
             return new SocketTable(List.copyOf(sockets));
         }
 
-        /** An IPv4 address in IPv6 clothes ({@code [::ffff:127.0.0.1]:80}) is written as IPv4. */
+        /** Converts an IPv4-mapped address ({@code [::ffff:127.0.0.1]:80}) to IPv4. */
         private static String plain(String address) {
             return address.replaceFirst("^\\[::ffff:([0-9.]+)]", "$1");
         }
@@ -131,15 +131,14 @@ public record EngineSockets(List<String> command, String only) {
         }
 
         /**
-         * What has passed over a link's open connections since each was opened.
+         * Returns the traffic of a link's open connections since they were opened.
          *
-         * <p>Which accepted socket belongs to which opened one is known to the engine alone. So nothing is said (all zero)
-         * while there isn't one of the one kind for each of the other: a connection that has lost one end would pass all that
-         * it ever carried off as held.
+         * <p>Only the engine can pair accepted sockets with outgoing ones. The result is zero unless their numbers are
+         * equal, because a connection with one closed side would report all its past traffic as held.
          */
-        Bytes of(LinkEndpoint link, Direction way) {
-            String listen = LinkMesh.text(link.listen());
-            String upstream = LinkMesh.text(link.upstream());
+        Bytes of(LinkEndpoint link, Direction direction) {
+            String listen = LinkMesh.format(link.listen());
+            String upstream = LinkMesh.format(link.upstream());
             List<Socket> accepted =
                     sockets.stream().filter(s -> s.local().equals(listen)).toList();
             List<Socket> opened = sockets.stream()
@@ -148,38 +147,38 @@ public record EngineSockets(List<String> command, String only) {
             if (accepted.size() != opened.size()) {
                 return new Bytes(0, 0);
             }
-            long toUpstream = handedOn(opened)
+            long toUpstream = forwarded(opened)
                     - opened.stream().filter(s -> s.acknowledged() > 0).count();
-            return way == Direction.REQUEST
+            return direction == Direction.REQUEST
                     ? new Bytes(received(accepted), toUpstream)
-                    : new Bytes(received(opened), handedOn(accepted));
+                    : new Bytes(received(opened), forwarded(accepted));
         }
 
         private static long received(List<Socket> sockets) {
             return sockets.stream().mapToLong(Socket::received).sum();
         }
 
-        private static long handedOn(List<Socket> sockets) {
+        private static long forwarded(List<Socket> sockets) {
             return sockets.stream()
                     .mapToLong(socket -> socket.acknowledged() + socket.unsent())
                     .sum();
         }
 
-        /** Bytes that came to the link since an earlier table, on connections that are still there. */
-        long enteredSince(SocketTable earlier, LinkEndpoint link, Direction way) {
-            String listen = LinkMesh.text(link.listen());
-            String upstream = LinkMesh.text(link.upstream());
+        /** Returns the bytes received since an earlier snapshot, on connections that are still open. */
+        long enteredSince(SocketTable earlier, LinkEndpoint link, Direction direction) {
+            String listen = LinkMesh.format(link.listen());
+            String upstream = LinkMesh.format(link.upstream());
             return sockets.stream()
-                    .filter(now -> way == Direction.REQUEST
+                    .filter(now -> direction == Direction.REQUEST
                             ? now.local().equals(listen)
                             : now.remote().equals(upstream) && !now.local().equals(listen))
                     .mapToLong(now -> Math.max(0, now.received() - earlier.receivedBy(now)))
                     .sum();
         }
 
-        private long receivedBy(Socket wanted) {
+        private long receivedBy(Socket socket) {
             return sockets.stream()
-                    .filter(s -> s.local().equals(wanted.local()) && s.remote().equals(wanted.remote()))
+                    .filter(s -> s.local().equals(socket.local()) && s.remote().equals(socket.remote()))
                     .mapToLong(Socket::received)
                     .sum();
         }

@@ -18,64 +18,64 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /**
- * The engines of a mesh: one for all links, or one for the links from each node.
+ * The engines of a mesh: either one for all links, or one per source node.
  *
- * @param all every engine, for questions that go to all of them
- * @param choice the engine for a link's {@code from}
- * @param own ends those that are the mesh's own
+ * @param all every engine
+ * @param selector returns the engine for a link's {@code from}
+ * @param owned stops the engines that the mesh started
  */
-record Engines(Collection<EngineApi> all, Function<String, EngineApi> choice, Closeable own) {
-    private static Engines one(EngineApi engine, Closeable own) {
-        return new Engines(List.of(engine), from -> engine, own);
+record Engines(Collection<EngineApi> all, Function<String, EngineApi> selector, Closeable owned) {
+    private static Engines one(EngineApi engine, Closeable owned) {
+        return new Engines(List.of(engine), from -> engine, owned);
     }
 
-    /** An engine that runs already. */
+    /** Uses an existing engine. */
     static Engines one(EngineAddress api) {
-        return one(new EngineApi(api, EngineSockets.UNSEEN), () -> {});
+        return one(new EngineApi(api, EngineSockets.UNAVAILABLE), () -> {});
     }
 
-    /** An embedded engine. */
+    /** Starts an embedded engine. */
     static Engines embedded(long seed) throws IOException {
         ToxiproxyServer server =
                 ToxiproxyServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), seed);
         return one(new EngineApi(server), server::close);
     }
 
-    /** Engines that run already, by the {@code from} of their links. */
+    /** Uses existing engines, keyed by the {@code from} of their links. */
     static Engines each(Map<String, EngineAddress> apis, Map<String, EngineSockets> sockets) {
         Map<String, EngineApi> byFrom = new TreeMap<>();
         apis.forEach((from, api) ->
-                byFrom.put(from, new EngineApi(api, sockets.getOrDefault(from, EngineSockets.UNSEEN))));
-        Function<String, EngineApi> choice = from -> Optional.ofNullable(byFrom.get(from))
+                byFrom.put(from, new EngineApi(api, sockets.getOrDefault(from, EngineSockets.UNAVAILABLE))));
+        Function<String, EngineApi> selector = from -> Optional.ofNullable(byFrom.get(from))
                 .orElseThrow(() -> new LinkException("no engine carries the links from " + from
                         + "; there are engines for those from " + byFrom.keySet()));
-        return new Engines(byFrom.values(), choice, () -> {});
+        return new Engines(byFrom.values(), selector, () -> {});
     }
 
-    /** A {@code toxiproxy-server} for each {@code from}, started when it is first asked for. */
+    /** Starts one {@code toxiproxy-server} per {@code from}, on demand. */
     static Engines program(Path program) throws IOException {
         Programs programs = new Programs(program);
         return new Engines(programs.engines, programs::of, programs);
     }
 
     EngineApi of(LinkId link) {
-        return choice.apply(link.from());
+        return selector.apply(link.from());
     }
 
-    /** Throws {@link LinkException} unless each engine answers. */
-    void requireAnswers() {
+    /** Throws {@link LinkException} unless every engine responds. */
+    void requireReachable() {
         for (EngineApi engine : all) {
             try {
                 engine.client().version();
             } catch (IOException e) {
-                throw new LinkException("no Toxiproxy answers at " + engine.address(), e);
+                throw new LinkException("no Toxiproxy responds at " + engine.address(), e);
             }
         }
     }
 
     /**
-     * A {@code toxiproxy-server} for each {@code from}, as in containers: a socket that such a server has opened belongs to one link,
-     * since no two links from the same node lead to the same place.
+     * One {@code toxiproxy-server} per {@code from}, as in containers. Each outgoing socket can then be attributed to
+     * one link, because links from the same node have different destinations.
      */
     private static final class Programs implements Closeable {
         private final Path program;
@@ -83,7 +83,7 @@ record Engines(Collection<EngineApi> all, Function<String, EngineApi> choice, Cl
         private final List<EngineApi> engines = new CopyOnWriteArrayList<>();
         private final Map<String, EngineApi> byFrom = new HashMap<>();
 
-        /** Starts the first, so that a program that is none is found out at once. */
+        /** Starts the first server immediately, to detect an invalid program early. */
         Programs(Path program) throws IOException {
             this.program = program;
             start();
@@ -112,10 +112,10 @@ record Engines(Collection<EngineApi> all, Function<String, EngineApi> choice, Cl
             }
         }
 
-        /** Ends all, even if one can't be ended. */
+        /** Stops all servers, continuing after failures. */
         @Override
         public synchronized void close() throws IOException {
-            IOException failure = new IOException("not every toxiproxy-server could be ended");
+            IOException failure = new IOException("not every toxiproxy-server could be stopped");
             for (ToxiproxyProcess process : processes) {
                 try {
                     process.close();

@@ -3,58 +3,57 @@ package io.sunder.harness.link;
 import java.util.Optional;
 
 /**
- * What an effect has done so far, in the directions it was applied to.
+ * The measured impact of an effect, in the directions that it applies to.
  *
- * @param enteredBytes bytes that came into the effect's toxics
- * @param heldBytes those of them that the toxics hold now
- * @param struckConnections connections that the toxics closed or reset, or whose end they put off
- * @param cutConnections connections that were closed when the proxy was disabled
- * @param forwardedBytes bytes that the link has handed on since the effect began
- * @param ended what is known of an engine that counts bytes only when their connection ends; nothing of
- *     others, whose toxics have counters of their own
- * @param frames what was done to Kafka frames
+ * @param enteredBytes bytes that entered the effect's toxics
+ * @param heldBytes bytes that the toxics currently hold
+ * @param affectedConnections connections that the toxics closed or reset, or whose close they delayed
+ * @param cutConnections connections closed by disabling the proxy
+ * @param forwardedBytes bytes that the link has forwarded since the effect was applied
+ * @param closed the totals of an engine that counts bytes only when a connection closes; zero for other engines
+ * @param frames the impact on Kafka frames
  */
 public record Impact(
         long enteredBytes,
         long heldBytes,
-        long struckConnections,
+        long affectedConnections,
         long cutConnections,
         long forwardedBytes,
-        Ended ended,
+        ClosedConnections closed,
         Frames frames) {
 
-    /** An impact on bytes alone. */
-    Impact(long enteredBytes, long heldBytes, long struck, long cut, long forwardedBytes, Ended ended) {
-        this(enteredBytes, heldBytes, struck, cut, forwardedBytes, ended, Frames.NONE);
+    /** Creates an impact that involves no frames. */
+    Impact(long enteredBytes, long heldBytes, long affected, long cut, long forwardedBytes, ClosedConnections closed) {
+        this(enteredBytes, heldBytes, affected, cut, forwardedBytes, closed, Frames.NONE);
     }
 
     /**
-     * Kafka frames that were chosen and acted on.
+     * The impact on Kafka frames.
      *
-     * @param struck how many
-     * @param abandoned those of them that nobody was left to receive
-     * @param longestWaitMs how long the one waited, or has waited so far, that waited longest
+     * @param affected the number of frames acted on
+     * @param abandoned the number of affected frames whose receiver disconnected before delivery
+     * @param maxWaitMs the longest time that a frame has waited so far
      */
-    public record Frames(long struck, long abandoned, long longestWaitMs) {
+    public record Frames(long affected, long abandoned, long maxWaitMs) {
         static final Frames NONE = new Frames(0, 0, 0);
     }
 
     /**
-     * Bytes of the connections that have ended since the effect began, however long ago they came.
+     * The lifetime totals of the connections that have closed since the effect was applied.
      *
-     * @param receivedBytes taken in by the engine
-     * @param lostBytes those of them that it never handed on
+     * @param receivedBytes bytes that the engine received
+     * @param lostBytes bytes that the engine received but never forwarded
      */
-    public record Ended(long receivedBytes, long lostBytes) {
-        static final Ended NOTHING = new Ended(0, 0);
+    public record ClosedConnections(long receivedBytes, long lostBytes) {
+        static final ClosedConnections NONE = new ClosedConnections(0, 0);
     }
 
-    /** The sentence if the number shows that something happened, else empty. */
-    static Optional<String> ifAny(long number, String sentence) {
-        return number > 0 ? Optional.of(sentence) : Optional.empty();
+    /** Returns the witness text if the count is positive. */
+    static Optional<String> ifAny(long number, String witness) {
+        return number > 0 ? Optional.of(witness) : Optional.empty();
     }
 
-    /** {@code 1 connection}, {@code 2 connections}. */
+    /** Returns {@code 1 connection}, {@code 2 connections} and so on. */
     static String connections(long number) {
         return number == 1 ? "1 connection" : number + " connections";
     }

@@ -4,14 +4,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Lets a number of bytes through on each connection, counted from when the effect began, and then closes it.
+ * Closes each connection after it has forwarded a number of bytes, counted from when the effect was applied.
  *
  * @param bytes at least 0
  */
 public record Limit(long bytes) implements LinkEffect {
     public Limit {
         if (bytes < 0) {
-            throw new IllegalArgumentException("a limit is not negative: " + bytes);
+            throw new IllegalArgumentException("a limit must not be negative: " + bytes);
         }
     }
 
@@ -21,20 +21,16 @@ public record Limit(long bytes) implements LinkEffect {
     }
 
     @Override
-    public boolean parts() {
-        return true;
-    }
-
-    @Override
     public LinkToxic toxic() {
         return new LinkToxic("limit_data", Map.of("bytes", bytes));
     }
 
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {
-        long closed = impact.struckConnections();
+        long closed = impact.affectedConnections();
         return closed > 0
                 ? Optional.of(Impact.connections(closed) + " closed after " + bytes + " bytes")
-                : Impact.ifAny(impact.ended().lostBytes(), impact.ended().lostBytes() + " bytes beyond the limit lost");
+                : Impact.ifAny(
+                        impact.closed().lostBytes(), impact.closed().lostBytes() + " bytes beyond the limit lost");
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** One link of the mesh and its proxy. Guarded by itself: whoever changes it holds its lock. */
+/** One link of the mesh and its proxy. Callers must hold this object's lock to change it. */
 final class Link {
     private final LinkEndpoint endpoint;
     private final Proxy proxy;
@@ -32,7 +32,7 @@ final class Link {
         return proxy;
     }
 
-    /** The proxy's name. */
+    /** Returns the proxy's name. */
     String name() {
         return proxy.getName();
     }
@@ -54,18 +54,18 @@ final class Link {
         return true;
     }
 
-    /** A number that no other effect on this link has. */
+    /** Returns a number that is unique among the effects on this link. */
     int nextEffect() {
         return effects++;
     }
 
     /**
-     * Disables the proxy, or notes that one more effect wants it disabled.
+     * Disables the proxy. Calls are counted, so that cuts can overlap.
      *
-     * @param before the counters as they were
+     * @param before the counters before the cut
      */
     void disable(EngineMetrics before) throws IOException {
-        // Counted first: the engine may have disabled the proxy even if its answer never arrives.
+        // Count first: the engine may disable the proxy even if its response is lost.
         cuts++;
         if (cuts == 1) {
             beforeCut = before;
@@ -73,7 +73,7 @@ final class Link {
         }
     }
 
-    /** Enables the proxy unless another effect still wants it disabled. */
+    /** Enables the proxy unless another cut is still active. */
     void enable() throws IOException {
         if (cuts == 1) {
             proxy.enable();
@@ -81,16 +81,16 @@ final class Link {
         cuts--;
     }
 
-    /** How many connections were closed when the proxy was disabled. */
+    /** Returns the number of connections closed by disabling the proxy. */
     long connectionsCut(EngineMetrics now) {
         return now.connections(name(), "cut_total") - beforeCut.connections(name(), "cut_total");
     }
 
-    void add(String toxic, ToxicDirection stream, LinkEffect.LinkToxic does) throws IOException {
-        engine.addToxic(name(), toxic, name(stream), does);
+    void add(String toxic, ToxicDirection stream, LinkEffect.LinkToxic definition) throws IOException {
+        engine.addToxic(name(), toxic, name(stream), definition);
     }
 
-    /** Removes those of the named toxics that are there. */
+    /** Removes the named toxics if they exist. */
     void remove(Set<String> toxics) throws IOException {
         for (String toxic : toxics) {
             engine.removeToxic(name(), toxic);
@@ -108,7 +108,7 @@ final class Link {
         return streams;
     }
 
-    /** The direction's name in the engine's counters. */
+    /** Returns the name of a direction in the engine's counters. */
     static String name(ToxicDirection stream) {
         return stream.name().toLowerCase(Locale.ROOT);
     }

@@ -4,40 +4,43 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What can be done to a link. An effect is plain data; {@link LinkMesh#apply} makes it true and gives back
- * an {@link AppliedEffect} that undoes it. All effects act on connections that are already established as
- * well as on later ones.
+ * A change to the behavior of a link. An effect is plain data; {@link LinkMesh#apply} activates it and returns an
+ * {@link AppliedEffect} for healing. Every effect applies to both established and new connections.
  */
 public sealed interface LinkEffect
-        permits Blackhole, Cut, Delay, Limit, OnFrames, Reset, SmallSegments, SlowClose, Stall, Throttle {
+        permits Blackhole, Cut, Delay, Limit, FrameEffect, Reset, SmallSegments, SlowClose, Stall, Throttle {
 
-    /** The effect's name in schedules, logs and reports: {@code cut}, {@code blackhole}, {@code slow-close}... */
+    /** Returns the effect's name in schedules, logs and reports, such as {@code cut} or {@code slow-close}. */
     String kind();
 
-    /** Whether messages may be lost, held or late by it, so that its ends lose touch; else they come as they would without it. */
-    boolean parts();
+    /** Returns whether the effect can lose, hold or delay messages, so that the two sides may lose contact. */
+    default boolean disruptsLink() {
+        return true;
+    }
 
-    /** What makes this effect true in one direction of a link. */
+    /** Returns the toxic that implements this effect in one direction. */
     LinkToxic toxic();
 
-    /** Whether the link's proxy is to be disabled as well while the effect is in force. */
+    /** Returns whether the link's proxy must also be disabled while the effect is active. */
     default boolean disablesProxy(Direction direction) {
         return false;
     }
 
-    /** Whether no byte passes while the effect is in force, and none is lost: then what came in and didn't go out is its work. */
+    /**
+     * Returns whether the effect holds all bytes and loses none, so that any unforwarded bytes are attributable to it.
+     */
     default boolean holdsAll() {
         return false;
     }
 
-    /** One sentence that proves the effect, made from what it did; empty if it touched nothing. */
+    /** Returns a sentence that describes the measured impact; empty if no traffic was affected. */
     Optional<String> witness(Impact impact, Direction direction);
 
     /**
-     * A toxic as engines are told of it.
+     * The definition of a toxic in the engine's API.
      *
-     * @param type its name in the API of Toxiproxy, or one that only the embedded engine has
-     * @param attributes texts and whole numbers
+     * @param type a Toxiproxy type, or an extension of the embedded engine
+     * @param attributes strings and integers
      */
     record LinkToxic(String type, Map<String, ?> attributes) {}
 }

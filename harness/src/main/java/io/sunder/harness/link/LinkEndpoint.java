@@ -3,10 +3,9 @@ package io.sunder.harness.link;
 import java.net.InetSocketAddress;
 
 /**
- * Where a link enters and leaves the mesh.
+ * The addresses of a link.
  *
- * @param id the link
- * @param listen the address that {@code id.from()} connects to; port 0 asks the engine for a free one
- * @param upstream the address at which {@code id.to()} really listens
+ * @param listen the address that {@code id.from()} connects to; with port 0 the engine chooses a free port
+ * @param upstream the address on which {@code id.to()} listens
  */
 public record LinkEndpoint(LinkId id, InetSocketAddress listen, InetSocketAddress upstream) {}

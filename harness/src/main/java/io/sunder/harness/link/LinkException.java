@@ -2,7 +2,7 @@ package io.sunder.harness.link;
 
 import io.sunder.histories.history.SunderException;
 
-/** A harness error: the engine that serves a link could not be reached or refused what was asked of it. */
+/** A harness error: a link's engine is unreachable or has rejected a request. */
 public final class LinkException extends SunderException {
     private static final long serialVersionUID = 1L;
 

@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Knows every link and changes it through the Toxiproxy HTTP API, whichever engine serves that API. When the
- * engine fails or refuses, methods throw {@link LinkException}. Thread-safe.
+ * Creates links and applies effects to them through the Toxiproxy HTTP API, with any engine. Methods throw
+ * {@link LinkException} if the engine fails or rejects a request. Thread-safe.
  */
 public final class LinkMesh implements AutoCloseable {
     private static final long DEFAULT_SEED = 1;
@@ -32,15 +32,15 @@ public final class LinkMesh implements AutoCloseable {
         this.engines = engines;
     }
 
-    /** A mesh on an embedded engine of its own, which ends with the mesh. */
+    /** Creates a mesh with its own embedded engine, which stops when the mesh is closed. */
     public static LinkMesh embedded() {
         return embedded(DEFAULT_SEED);
     }
 
     /**
-     * A mesh on an embedded engine of its own.
+     * Creates a mesh with its own embedded engine.
      *
-     * @param seed what the engine's chance (jitter, sizes of slices) comes from
+     * @param seed the random seed for jitter and slice sizes
      */
     public static LinkMesh embedded(long seed) {
         try {
@@ -51,32 +51,32 @@ public final class LinkMesh implements AutoCloseable {
     }
 
     /**
-     * A mesh on an engine that already runs. A {@code toxiproxy-server} must have been started with
-     * {@code -proxy-metrics}: without counters no effect has a witness.
-     *
-     * @param api where the engine serves the Toxiproxy HTTP API
+     * Creates a mesh on an existing engine. A {@code toxiproxy-server} must run with {@code -proxy-metrics}, because
+     * witnesses need counters.
      */
     public static LinkMesh connect(EngineAddress api) {
         return connect(Engines.one(api));
     }
 
     /**
-     * A mesh on several engines that already run: every {@code from} has one of its own, which carries its links.
+     * Creates a mesh on existing engines, one per {@code from}.
      *
-     * @param apis where each engine serves the Toxiproxy HTTP API, by the {@code from} of its links
-     * @param sockets where each engine's sockets can be seen, likewise; without it a stall has no witness on an engine that
-     *     counts only when connections end
+     * @param apis the API address of each engine, keyed by the {@code from} of its links
+     * @param sockets the socket inspector of each engine. Without one, a stall has no witness on an engine that counts
+     *     bytes only when connections close
      */
     public static LinkMesh connect(Map<String, EngineAddress> apis, Map<String, EngineSockets> sockets) {
         return connect(Engines.each(apis, sockets));
     }
 
     private static LinkMesh connect(Engines engines) {
-        engines.requireAnswers();
+        engines.requireReachable();
         return new LinkMesh(engines);
     }
 
-    /** A mesh on {@code toxiproxy-server}s, one for each {@code from}, that are started from this program and end with the mesh. */
+    /**
+     * Creates a mesh that starts the given {@code toxiproxy-server} once per {@code from}, and stops them when closed.
+     */
     public static LinkMesh program(Path toxiproxyServer) {
         try {
             return new LinkMesh(Engines.program(toxiproxyServer));
@@ -85,50 +85,52 @@ public final class LinkMesh implements AutoCloseable {
         }
     }
 
-    /** Makes the links: each listens and forwards when this returns; if one cannot be made, none is. */
+    /** Creates all the links or none. They are listening when this method returns. */
     public synchronized void add(Collection<LinkEndpoint> endpoints) {
-        List<Link> made = new ArrayList<>();
+        List<Link> created = new ArrayList<>();
         try {
             for (LinkEndpoint endpoint : endpoints) {
-                made.add(make(endpoint));
+                created.add(createLink(endpoint));
             }
         } catch (LinkException e) {
-            remove(made, e);
+            remove(created, e);
             throw e;
         }
-        for (Link link : made) {
+        for (Link link : created) {
             links.put(link.endpoint().id(), link);
         }
     }
 
-    private Link make(LinkEndpoint wanted) {
-        EngineApi engine = engines.of(wanted.id());
+    private Link createLink(LinkEndpoint requested) {
+        EngineApi engine = engines.of(requested.id());
         try {
             Proxy proxy = engine.client()
                     .createProxy(
-                            wanted.id().from() + "-to-" + wanted.id().to(),
-                            text(wanted.listen()),
-                            text(wanted.upstream()));
+                            requested.id().from() + "-to-" + requested.id().to(),
+                            format(requested.listen()),
+                            format(requested.upstream()));
             String listen = proxy.getListen();
             int port = Integer.parseInt(listen.substring(listen.lastIndexOf(':') + 1));
-            InetSocketAddress taken = new InetSocketAddress(wanted.listen().getHostString(), port);
-            return new Link(new LinkEndpoint(wanted.id(), taken, wanted.upstream()), proxy, engine);
+            InetSocketAddress bound = new InetSocketAddress(requested.listen().getHostString(), port);
+            return new Link(new LinkEndpoint(requested.id(), bound, requested.upstream()), proxy, engine);
         } catch (IOException e) {
             throw new LinkException(
-                    "cannot make link " + wanted.id() + " from " + wanted.listen() + " to " + wanted.upstream(), e);
+                    "cannot create link " + requested.id() + " from " + requested.listen() + " to "
+                            + requested.upstream(),
+                    e);
         }
     }
 
-    /** {@code address:port}, as engines and the operating system write it. */
-    static String text(InetSocketAddress address) {
+    /** Formats {@code address:port} as engines and the operating system do. */
+    public static String format(InetSocketAddress address) {
         String host = address.isUnresolved()
                 ? address.getHostString()
                 : address.getAddress().getHostAddress();
         return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + address.getPort();
     }
 
-    private static void remove(Collection<Link> gone, LinkException failure) {
-        for (Link link : gone) {
+    private static void remove(Collection<Link> toRemove, LinkException failure) {
+        for (Link link : toRemove) {
             try {
                 link.proxy().delete();
             } catch (IOException e) {
@@ -137,7 +139,7 @@ public final class LinkMesh implements AutoCloseable {
         }
     }
 
-    /** Where each engine's API is, with its token: whoever knows them commands the links. */
+    /** Returns the URL of each engine's API. The URLs contain the secret tokens that grant control of the links. */
     public List<URI> engines() {
         return engines.all().stream()
                 .map(engine -> engine.address().root())
@@ -145,12 +147,12 @@ public final class LinkMesh implements AutoCloseable {
                 .toList();
     }
 
-    /** The links of this mesh, in order. */
+    /** Returns the ids of all links, sorted. */
     public Set<LinkId> links() {
         return links.keySet().stream().map(LinkId::withoutPort).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The link itself, and those to further ports of the same node. */
+    /** Returns the link and the links to additional ports of the same node. */
     public List<LinkId> ports(LinkId link) {
         return links.keySet().stream()
                 .filter(each -> each.withoutPort().equals(link))
@@ -159,22 +161,23 @@ public final class LinkMesh implements AutoCloseable {
     }
 
     /**
-     * Has every link rewrite the brokers' addresses in answers, so that clients who begin at a link stay on links. Embedded engine only.
+     * Makes the client links rewrite broker addresses in responses, so that clients keep using links. Embedded engine
+     * only.
      *
-     * @param advertised by link, the {@code host:port} that the cluster tells for the broker at its end
+     * @param advertised the {@code host:port} that the cluster advertises for each link's broker
      */
-    public void readdress(Map<LinkId, String> advertised) {
+    public void rewriteAdvertisedAddresses(Map<LinkId, String> advertised) {
         String pairs = advertised.entrySet().stream()
                 .map(each ->
-                        each.getValue() + "=" + text(endpoint(each.getKey()).listen()))
+                        each.getValue() + "=" + format(endpoint(each.getKey()).listen()))
                 .collect(Collectors.joining(","));
         onClientLinks(
                 ToxicDirection.DOWNSTREAM, new LinkEffect.LinkToxic("kafka_addresses", Map.of("addresses", pairs)));
     }
 
-    /** Has clients' links pass on ApiVersions requests in an old version. Embedded engine only. */
-    public void greetInAnOldVersion() {
-        onClientLinks(ToxicDirection.UPSTREAM, new LinkEffect.LinkToxic("kafka_old_greeting", Map.of()));
+    /** Makes the client links downgrade ApiVersions requests to version 3. Embedded engine only. */
+    public void downgradeApiVersionsRequests() {
+        onClientLinks(ToxicDirection.UPSTREAM, new LinkEffect.LinkToxic("kafka_downgrade_api_versions", Map.of()));
     }
 
     private void onClientLinks(ToxicDirection stream, LinkEffect.LinkToxic toxic) {
@@ -185,12 +188,11 @@ public final class LinkMesh implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            throw new LinkException(
-                    "cannot rewrite Kafka frames on clients' links; run it with --toxiproxy embedded", e);
+            throw new LinkException("cannot rewrite Kafka frames on client links; run with --toxiproxy embedded", e);
         }
     }
 
-    /** Where the link listens and leads, with the port that was really taken. */
+    /** Returns the addresses of a link, with the port that was actually bound. */
     public LinkEndpoint endpoint(LinkId id) {
         return link(id).endpoint();
     }
@@ -204,43 +206,42 @@ public final class LinkMesh implements AutoCloseable {
     }
 
     /**
-     * Puts an effect in force; it acts when this returns. Several effects may be in force on one link: bytes
-     * pass through them in the order in which they were applied. If putting it in force fails half-way, what
-     * was done of it is undone.
+     * Applies an effect, which is active when this method returns. Bytes pass through several effects on a link in the
+     * order in which they were applied. A partially applied effect is undone on failure.
      */
     public AppliedEffect apply(LinkId id, LinkEffect effect, Direction direction) {
-        AppliedEffect applied = new AppliedEffect(link(id), known(effect), direction, active::remove);
+        AppliedEffect applied = new AppliedEffect(link(id), withTopicId(effect), direction, active::remove);
         active.add(applied);
         try {
-            applied.begin();
+            applied.apply();
         } catch (IOException e) {
             LinkException failure = new LinkException("cannot apply " + applied, e);
-            healOrNote(applied, failure);
+            healOrSuppress(applied, failure);
             throw failure;
         }
         return applied;
     }
 
-    /** Tells the mesh the topics' ids, by name: newer Kafka frames name a topic only by its id. */
-    public void nameTopics(Map<String, String> idsByName) {
+    /** Registers topic ids by name, because newer Kafka frames identify a topic only by its id. */
+    public void registerTopicIds(Map<String, String> idsByName) {
         topicIds.putAll(idsByName);
     }
 
-    private LinkEffect known(LinkEffect effect) {
-        if (effect instanceof OnFrames frames && !frames.choice().partition().isEmpty()) {
-            String partition = frames.choice().partition();
+    private LinkEffect withTopicId(LinkEffect effect) {
+        if (effect instanceof FrameEffect frames && !frames.filter().partition().isEmpty()) {
+            String partition = frames.filter().partition();
             String topic = partition.substring(0, Math.max(0, partition.lastIndexOf('-')));
             return frames.withTopicId(topicIds.getOrDefault(topic, frames.topicId()));
         }
         return effect;
     }
 
-    /** Whether every engine can act on chosen Kafka frames, as only the embedded one can. */
-    public boolean knowsKafka() {
-        return engines.all().stream().allMatch(EngineApi::knowsKafka);
+    /** Returns whether every engine supports toxics on Kafka frames. Only the embedded engine does. */
+    public boolean supportsKafkaFrames() {
+        return engines.all().stream().allMatch(EngineApi::supportsKafkaFrames);
     }
 
-    private static void healOrNote(AppliedEffect applied, LinkException failure) {
+    private static void healOrSuppress(AppliedEffect applied, LinkException failure) {
         try {
             applied.heal();
         } catch (LinkException e) {
@@ -248,33 +249,33 @@ public final class LinkMesh implements AutoCloseable {
         }
     }
 
-    /** Whether no effect is in force on the link now. */
+    /** Returns whether the link has no active effect. */
     public boolean isUntouched(LinkId id) {
         return active.stream().noneMatch(effect -> effect.link().equals(id));
     }
 
-    /** Heals every effect that is in force; tries all even if some fail. */
+    /** Heals every active effect, continuing after failures. */
     public void resetAll() {
         LinkException failure = new LinkException("not every effect could be healed");
         for (AppliedEffect applied : List.copyOf(active)) {
-            healOrNote(applied, failure);
+            healOrSuppress(applied, failure);
         }
         if (failure.getSuppressed().length > 0) {
             throw failure;
         }
     }
 
-    /** Heals everything, removes the links, and ends the engine if it is the mesh's own. */
+    /** Heals all effects, removes the links, and stops the engines that this mesh started. */
     @Override
     public synchronized void close() {
         LinkException failure = new LinkException("the link mesh did not close cleanly");
         for (AppliedEffect applied : List.copyOf(active)) {
-            healOrNote(applied, failure);
+            healOrSuppress(applied, failure);
         }
         remove(links.values(), failure);
         links.clear();
         try {
-            engines.own().close();
+            engines.owned().close();
         } catch (IOException e) {
             failure.addSuppressed(e);
         }

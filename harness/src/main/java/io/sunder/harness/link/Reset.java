@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Resets a connection (TCP RST) some time after bytes arrive on it; the bytes are dropped.
+ * Drops the bytes that arrive on a connection, and resets it (TCP RST) after a delay.
  *
- * @param after whole milliseconds
+ * @param after the delay; millisecond precision
  */
 public record Reset(Duration after) implements LinkEffect {
     public Reset {
         if (after.isNegative()) {
-            throw new IllegalArgumentException("a reset comes after the bytes, not before: " + after);
+            throw new IllegalArgumentException("a reset's delay must not be negative: " + after);
         }
     }
 
@@ -22,20 +22,15 @@ public record Reset(Duration after) implements LinkEffect {
     }
 
     @Override
-    public boolean parts() {
-        return true;
-    }
-
-    @Override
     public LinkToxic toxic() {
         return new LinkToxic("reset_peer", Map.of("timeout", after.toMillis()));
     }
 
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {
-        long reset = impact.struckConnections();
+        long reset = impact.affectedConnections();
         return reset > 0
                 ? Optional.of(Impact.connections(reset) + " reset")
-                : Impact.ifAny(impact.ended().lostBytes(), impact.ended().lostBytes() + " bytes lost in resets");
+                : Impact.ifAny(impact.closed().lostBytes(), impact.closed().lostBytes() + " bytes lost in resets");
     }
 }

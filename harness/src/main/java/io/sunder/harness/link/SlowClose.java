@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Passes the end of the stream on late.
+ * Delays the end of the stream.
  *
- * @param delay whole milliseconds, at least 1
+ * @param delay at least 1 ms; millisecond precision
  */
 public record SlowClose(Duration delay) implements LinkEffect {
     public SlowClose {
         if (delay.toMillis() < 1) {
-            throw new IllegalArgumentException("a close is delayed by at least 1 ms, not " + delay);
+            throw new IllegalArgumentException("a close must be delayed by at least 1 ms, not " + delay);
         }
     }
 
@@ -22,7 +22,7 @@ public record SlowClose(Duration delay) implements LinkEffect {
     }
 
     @Override
-    public boolean parts() {
+    public boolean disruptsLink() {
         return false;
     }
 
@@ -33,8 +33,8 @@ public record SlowClose(Duration delay) implements LinkEffect {
 
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {
-        long ends = impact.struckConnections();
-        String what = ends == 1 ? "the end of 1 stream" : "the ends of " + ends + " streams";
-        return Impact.ifAny(ends, what + " put off by " + delay.toMillis() + " ms");
+        long ends = impact.affectedConnections();
+        String subject = ends == 1 ? "the end of 1 stream" : "the ends of " + ends + " streams";
+        return Impact.ifAny(ends, subject + " delayed by " + delay.toMillis() + " ms");
     }
 }

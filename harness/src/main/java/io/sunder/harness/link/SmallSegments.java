@@ -6,23 +6,23 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Cuts the stream into small segments with a pause after each.
+ * Splits the stream into small segments, with a pause after each.
  *
- * @param averageBytes the average size of a segment, at least 1
- * @param variationBytes sizes vary by up to this much; less than {@code averageBytes}
- * @param pause after each segment; whole microseconds
+ * @param averageBytes the average segment size, at least 1
+ * @param variationBytes the maximum deviation from the average; less than {@code averageBytes}
+ * @param pause microsecond precision
  */
 public record SmallSegments(int averageBytes, int variationBytes, Duration pause) implements LinkEffect {
     public SmallSegments {
         if (averageBytes < 1) {
-            throw new IllegalArgumentException("a slice has at least 1 byte, not " + averageBytes);
+            throw new IllegalArgumentException("a slice must have at least 1 byte, not " + averageBytes);
         }
         if (variationBytes < 0 || variationBytes >= averageBytes) {
             throw new IllegalArgumentException("the size of slices of " + averageBytes
-                    + " bytes varies by less than that, not by " + variationBytes);
+                    + " bytes must vary by less than that, not by " + variationBytes);
         }
         if (pause.isNegative()) {
-            throw new IllegalArgumentException("the pause after a slice is not negative: " + pause);
+            throw new IllegalArgumentException("the pause after a slice must not be negative: " + pause);
         }
     }
 
@@ -32,7 +32,7 @@ public record SmallSegments(int averageBytes, int variationBytes, Duration pause
     }
 
     @Override
-    public boolean parts() {
+    public boolean disruptsLink() {
         return false;
     }
 

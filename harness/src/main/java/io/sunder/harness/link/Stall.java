@@ -5,21 +5,16 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Holds the bytes while connections stay open. Nothing is lost: they are delivered, in order, at heal. What
- * the engine holds is bounded, so that a sender that goes on is stopped in the end, as by TCP.
+ * Holds all bytes while connections stay open, and delivers them in order on healing. The engine's buffer is bounded,
+ * so a sender eventually blocks, as with TCP flow control.
  */
 public record Stall() implements LinkEffect {
-    /** A latency that no run outlasts; taking the toxic away delivers at once what it held. */
+    /** Longer than any run. Removing the toxic delivers the held bytes immediately. */
     private static final long FOREVER_MS = TimeUnit.DAYS.toMillis(30);
 
     @Override
     public String kind() {
         return "stall";
-    }
-
-    @Override
-    public boolean parts() {
-        return true;
     }
 
     @Override

@@ -11,18 +11,13 @@ import java.util.Optional;
 public record Throttle(long kilobytesPerSecond) implements LinkEffect {
     public Throttle {
         if (kilobytesPerSecond < 1) {
-            throw new IllegalArgumentException("a throttle lets at least 1 KB/s through, not " + kilobytesPerSecond);
+            throw new IllegalArgumentException("a throttle's rate must be at least 1 KB/s, not " + kilobytesPerSecond);
         }
     }
 
     @Override
     public String kind() {
         return "throttle";
-    }
-
-    @Override
-    public boolean parts() {
-        return true;
     }
 
     @Override

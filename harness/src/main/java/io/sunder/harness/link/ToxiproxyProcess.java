@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A {@code toxiproxy-server} that the harness starts, on a free loopback port and with counters, and ends. */
+/** A {@code toxiproxy-server} process that the harness runs on a free loopback port, with metrics enabled. */
 public final class ToxiproxyProcess implements AutoCloseable {
     private static final String SHELL = """
             trap '' INT HUP QUIT
@@ -23,8 +23,8 @@ public final class ToxiproxyProcess implements AutoCloseable {
             """;
 
     private static final int ATTEMPTS = 500;
-    private static final int BETWEEN_ATTEMPTS_MS = 20;
-    private static final int END_SECONDS = 5;
+    private static final int POLL_INTERVAL_MS = 20;
+    private static final int EXIT_TIMEOUT_SECONDS = 5;
 
     private final Process process;
     private final EngineAddress api;
@@ -34,7 +34,7 @@ public final class ToxiproxyProcess implements AutoCloseable {
         this.api = api;
     }
 
-    /** Starts the program and waits until it answers; throws if it ends or does not answer for 10 seconds. */
+    /** Starts the program and waits for its API. Throws if it exits or does not respond within 10 seconds. */
     public static ToxiproxyProcess start(Path program) throws IOException {
         InetAddress host = InetAddress.getLoopbackAddress();
         int port;
@@ -42,11 +42,11 @@ public final class ToxiproxyProcess implements AutoCloseable {
             port = free.getLocalPort();
         }
         Process process =
-                startTied(program, List.of("-host", host.getHostAddress(), "-port", "" + port, "-proxy-metrics"));
+                startGuarded(program, List.of("-host", host.getHostAddress(), "-port", "" + port, "-proxy-metrics"));
         ToxiproxyProcess started =
                 new ToxiproxyProcess(process, EngineAddress.withoutToken(new InetSocketAddress(host, port)));
         try {
-            started.awaitAnswer(program);
+            started.awaitReady(program);
         } catch (IOException e) {
             started.close();
             throw e;
@@ -54,23 +54,23 @@ public final class ToxiproxyProcess implements AutoCloseable {
         return started;
     }
 
-    private void awaitAnswer(Path program) throws IOException {
+    private void awaitReady(Path program) throws IOException {
         ToxiproxyClient client = api.client();
         for (int i = 0; i < ATTEMPTS; i++) {
-            if (ended(BETWEEN_ATTEMPTS_MS, TimeUnit.MILLISECONDS)) {
-                throw new IOException(program + " ended at once, with exit code " + process.exitValue());
+            if (exitsWithin(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+                throw new IOException(program + " exited immediately with code " + process.exitValue());
             }
             try {
                 client.version();
                 return;
             } catch (IOException notYet) {
-                // Asked again after a moment, until the attempts are used up.
+                // Retry until the attempts are exhausted.
             }
         }
-        throw new IOException(program + " does not answer at " + api);
+        throw new IOException(program + " does not respond at " + api);
     }
 
-    private boolean ended(int time, TimeUnit unit) throws IOException {
+    private boolean exitsWithin(int time, TimeUnit unit) throws IOException {
         try {
             return process.waitFor(time, unit);
         } catch (InterruptedException e) {
@@ -79,7 +79,6 @@ public final class ToxiproxyProcess implements AutoCloseable {
         }
     }
 
-    /** Its sockets, as the operating system shows them. */
     EngineSockets sockets() {
         return EngineSockets.ofProcess(process.pid());
     }
@@ -91,37 +90,36 @@ public final class ToxiproxyProcess implements AutoCloseable {
     @Override
     public void close() throws IOException {
         process.destroy();
-        if (!ended(END_SECONDS, TimeUnit.SECONDS)) {
+        if (!exitsWithin(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
         }
     }
 
     /**
-     * Starts a program so that its process ends with this JVM, however that ends: SIGKILL included. The process is tied to a pipe
-     * that only this JVM holds open, and is killed when it closes. Where there is a {@code setsid}, a Ctrl-C at the terminal doesn't
-     * reach it, so that links can still be healed. Its output is discarded.
+     * Starts a program that is killed when this JVM exits, even by SIGKILL: a watcher kills it when a pipe from this
+     * JVM closes. If {@code setsid} is available, Ctrl-C does not reach the program, so links can still be healed. Its
+     * output is discarded.
      *
-     * @return the program's own process, not a shell's around it
-     *
-     * @throws IOException if no process can be made. A program that can't be run ends at once, with exit code 126 or 127
+     * @return the process of the program itself, not of a wrapping shell
+     * @throws IOException if no process can be created. A program that cannot be executed exits with code 126 or 127
      */
-    static Process startTied(Path program, List<String> arguments) throws IOException {
+    static Process startGuarded(Path program, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", SHELL, "sunder-engine", program.toString()));
         command.addAll(arguments);
         Process process = new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        // Whatever watches the pipe ends with the program.
-        var unused = process.onExit().thenAccept(ToxiproxyProcess::letGo);
+        // Stop the watcher when the program exits.
+        var unused = process.onExit().thenAccept(ToxiproxyProcess::closePipe);
         return process;
     }
 
-    private static void letGo(Process ended) {
+    private static void closePipe(Process process) {
         try {
-            ended.getOutputStream().close();
+            process.getOutputStream().close();
         } catch (IOException alreadyClosed) {
-            // Nothing was written into the pipe, so nothing can be lost with it.
+            // Nothing was written to the pipe, so no data is lost.
             return;
         }
     }

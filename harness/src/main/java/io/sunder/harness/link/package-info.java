@@ -1,9 +1,8 @@
 /**
- * The link mesh: every directed link of a cluster ({@code 2>1}: broker 2 opens connections to broker 1) is
- * one proxy, and an effect on a link is a change of that proxy through the Toxiproxy HTTP API. Whichever
- * engine serves that API, the embedded one or a {@code toxiproxy-server}, the mesh treats it alike; an
- * effect's witness, the proof that it touched traffic, comes from the byte counters that the engine
- * publishes.
+ * The link mesh. Every directed link of a cluster is a proxy ({@code 2>1} carries the connections that broker 2 opens
+ * to broker 1), and effects change the proxies through the Toxiproxy HTTP API. The mesh works with both the embedded
+ * engine and {@code toxiproxy-server}. An effect's witness, the evidence that it affected traffic, comes from the
+ * engine's byte counters.
  */
 @NullMarked
 package io.sunder.harness.link;

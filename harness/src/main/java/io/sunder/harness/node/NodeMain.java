@@ -11,30 +11,30 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Main class of a node: formats the node's directory if that hasn't been done, then becomes the server. Doing
- * both in one JVM saves the start of another one, which is a third of a small cluster's time to ready.
+ * The main class of a node: formats the data directory if necessary, then runs the server. Using one JVM for both saves
+ * a third of a small cluster's startup time.
  *
- * <p>Arguments: the server's main class, its properties file, the directory that {@code log.dirs} names, then the arguments of
- * {@code kafka-storage format} apart from {@code --config}; none for a server that formats its directory itself. Kafka's own
- * tool is called, so features and ELR are set as a user's cluster has them.
+ * <p>Arguments: the server's main class, its properties file, the {@code log.dirs} directory, and the arguments of
+ * {@code kafka-storage format} except {@code --config} (none if the server formats the directory itself). Kafka's own
+ * tool does the formatting, so features and ELR are set as in a production cluster.
  */
 public final class NodeMain {
-    /** Exit code of a node whose directory could not be formatted. */
+    /** The exit code if formatting fails. */
     private static final int FORMAT_FAILED = 85;
 
-    /** Exit code of a node that lost its harness. */
-    private static final int HARNESS_GONE = 86;
+    /** The exit code if the harness has exited. */
+    private static final int HARNESS_EXITED = 86;
 
     private NodeMain() {}
 
     public static void main(String[] args) throws ReflectiveOperationException {
-        // A container has neither a pipe to the harness nor its terminal.
+        // A container has no pipe to the harness and does not share its terminal.
         if (!Boolean.getBoolean("sunder.node.container")) {
-            endWithHarness(System.in);
+            exitWithHarness(System.in);
             ignoreTerminalSignals();
         }
-        ClockTeller.start();
-        CoverageTeller.start();
+        ClockReporter.start();
+        CoverageReporter.start();
         String properties = args[1];
         List<String> format = Arrays.asList(args).subList(3, args.length);
         if (!format.isEmpty() && !new File(args[2], "meta.properties").exists()) {
@@ -60,22 +60,21 @@ public final class NodeMain {
     }
 
     /**
-     * Ends the node when the harness is gone. The harness holds the other end of the node's standard input and never writes
-     * to it; the kernel closes that end when the harness dies, however it dies, and the read here returns. A frozen node
-     * can't notice; the harness's next start ends those.
+     * Halts the node when the harness exits. The harness holds the other end of standard input and never writes to it,
+     * so the read returns only when the harness dies. A paused node cannot react; the next run kills it.
      */
-    private static void endWithHarness(InputStream fromHarness) {
+    private static void exitWithHarness(InputStream fromHarness) {
         Thread thread = new Thread(
                 () -> {
                     try {
                         while (fromHarness.read() >= 0) {
-                            // Nothing is ever said on this pipe; only its end matters.
+                            // Only the end of the stream matters.
                         }
                     } catch (IOException e) {
                         System.err.println("The pipe to the harness broke: " + e);
                     }
-                    // No orderly shutdown: it could take long, and nobody is left to see its outcome.
-                    Runtime.getRuntime().halt(HARNESS_GONE);
+                    // Skip the graceful shutdown: it could be slow, and its result would not be used.
+                    Runtime.getRuntime().halt(HARNESS_EXITED);
                 },
                 "sunder-harness-guard");
         thread.setDaemon(true);
@@ -83,20 +82,19 @@ public final class NodeMain {
     }
 
     /**
-     * Ctrl-C in a terminal goes to every process of the foreground group. The harness decides what happens to its
-     * nodes; if each node shut itself down as well, healing and the last reads would meet a dead cluster. The class is
-     * reached by reflection since the compiler warns of it in a way that can't be answered; a JVM without it merely
-     * lacks this comfort.
+     * Ignores Ctrl-C, which a terminal sends to its entire foreground process group. Nodes must stay up for healing and
+     * the final reads. Uses reflection because the compiler's warning about {@code sun.misc.Signal} cannot be
+     * suppressed.
      */
     private static void ignoreTerminalSignals() {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            Object nothing = Proxy.newProxyInstance(
+            Object noOp = Proxy.newProxyInstance(
                     handler.getClassLoader(), new Class<?>[] {handler}, (proxy, method, arguments) -> null);
             for (String name : List.of("INT", "HUP")) {
                 Object named = signal.getConstructor(String.class).newInstance(name);
-                signal.getMethod("handle", signal, handler).invoke(null, named, nothing);
+                signal.getMethod("handle", signal, handler).invoke(null, named, noOp);
             }
         } catch (ReflectiveOperationException e) {
             System.err.println("Ctrl-C will reach this node: " + e);

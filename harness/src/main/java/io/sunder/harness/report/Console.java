@@ -13,18 +13,18 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * The terminal, or the log that stands in for it. On a terminal a screen below the lines that stay is
- * rewritten in place; elsewhere a line is printed every few seconds. Thread-safe.
+ * Writes progress to a terminal or a log. On a terminal, a status area below the regular output is redrawn in place.
+ * Otherwise a status line is printed every few seconds. Thread-safe.
  */
 public final class Console {
     private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(5);
-    private static final int STANDARD_ROWS = 24;
-    private static final int BAR = 24;
+    private static final int DEFAULT_ROWS = 24;
+    private static final int BAR_WIDTH = 24;
 
-    /** Over so many looks the screen's rates are taken. */
-    private static final int LOOKS = 4;
+    /** The number of status updates over which rates are averaged. */
+    private static final int RATE_WINDOW_UPDATES = 4;
 
-    /** How a line stands out, the most alarming first. */
+    /** The colour of a line, in decreasing order of severity. */
     public enum Colour {
         RED("31"),
         YELLOW("33"),
@@ -51,24 +51,26 @@ public final class Console {
     private final int columns;
     private final LongSupplier nanos;
     private LiveStatus before = LiveStatus.none();
-    private final Deque<LiveStatus> lately = new ArrayDeque<>(List.of(LiveStatus.none()));
+    private final Deque<LiveStatus> recent = new ArrayDeque<>(List.of(LiveStatus.none()));
     private final int rows;
-    private int linesStanding;
+    private int statusLines;
     private Duration lastPlain = Duration.ofMinutes(-1);
-    private long lastWorking;
-    private boolean hasWorked;
+    private long lastProgressNanos;
+    private boolean progressPrinted;
 
     /**
-     * @param out where to print
-     * @param terminal whether a person sees it as it is rewritten
-     * @param colours whether to colour words
+     * Creates a console.
+     *
+     * @param out the output stream
+     * @param terminal whether the output is a terminal that supports redrawing
+     * @param colours whether to use colours
      * @param columns the terminal's width
      */
     public Console(PrintStream out, boolean terminal, boolean colours, int columns) {
-        this(out, terminal, colours, columns, STANDARD_ROWS, System::nanoTime);
+        this(out, terminal, colours, columns, DEFAULT_ROWS, System::nanoTime);
     }
 
-    /** The same for a terminal of so many rows, with a monotonic clock in nanoseconds. */
+    /** Creates a console with the given terminal height and a monotonic clock in nanoseconds. */
     public Console(PrintStream out, boolean terminal, boolean colours, int columns, int rows, LongSupplier nanos) {
         this.rows = rows;
         this.nanos = nanos;
@@ -82,54 +84,57 @@ public final class Console {
         return colours;
     }
 
-    /** A line that stays. */
-    public synchronized void say(String line) {
+    /** Prints a permanent line. */
+    public synchronized void print(String line) {
         clear();
         out.println(Printable.lines(line, colours));
         out.flush();
     }
 
-    /** The same in a colour. */
-    public void say(ScreenLine line) {
-        say(painted(line.colour, line.text));
+    /** Prints a permanent line in colour. */
+    public void print(ScreenLine line) {
+        print(painted(line.colour, line.text));
     }
 
-    /** A line about something that strikes or ends, set off from the rest. */
+    /** Prints a highlighted line with a timestamp, such as for a fault that is injected or healed. */
     public void event(Duration at, String line) {
         String text = String.format(Locale.ROOT, "  %6.1f s  %s", at.toMillis() / 1e3, line);
-        say(Colour.YELLOW.of(text));
+        print(Colour.YELLOW.of(text));
     }
 
-    /** Work that goes on: replaced by the next line on a terminal, printed every few seconds at most elsewhere. */
-    public synchronized void working(String line) {
+    /**
+     * Shows a progress message. A terminal replaces it with the next line; a log gets at most one every few seconds.
+     */
+    public synchronized void progress(String line) {
         long now = nanos.getAsLong();
         if (terminal) {
             screen(List.of(Colour.PLAIN.of(line)));
-        } else if (!hasWorked || now - lastWorking >= PLAIN_INTERVAL.toNanos()) {
-            hasWorked = true;
-            lastWorking = now;
-            say("          " + line);
+        } else if (!progressPrinted || now - lastProgressNanos >= PLAIN_INTERVAL.toNanos()) {
+            progressPrinted = true;
+            lastProgressNanos = now;
+            print("          " + line);
         }
     }
 
     /**
-     * The state of the run; call it a few times a second.
+     * Shows the status of the run. Call it several times a second.
      *
-     * @return its screen as plain lines, terminal or not
+     * @return the status area as plain lines, even if the output is not a terminal
      */
     public synchronized List<String> live(LiveStatus status) {
-        List<ScreenLine> lines = status.screen(lately.size() < LOOKS ? lately.element() : lately.remove());
-        lately.add(status);
+        List<ScreenLine> lines =
+                status.screen(recent.size() < RATE_WINDOW_UPDATES ? recent.element() : recent.remove());
+        recent.add(status);
         screen(lines);
         if (!terminal && status.elapsed().minus(lastPlain).compareTo(PLAIN_INTERVAL) >= 0) {
             lastPlain = status.elapsed();
-            say(status.line(before));
+            print(status.line(before));
             before = status;
         }
         return lines.stream().map(ScreenLine::text).toList();
     }
 
-    /** Shows lines in place of those shown before, as far as they fit; nothing where it is no terminal. */
+    /** Redraws the status area, truncated to the terminal's size. Does nothing if the output is not a terminal. */
     public synchronized void screen(List<ScreenLine> lines) {
         if (!terminal) {
             return;
@@ -140,13 +145,13 @@ public final class Console {
         }
         clear();
         out.print(shown.stream()
-                .map(line -> painted(line.colour, fitting(line.text)))
+                .map(line -> painted(line.colour, truncate(line.text)))
                 .collect(Collectors.joining("\n")));
         out.flush();
-        linesStanding = shown.size();
+        statusLines = shown.size();
     }
 
-    private String fitting(String line) {
+    private String truncate(String line) {
         return line.length() < columns ? line : line.substring(0, Math.max(0, columns - 2)) + "\u2026";
     }
 
@@ -154,22 +159,22 @@ public final class Console {
         return colours ? "\u001b[" + colour.code + "m" + text + "\u001b[0m" : text;
     }
 
-    /** As bytes, since standard output lets no control codes through as text. */
+    /** Erases the status area. Writes bytes, because standard output filters control codes from text. */
     private void clear() {
-        if (linesStanding > 0) {
-            out.writeBytes(("\r\u001b[2K" + "\u001b[A\u001b[2K".repeat(linesStanding - 1))
-                    .getBytes(StandardCharsets.US_ASCII));
-            linesStanding = 0;
+        if (statusLines > 0) {
+            out.writeBytes(
+                    ("\r\u001b[2K" + "\u001b[A\u001b[2K".repeat(statusLines - 1)).getBytes(StandardCharsets.US_ASCII));
+            statusLines = 0;
         }
     }
 
-    /** Such as {@code [######------]}. */
+    /** Returns a progress bar such as {@code [######------]}. */
     public static String bar(long done, long all) {
-        int full = (int) Math.min(BAR, BAR * done / Math.max(1, all));
-        return "[" + "#".repeat(full) + "-".repeat(BAR - full) + "]";
+        int full = (int) Math.min(BAR_WIDTH, BAR_WIDTH * done / Math.max(1, all));
+        return "[" + "#".repeat(full) + "-".repeat(BAR_WIDTH - full) + "]";
     }
 
-    /** Minutes and seconds: {@code 1:05}. */
+    /** Formats a duration as minutes and seconds, such as {@code 1:05}. */
     public static String clock(Duration time) {
         return String.format(Locale.ROOT, "%d:%02d", time.toMinutes(), time.toSecondsPart());
     }

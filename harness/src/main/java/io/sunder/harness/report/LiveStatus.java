@@ -12,28 +12,28 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What a run shows while it goes on: a screen for a terminal, one line for a log.
+ * The status of a run in progress, formatted as a status area for a terminal or as one line for a log.
  *
- * @param elapsed since the workload's start
- * @param limit when the workload ends
- * @param sends sends so far
- * @param polls polls so far
- * @param faults those that are active
+ * @param elapsed the time since the workload started
+ * @param limit the workload's time limit
+ * @param sends the sends completed so far
+ * @param polls the polls completed so far
+ * @param faults the active faults
  */
 public record LiveStatus(
         Duration elapsed,
         Duration limit,
         Tally sends,
         Tally polls,
-        List<PartitionNow> partitions,
-        List<FaultNow> faults) {
-    private static final int PARTITIONS_IN_A_LINE = 4;
+        List<PartitionStatus> partitions,
+        List<ActiveFault> faults) {
+    private static final int MAX_PARTITIONS_PER_LINE = 4;
 
-    /** Completed operations of one kind. */
+    /** The numbers of completed operations of one kind, by outcome. */
     public record Tally(long ok, long fail, long info) {}
 
-    /** A partition, of so many replicas. */
-    public record PartitionNow(String key, OptionalInt leader, int epoch, List<Integer> isr, int replicas) {
+    /** The current state of a partition; {@code replicas} is its replication factor. */
+    public record PartitionStatus(String key, OptionalInt leader, int epoch, List<Integer> isr, int replicas) {
         private String inSync() {
             return isr.stream().map(String::valueOf).collect(Collectors.joining(","));
         }
@@ -43,26 +43,26 @@ public record LiveStatus(
         }
     }
 
-    /** An active fault, and whether its effect was measured yet. */
-    public record FaultNow(String id, String kind, List<String> targets, Duration began, boolean witnessed) {}
+    /** An active fault, and whether its effect has been observed. */
+    public record ActiveFault(String id, String kind, List<String> targets, Duration start, boolean witnessed) {}
 
     public LiveStatus {
         partitions = List.copyOf(partitions);
         faults = List.copyOf(faults);
     }
 
-    /** Before anything is done. */
+    /** Returns the status at the start of a run. */
     static LiveStatus none() {
         return new LiveStatus(
                 Duration.ZERO, Duration.ZERO, new Tally(0, 0, 0), new Tally(0, 0, 0), List.of(), List.of());
     }
 
-    /** One line; rates are those since the status before. */
+    /** Formats the status as one line, with rates since the previous status. */
     String line(LiveStatus before) {
         String line = Console.clock(elapsed) + "/" + Console.clock(limit) + "  acked "
                 + tally(LiveStatus::sends, before) + "  polls " + tally(LiveStatus::polls, before) + "  "
                 + partitions.stream()
-                        .limit(PARTITIONS_IN_A_LINE)
+                        .limit(MAX_PARTITIONS_PER_LINE)
                         .map(one -> one.key + (one.leader.isPresent() ? " L" + one.leader.getAsInt() : " no leader")
                                 + " isr " + one.inSync())
                         .collect(Collectors.joining(", "));
@@ -73,7 +73,10 @@ public record LiveStatus(
                         .collect(Collectors.joining(", ", line + "  ! ", ""));
     }
 
-    /** Time, rates, a line for each fault, and one for each partition: those in trouble first, since a screen has an end. */
+    /**
+     * Formats the time, the rates, the faults and the partitions. Unhealthy partitions come first, in case of
+     * truncation.
+     */
     List<ScreenLine> screen(LiveStatus before) {
         List<ScreenLine> lines = new ArrayList<>();
         Duration left = elapsed.compareTo(limit) < 0 ? limit.minus(elapsed) : Duration.ZERO;
@@ -81,13 +84,13 @@ public record LiveStatus(
                 + Console.clock(left) + " left"));
         lines.add(Colour.PLAIN.of("sends     " + tally(LiveStatus::sends, before)));
         lines.add(Colour.PLAIN.of("polls     " + tally(LiveStatus::polls, before)));
-        for (FaultNow fault : faults) {
+        for (ActiveFault fault : faults) {
             lines.add(Colour.YELLOW.of("fault     " + fault.id + ": " + fault.kind + " "
                     + String.join(" ", fault.targets) + ", for "
-                    + elapsed.minus(fault.began).toSeconds() + " s" + (fault.witnessed ? "" : ", no effect seen yet")));
+                    + elapsed.minus(fault.start).toSeconds() + " s" + (fault.witnessed ? "" : ", no effect seen yet")));
         }
         partitions.stream()
-                .sorted(Comparator.comparing(PartitionNow::health))
+                .sorted(Comparator.comparing(PartitionStatus::health))
                 .forEach(one -> lines.add(one.health()
                         .of(String.format(
                                 Locale.ROOT,
@@ -101,11 +104,11 @@ public record LiveStatus(
         return lines;
     }
 
-    /** {@code 6,000 (500/s)}, and what did not succeed, if anything. */
+    /** Formats a count and rate such as {@code 6,000 (500/s)}, followed by any failed and unknown counts. */
     private String tally(Function<LiveStatus, Tally> kind, LiveStatus before) {
         Tally now = kind.apply(this);
         double seconds = Math.max(0.001, elapsed.minus(before.elapsed).toNanos() / 1e9);
-        String words = String.format(Locale.ROOT, "%,d (%,.0f/s)", now.ok, (now.ok - kind.apply(before).ok) / seconds);
-        return words + (now.fail > 0 ? " failed " + now.fail : "") + (now.info > 0 ? " unknown " + now.info : "");
+        String text = String.format(Locale.ROOT, "%,d (%,.0f/s)", now.ok, (now.ok - kind.apply(before).ok) / seconds);
+        return text + (now.fail > 0 ? " failed " + now.fail : "") + (now.info > 0 ? " unknown " + now.info : "");
     }
 }

@@ -1,3 +1,3 @@
-/** What people see of runs: the terminal while one goes on, and pages that need nothing but a browser. No report needs a cluster. */
+/** Presents runs to users: live status on the terminal, and self-contained HTML reports. No report needs a cluster. */
 @org.jspecify.annotations.NullMarked
 package io.sunder.harness.report;

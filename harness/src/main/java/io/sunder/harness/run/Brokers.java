@@ -2,7 +2,7 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.workloads.client.BrokerConnection;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.time.Duration;
@@ -15,14 +15,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The brokers of a cluster as those reach them who watch it, past the links. Scenarios and histories number them from 1, whatever ids
- * they have in the cluster's own answers.
+ * The direct addresses of a cluster's brokers, which bypass the links. Scenarios and histories number brokers from 1,
+ * regardless of their node ids in the cluster.
  *
- * @param endpoints by number
- * @param ownIds from broker 1 on
- * @param servers where an ordinary client begins; on the links if the brokers would send it there anyway
+ * @param endpoints the endpoints by broker number
+ * @param nodeIds the node ids, starting with that of broker 1
+ * @param servers the bootstrap servers; these are link addresses if the brokers advertise only those
  */
-record Brokers(SortedMap<Integer, BrokerEndpoint> endpoints, List<Integer> ownIds, String servers) {
+record Brokers(SortedMap<Integer, BrokerEndpoint> endpoints, List<Integer> nodeIds, String servers) {
     static Brokers of(BrokerCluster cluster) {
         SortedMap<Integer, BrokerEndpoint> endpoints = new TreeMap<>();
         cluster.nodes().stream()
@@ -35,7 +35,7 @@ record Brokers(SortedMap<Integer, BrokerEndpoint> endpoints, List<Integer> ownId
                 .isPresent();
         return new Brokers(
                 endpoints,
-                cluster.ownIds(),
+                cluster.nativeIds(),
                 onLinks
                         ? cluster.bootstrapServers()
                         : endpoints.values().stream().map(Object::toString).collect(Collectors.joining(",")));
@@ -45,24 +45,27 @@ record Brokers(SortedMap<Integer, BrokerEndpoint> endpoints, List<Integer> ownId
         return List.copyOf(endpoints.keySet());
     }
 
-    int ownId(int number) {
-        return ownIds.get(number - 1);
+    int nodeId(int number) {
+        return nodeIds.get(number - 1);
     }
 
-    /** Empty for nobody known. Stateless brokers may all have one id; it means the first, or their answers would look like elections. */
-    OptionalInt number(int ownId) {
-        int number = ownIds.indexOf(ownId) + 1;
+    /**
+     * Returns the broker number of a node id, or empty if the id is unknown. Stateless brokers may share one id. It
+     * maps to the first of them, because their responses would otherwise look like elections.
+     */
+    OptionalInt number(int nodeId) {
+        int number = nodeIds.indexOf(nodeId) + 1;
         return number == 0 ? OptionalInt.empty() : OptionalInt.of(number);
     }
 
-    /** For an admin client. */
+    /** Returns the connection properties for an admin client. */
     Map<String, Object> clientProperties() {
         Map<String, Object> properties = new HashMap<>(endpoints.get(1).security());
         properties.put("bootstrap.servers", servers);
         return properties;
     }
 
-    BrokerConnection connect(int number, Duration patience) {
-        return new BrokerConnection(endpoints.get(number), "sunder-observer", patience);
+    BrokerConnection connect(int number, Duration timeout) {
+        return new BrokerConnection(endpoints.get(number), "sunder-observer", timeout);
     }
 }

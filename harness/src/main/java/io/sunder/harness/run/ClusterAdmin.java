@@ -29,9 +29,9 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** What a run asks of the cluster as an administrator, each with a deadline. */
+/** The admin requests of a run. Each has a timeout. */
 final class ClusterAdmin implements AutoCloseable {
-    private static final Duration DEADLINE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private static final String ELIGIBLE_LEADERS = "eligible.leader.replicas.version";
 
@@ -39,39 +39,40 @@ final class ClusterAdmin implements AutoCloseable {
     private final Brokers brokers;
     private final Set<ApiKeys> apis;
 
-    /** @throws RunException if no broker says which requests it takes */
+    /** Creates the admin client, or throws {@link RunException} if no broker reports its supported APIs. */
     ClusterAdmin(Brokers brokers) throws InterruptedException {
         this.brokers = brokers;
         this.apis = new RunTopics(brokers).apis();
         Map<String, Object> properties = brokers.clientProperties();
         properties.put(AdminClientConfig.CLIENT_ID_CONFIG, "sunder-admin");
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, "5000");
-        properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, Long.toString(DEADLINE.toMillis()));
+        properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, Long.toString(TIMEOUT.toMillis()));
         properties.put(AdminClientConfig.RETRY_BACKOFF_MS_CONFIG, "50");
-        // Orders go to the one broker that the metadata names, which a fault may have cut off from the controller.
+        // Admin requests go to the one broker named in the metadata, and a fault may have cut that broker off from the
+        // controller.
         properties.put(AdminClientConfig.METADATA_MAX_AGE_CONFIG, "1000");
         properties.put(AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, "false");
         admin = Admin.create(properties);
     }
 
     /**
-     * What faults ask through the same client.
+     * Returns the admin operations for faults, backed by the same client.
      *
      * @param nanoTime a monotonic clock in nanoseconds
      */
     Administrator administrator(LongSupplier nanoTime) {
-        return new KafkaAdministrator(admin, brokers.ownIds(), nanoTime);
+        return new KafkaAdministrator(admin, brokers.nodeIds(), nanoTime);
     }
 
-    /** Whether the cluster says that it takes such requests. */
-    boolean has(ApiKeys api) {
+    /** Returns whether the cluster advertises the API. */
+    boolean supports(ApiKeys api) {
         return apis.contains(api);
     }
 
     /**
-     * Sets what a group has, which need not exist yet.
+     * Sets the configuration of a group. The group need not exist yet.
      *
-     * @throws RunException if the cluster refuses it or does not answer in time
+     * @throws RunException if the request is rejected or times out
      */
     void configureGroup(String group, Map<String, String> settings) throws InterruptedException {
         List<AlterConfigOp> operations = settings.entrySet().stream()
@@ -81,53 +82,55 @@ final class ClusterAdmin implements AutoCloseable {
         if (!operations.isEmpty()) {
             ConfigResource resource = new ConfigResource(ConfigResource.Type.GROUP, group);
             await(
-                    "the group " + group + " can't be configured",
+                    "group " + group + " cannot be configured",
                     admin.incrementalAlterConfigs(Map.of(resource, operations)).all(),
-                    DEADLINE);
+                    TIMEOUT);
         }
     }
 
     /**
-     * A line for each node property that Kafka has taken without knowing it, as it does with any: then the run tries something else than
-     * its scenario says. A plug-in of a user's own build may still read it, so it is told of and not refused.
+     * Returns a warning for each node property that Kafka does not recognize. Kafka ignores such properties silently,
+     * so the run would not test what the scenario says. They are not errors, because a plug-in may read them.
      *
-     * @param given the names in the scenario; {@code name@3} is that of node 3 alone
-     * @param broker asked for all of its settings; if it doesn't tell them within a moment, nothing is known
+     * @param configured the property names in the scenario; {@code name@3} applies to node 3 only
+     * @param broker the broker whose configuration is described; if it does not respond promptly, the result is empty
      */
-    List<String> ignored(Collection<String> given, int broker) {
+    List<String> unknownPropertyWarnings(Collection<String> configured, int broker) {
         ConfigResource resource =
-                new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(brokers.ownId(broker)));
-        return KafkaAdministrator.soon(admin.describeConfigs(List.of(resource)).all())
-                .map(all -> ignored(given, all.get(resource).entries()))
+                new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(brokers.nodeId(broker)));
+        return KafkaAdministrator.tryGet(
+                        admin.describeConfigs(List.of(resource)).all())
+                .map(all ->
+                        unknownPropertyWarnings(configured, all.get(resource).entries()))
                 .orElse(List.of());
     }
 
-    /** One that the broker doesn't know has no type. A broker that gives none of them a type doesn't tell. */
-    static List<String> ignored(Collection<String> given, Collection<ConfigEntry> entries) {
+    /** Unrecognized properties have the type UNKNOWN. If all entries do, the broker does not report types at all. */
+    static List<String> unknownPropertyWarnings(Collection<String> configured, Collection<ConfigEntry> entries) {
         List<String> known = entries.stream()
                 .filter(entry -> entry.type() != ConfigEntry.ConfigType.UNKNOWN)
                 .map(ConfigEntry::name)
                 .toList();
         return known.isEmpty()
                 ? List.of()
-                : given.stream()
+                : configured.stream()
                         .map(name -> name.replaceFirst("@\\d+$", ""))
                         .filter(name -> !name.startsWith("listener.name.") && !known.contains(name))
                         .distinct()
                         .sorted()
                         .map(name -> "Kafka has no setting '" + name + "'; " + Suggestion.of(name, known)
-                                + "nothing reads it, unless a plug-in does")
+                                + "it is ignored unless a plug-in reads it")
                         .toList();
     }
 
-    /** The active controller, empty if nobody can tell within a moment. */
+    /** Returns the active controller, or empty if it cannot be determined promptly. */
     OptionalInt controller() {
         return quorum().filter(info -> info.leaderId() >= 0)
                 .map(info -> OptionalInt.of(info.leaderId()))
                 .orElseGet(OptionalInt::empty);
     }
 
-    /** When a controller last fetched from the active one; empty for the active one, and if nobody can tell. */
+    /** Returns when a controller last fetched from the active controller; empty for the active one, or if unknown. */
     OptionalLong lastFetchMs(int controller) {
         return quorum().stream()
                 .flatMap(info -> info.voters().stream())
@@ -138,30 +141,30 @@ final class ClusterAdmin implements AutoCloseable {
     }
 
     private Optional<QuorumInfo> quorum() {
-        return KafkaAdministrator.soon(admin.describeMetadataQuorum().quorumInfo());
+        return KafkaAdministrator.tryGet(admin.describeMetadataQuorum().quorumInfo());
     }
 
     /**
-     * Whether replicas that left the ISR below its minimum stay eligible to lead (KIP-966): a feature that clusters
-     * since 4.1 begin with.
+     * Returns whether eligible leader replicas (KIP-966) are enabled. New clusters enable them by default since 4.1.
      */
-    boolean keepsEligibleLeaders() throws InterruptedException {
+    boolean hasEligibleLeaderReplicas() throws InterruptedException {
         FinalizedVersionRange finalized = features().finalizedFeatures().get(ELIGIBLE_LEADERS);
         return finalized != null && finalized.maxVersionLevel() >= 1;
     }
 
     /**
-     * Raises or lowers features. A broker that knows a topic made afterwards knows these levels too: both come by the metadata log.
+     * Upgrades or downgrades features. A broker that has seen a topic created afterwards has also seen the new levels,
+     * because both are replicated through the metadata log.
      *
-     * @throws RunException if the cluster refuses a level
+     * @throws RunException if the cluster rejects a level
      */
     void setFeatures(Map<String, Integer> levels) throws InterruptedException {
         Map<String, FeatureUpdate> updates = updates(levels, features().finalizedFeatures());
 
         await(
-                "the scenario's features " + levels + " can't be set",
+                "the scenario's features " + levels + " cannot be set",
                 admin.updateFeatures(updates, new UpdateFeaturesOptions()).all(),
-                DEADLINE);
+                TIMEOUT);
     }
 
     /** A feature that is not finalized has level 0. */
@@ -169,8 +172,8 @@ final class ClusterAdmin implements AutoCloseable {
             Map<String, Integer> levels, Map<String, FinalizedVersionRange> finalized) {
         Map<String, FeatureUpdate> updates = new HashMap<>();
         levels.forEach((name, level) -> {
-            FinalizedVersionRange now = finalized.get(name);
-            boolean raised = level > (now == null ? 0 : now.maxVersionLevel());
+            FinalizedVersionRange current = finalized.get(name);
+            boolean raised = level > (current == null ? 0 : current.maxVersionLevel());
             updates.put(
                     name,
                     new FeatureUpdate(
@@ -181,16 +184,17 @@ final class ClusterAdmin implements AutoCloseable {
     }
 
     private FeatureMetadata features() throws InterruptedException {
-        return await("the features can't be described", admin.describeFeatures().featureMetadata(), DEADLINE);
+        return await(
+                "the features cannot be described", admin.describeFeatures().featureMetadata(), TIMEOUT);
     }
 
-    private static <T> T await(String problem, KafkaFuture<T> answer, Duration limit) throws InterruptedException {
+    private static <T> T await(String problem, KafkaFuture<T> future, Duration timeout) throws InterruptedException {
         try {
-            return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new RunException(problem + ": " + e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
-            throw new RunException(problem + ": no answer within " + limit.toSeconds() + " s", e);
+            throw new RunException(problem + ": no response within " + timeout.toSeconds() + " s", e);
         }
     }
 

@@ -5,8 +5,8 @@ import io.sunder.harness.docker.ImageFinder;
 import io.sunder.harness.docker.Images;
 import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.link.Delay;
+import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkEffect;
-import io.sunder.harness.link.OnFrames;
 import io.sunder.harness.link.SlowClose;
 import io.sunder.harness.link.SmallSegments;
 import io.sunder.harness.link.Stall;
@@ -17,20 +17,20 @@ import io.sunder.harness.target.ClusterException;
 import java.util.Optional;
 
 /**
- * What a run in containers is made of.
+ * The container daemon and images for a run in containers.
  *
- * @param daemon makes the containers
- * @param images are all there
+ * @param daemon the daemon that creates the containers
+ * @param images the images, all of which are present
  */
 record ContainerPlan(DockerDaemon daemon, Images images) {
     /**
-     * Decides where a run takes place, and says so in one line unless that goes without saying.
+     * Chooses the runtime, and prints the choice unless local processes were requested.
      *
-     * @return the plan for a run in containers; empty for one of local processes
-     * @throws ClusterException if containers were asked for and can't be had
+     * @return the plan for a run in containers, or empty for local processes
+     * @throws ClusterException if containers were requested but are unavailable
      */
     static Optional<ContainerPlan> of(RunSettings settings, Console console) {
-        if (settings.cluster().target().running().isPresent()) {
+        if (settings.cluster().target().existingCluster().isPresent()) {
             return Optional.empty();
         }
         return switch (settings.containers().runtime()) {
@@ -39,88 +39,92 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
             case AUTO ->
                 settings.engine() instanceof LinkEngine.Container
                         ? Optional.of(required(settings, console))
-                        : wherePossible(settings, console);
+                        : ifAvailable(settings, console);
         };
     }
 
     private static ContainerPlan required(RunSettings settings, Console console) {
         DockerDaemon daemon = DockerDaemon.connect();
         Images images = images(daemon, settings, console);
-        return told(new ContainerPlan(daemon, images), "", console);
+        return announce(new ContainerPlan(daemon, images), "", console);
     }
 
     private static Images images(DockerDaemon daemon, RunSettings settings, Console console) {
-        EngineNeed need = EngineNeed.of(settings.scenario());
-        ImageFinder finder = new ImageFinder(daemon, console::working);
+        EngineRequirement need = EngineRequirement.of(settings.scenario());
+        ImageFinder finder = new ImageFinder(daemon, console::progress);
         Optional<EngineKind> engine = engine(settings, need, finder);
         Images images = finder.find(
                 settings.cluster().target(),
-                settings.cluster().faultSupport().furtherTargets(),
+                settings.cluster().faultSupport().additionalTargets(),
                 engine,
                 settings.containers().images());
-        if (images.engine() == EngineKind.TOXIPROXY && need == EngineNeed.LIVE_COUNTERS) {
-            console.say(
-                    "note      Toxiproxy counts a connection's bytes when it ends, so delay, throttle, slice and slow-close"
-                            + " have no witness here, and stall has one only for root on Linux with ss and nsenter;"
-                            + " the embedded engine gives one (--toxiproxy embedded)");
+        if (images.engine() == EngineKind.TOXIPROXY && need == EngineRequirement.LIVE_COUNTERS) {
+            console.print(
+                    "note      Toxiproxy counts bytes only when a connection closes, so delay, throttle, slice and slow-close"
+                            + " have no witness here, and stall has one only as root on Linux with ss and nsenter;"
+                            + " use --toxiproxy embedded to get witnesses");
         }
         return images;
     }
 
-    /** The engine that was asked for, or else the one that can prove all faults, if it has an image here. */
-    private static Optional<EngineKind> engine(RunSettings settings, EngineNeed need, ImageFinder finder) {
-        Optional<EngineKind> asked = settings.engine().inContainers();
-        if (need == EngineNeed.KAFKA_FRAMES && asked.equals(Optional.of(EngineKind.TOXIPROXY))) {
+    /** Returns the requested engine, or else the engine that can witness all faults, if its image is present. */
+    private static Optional<EngineKind> engine(RunSettings settings, EngineRequirement need, ImageFinder finder) {
+        Optional<EngineKind> requested = settings.engine().inContainers();
+        if (need == EngineRequirement.KAFKA_FRAMES && requested.equals(Optional.of(EngineKind.TOXIPROXY))) {
             throw new ClusterException("a fault of this scenario acts on Kafka frames, which only the embedded link"
-                    + " engine can; run it without --toxiproxy container");
+                    + " engine supports; run it without --toxiproxy container");
         }
-        boolean free =
-                asked.isEmpty() && settings.containers().images().toxiproxy().isEmpty();
+        boolean unconstrained = requested.isEmpty()
+                && settings.containers().images().toxiproxy().isEmpty();
         return switch (need) {
-            case NOTHING -> asked;
-            case LIVE_COUNTERS -> free && finder.isPresent(Images.LINKS) ? Optional.of(EngineKind.EMBEDDED) : asked;
+            case NOTHING -> requested;
+            case LIVE_COUNTERS ->
+                unconstrained && finder.isPresent(Images.LINKS) ? Optional.of(EngineKind.EMBEDDED) : requested;
             case KAFKA_FRAMES -> Optional.of(EngineKind.EMBEDDED);
         };
     }
 
-    private static Optional<ContainerPlan> wherePossible(RunSettings settings, Console console) {
+    private static Optional<ContainerPlan> ifAvailable(RunSettings settings, Console console) {
         try {
             DockerDaemon daemon = DockerDaemon.connect();
             Images images = images(daemon, settings, console);
-            return Optional.of(
-                    told(new ContainerPlan(daemon, images), ", since a daemon answers and has them", console));
+            return Optional.of(announce(
+                    new ContainerPlan(daemon, images), ", since a daemon is available and has these images", console));
         } catch (ClusterException e) {
             String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-            console.say("runtime   process, since " + reason);
+            console.print("runtime   process, since " + reason);
             return Optional.empty();
         }
     }
 
-    private static ContainerPlan told(ContainerPlan plan, String why, Console console) {
-        console.say("runtime   docker: " + plan.daemon().version() + ", nodes "
-                + plan.images().nodes() + ", links " + plan.images().links() + why);
+    private static ContainerPlan announce(ContainerPlan plan, String reason, Console console) {
+        console.print("runtime   docker: " + plan.daemon().version() + ", nodes "
+                + plan.images().nodes() + ", links " + plan.images().links() + reason);
         return plan;
     }
 
-    /** What a scenario's faults ask of a link engine; the greater the rank, the more. */
-    enum EngineNeed {
-        /** Either engine makes all effects true and can prove them. */
+    /** What a scenario's faults require of the link engine, in increasing order. */
+    enum EngineRequirement {
+        /** Both engines can apply and witness all effects. */
         NOTHING,
-        /** Some effect leaves connections open, whose bytes Toxiproxy counts only when they end: a stall may have a witness there, others none. */
+        /**
+         * An effect leaves connections open, and Toxiproxy counts bytes only on close. There, only a stall can have a
+         * witness.
+         */
         LIVE_COUNTERS,
-        /** Some effect acts on Kafka frames, which Toxiproxy can't do. */
+        /** An effect acts on Kafka frames, which Toxiproxy does not support. */
         KAFKA_FRAMES;
 
-        static EngineNeed of(Scenario scenario) {
+        static EngineRequirement of(Scenario scenario) {
             return scenario.faults().stream()
                     .flatMap(fault -> fault.fault().linkEffect().stream())
-                    .map(EngineNeed::of)
-                    .max(EngineNeed::compareTo)
+                    .map(EngineRequirement::of)
+                    .max(EngineRequirement::compareTo)
                     .orElse(NOTHING);
         }
 
-        private static EngineNeed of(LinkEffect effect) {
-            if (effect instanceof OnFrames) {
+        private static EngineRequirement of(LinkEffect effect) {
+            if (effect instanceof FrameEffect) {
                 return KAFKA_FRAMES;
             }
             boolean open = effect instanceof Stall

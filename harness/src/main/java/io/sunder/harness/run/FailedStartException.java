@@ -12,7 +12,10 @@ import io.sunder.workloads.client.Clock;
 import java.util.List;
 import java.util.Map;
 
-/** A run whose cluster never got ready. No client has worked, but its folder has a history that says so, the nodes' log lines and a schedule. */
+/**
+ * Thrown when a cluster does not become ready. No client has run, but the run directory still gets a history that
+ * records the failure, the nodes' log lines and a schedule.
+ */
 public final class FailedStartException extends ClusterException {
     private static final long serialVersionUID = 1L;
 
@@ -25,14 +28,14 @@ public final class FailedStartException extends ClusterException {
         this.faults = faults;
     }
 
-    /** Writes the run's files, so that it can be checked, shown and replayed like any other. */
+    /** Writes the run's files, so that it can be checked, reported and replayed like any other run. */
     void record(RunSettings settings, RunDirectory directory, Console console, Clock clock) {
         Scenario scenario = settings.scenario();
         ClusterSpec cluster = settings.cluster();
         HistoryHeader header = RunHeader.of(scenario, directory, Map.of(), false);
         try (RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
-            faults.tell(journal::fault);
-            console.say("note      " + getMessage());
+            faults.writeTo(journal::fault);
+            console.print("note      " + getMessage());
             journal.note("never-ready", List.of(summary));
             new ServerLogs(
                             directory.path(),
@@ -41,11 +44,11 @@ public final class FailedStartException extends ClusterException {
                             journal.started(),
                             false,
                             (key, row) -> {})
-                    .look(journal.elapsed());
+                    .poll(journal.elapsed());
         }
         RunDirectory.write(
                 directory.schedule(),
                 new ScheduleFile(settings, key -> List.of())
-                        .text(faults.struck(), scenario.limits().time()));
+                        .text(faults.injected(), scenario.limits().time()));
     }
 }

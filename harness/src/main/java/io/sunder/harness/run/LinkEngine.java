@@ -4,54 +4,56 @@ import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.link.LinkException;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.toxiproxy.EngineAddress;
+import io.sunder.histories.history.LegacyNames;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Which engine drives the links of a run. */
+/** The proxy implementation behind the links of a run. */
 public sealed interface LinkEngine {
     /**
-     * A mesh on this engine for a cluster of local processes.
+     * Creates a mesh on this engine for a cluster of local processes.
      *
-     * @throws LinkException if it can't be had
+     * @throws LinkException if the engine is unavailable
      */
     LinkMesh mesh(long seed);
 
-    /** Which image a cluster in containers needs for it; empty if either will do. */
+    /** Returns the engine that a cluster in containers must use, or empty if either will do. */
     default Optional<EngineKind> inContainers() {
         return Optional.empty();
     }
 
-    /** As {@code schedule.yaml} keeps it, for {@link #of}. */
-    String inWords();
+    /** Returns the text that is stored in {@code schedule.yaml} and parsed by {@link #of}. */
+    String text();
 
     /**
-     * The other way round.
+     * Parses the text form of an engine.
      *
-     * @throws RunException if there is none of that name
+     * @throws RunException if the engine is unknown
      */
-    static LinkEngine of(String words) {
-        if (words.startsWith("program ")) {
-            return new Program(Path.of(words.substring("program ".length())));
+    static LinkEngine of(String text) {
+        if (text.startsWith("program ")) {
+            return new Program(Path.of(text.substring("program ".length())));
         }
-        if (words.startsWith("running ")) {
-            int colon = words.lastIndexOf(':');
-            String host = words.substring("running ".length(), colon);
-            return new Running(new InetSocketAddress(host, Integer.parseInt(words.substring(colon + 1))));
+        if (text.startsWith("running ")) {
+            int colon = text.lastIndexOf(':');
+            String host = text.substring("running ".length(), colon);
+            return new Running(new InetSocketAddress(host, Integer.parseInt(text.substring(colon + 1))));
         }
-        return Stream.of(new Embedded(), new Container(), new Fitting())
-                .filter(engine -> engine.inWords().equals(words))
+        return Stream.of(new Embedded(), new Container(), new Auto())
+                .filter(engine -> engine.text().equals(LegacyNames.SCENARIO.current(text)))
                 .findFirst()
-                .orElseThrow(() ->
-                        new RunException("the run's schedule names an engine '" + words + "', which there is not"));
+                .orElseThrow(() -> new RunException("the run's schedule names an unknown engine '" + text + "'"));
     }
 
-    /** Whatever fits: the embedded one for local processes; in containers the one whose image is found. */
-    record Fitting() implements LinkEngine {
+    /**
+     * Chooses automatically: the embedded engine for local processes, and in containers the one whose image is present.
+     */
+    record Auto() implements LinkEngine {
         @Override
-        public String inWords() {
-            return "fitting";
+        public String text() {
+            return "auto";
         }
 
         @Override
@@ -60,10 +62,10 @@ public sealed interface LinkEngine {
         }
     }
 
-    /** Sunder's own: inside the harness, or in a container for nodes in containers. */
+    /** Sunder's own engine. It runs inside the harness, or in a container if the nodes do. */
     record Embedded() implements LinkEngine {
         @Override
-        public String inWords() {
+        public String text() {
             return "embedded";
         }
 
@@ -78,17 +80,17 @@ public sealed interface LinkEngine {
         }
     }
 
-    /** The real Toxiproxy's image, for nodes in containers. */
+    /** The official Toxiproxy image, for nodes in containers. */
     record Container() implements LinkEngine {
         @Override
-        public String inWords() {
+        public String text() {
             return "container";
         }
 
         @Override
         public LinkMesh mesh(long seed) {
-            throw new LinkException("--toxiproxy container drives nodes in containers only; add --runtime docker, or"
-                    + " name a toxiproxy-server program");
+            throw new LinkException("--toxiproxy container requires nodes in containers; add --runtime docker, or"
+                    + " give the path of a toxiproxy-server executable");
         }
 
         @Override
@@ -97,10 +99,10 @@ public sealed interface LinkEngine {
         }
     }
 
-    /** A {@code toxiproxy-server} that the run starts and ends. */
+    /** A {@code toxiproxy-server} process that the run starts and stops. */
     record Program(Path path) implements LinkEngine {
         @Override
-        public String inWords() {
+        public String text() {
             return "program " + path;
         }
 
@@ -110,10 +112,10 @@ public sealed interface LinkEngine {
         }
     }
 
-    /** A Toxiproxy server that runs already. */
+    /** An existing Toxiproxy server. */
     record Running(InetSocketAddress api) implements LinkEngine {
         @Override
-        public String inWords() {
+        public String text() {
             return "running " + api.getHostString() + ":" + api.getPort();
         }
 

@@ -15,9 +15,9 @@ import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 
-/** Roles as the observer sees them. */
+/** Resolves roles such as leader and coordinator from the observer's view of the cluster. */
 final class ObservedRoles implements Roles {
-    private static final Duration DEADLINE = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private final Brokers brokers;
     private final Observer observer;
@@ -39,18 +39,18 @@ final class ObservedRoles implements Roles {
     }
 
     @Override
-    public OptionalInt leader(String key) {
-        return observer.partition(key).map(PartitionView::leader).orElseGet(OptionalInt::empty);
+    public OptionalInt leader(String partition) {
+        return observer.partition(partition).map(PartitionView::leader).orElseGet(OptionalInt::empty);
     }
 
     @Override
-    public List<Integer> replicas(String key) {
-        return observer.partition(key).map(PartitionView::replicas).orElseGet(List::of);
+    public List<Integer> replicas(String partition) {
+        return observer.partition(partition).map(PartitionView::replicas).orElseGet(List::of);
     }
 
     @Override
-    public List<Integer> isr(String key) {
-        return observer.partition(key).map(PartitionView::isr).orElseGet(List::of);
+    public List<Integer> isr(String partition) {
+        return observer.partition(partition).map(PartitionView::isr).orElseGet(List::of);
     }
 
     @Override
@@ -58,8 +58,8 @@ final class ObservedRoles implements Roles {
         if (nodes.stream().anyMatch(node -> node.role() == Node.Role.CONTROLLER)) {
             return admin.controller();
         }
-        if (!admin.has(ApiKeys.DESCRIBE_QUORUM)) {
-            return mostNamed(ObserverConnection::controller);
+        if (!admin.supports(ApiKeys.DESCRIBE_QUORUM)) {
+            return majorityVote(ObserverConnection::controller);
         }
         return admin.controller().stream()
                 .flatMap(id -> brokers.number(id).stream())
@@ -75,7 +75,7 @@ final class ObservedRoles implements Roles {
     }
 
     @Override
-    public List<String> keys() {
+    public List<String> partitions() {
         return keys;
     }
 
@@ -90,19 +90,19 @@ final class ObservedRoles implements Roles {
             case GROUP -> FindCoordinatorRequest.CoordinatorType.GROUP;
             case TRANSACTION -> FindCoordinatorRequest.CoordinatorType.TRANSACTION;
         };
-        return mostNamed(broker -> broker.coordinator(type, name));
+        return majorityVote(broker -> broker.coordinator(type, name));
     }
 
-    /** A broker that is cut off goes on naming whom it knew, so they are asked until most agree. */
-    private OptionalInt mostNamed(Function<ObserverConnection, OptionalInt> question) {
+    /** Queries brokers until a majority agrees, because an isolated broker returns stale metadata. */
+    private OptionalInt majorityVote(Function<ObserverConnection, OptionalInt> query) {
         Map<Integer, Integer> votes = new TreeMap<>();
         for (int number : brokers.numbers()) {
-            try (ObserverConnection broker = new ObserverConnection(brokers, number, DEADLINE)) {
-                OptionalInt named = question.apply(broker);
-                if (named.isPresent()
-                        && 2 * votes.merge(named.getAsInt(), 1, Integer::sum)
+            try (ObserverConnection broker = new ObserverConnection(brokers, number, TIMEOUT)) {
+                OptionalInt vote = query.apply(broker);
+                if (vote.isPresent()
+                        && 2 * votes.merge(vote.getAsInt(), 1, Integer::sum)
                                 > brokers.numbers().size()) {
-                    return named;
+                    return vote;
                 }
             }
         }

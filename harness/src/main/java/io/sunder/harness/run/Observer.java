@@ -22,39 +22,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks every broker again and again, each with a deadline of its own so that a stopped one delays nobody, and
- * hands the merged view on at a steady pace.
+ * Polls the metadata of every broker and publishes the merged view at a fixed interval. Each broker has its own
+ * connection and timeout, so an unresponsive broker does not delay the others.
  */
 public final class Observer implements AutoCloseable {
-    /** Between two questions to one broker, and between two views. */
+    /** The interval between metadata requests to one broker, and between published views. */
     public static final Duration INTERVAL = Duration.ofMillis(150);
 
     private static final Duration OFFSETS_INTERVAL = Duration.ofMillis(400);
-    private static final Duration DEADLINE = Duration.ofMillis(500);
-    /** An answer older than this says nothing about now. */
-    private static final long FRESH_NANOS = Duration.ofMillis(700).toNanos();
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(500);
+    /** Responses older than this are stale. */
+    private static final long MAX_RESPONSE_AGE_NANOS = Duration.ofMillis(700).toNanos();
 
     private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
 
-    private record Answer(long nanos, Map<String, PartitionView> states, Map<String, Long> served) {}
+    private record Response(long nanos, Map<String, PartitionView> states, Map<String, Long> served) {}
 
     private final List<ObserverConnection> probes = new ArrayList<>();
-    private final Map<Integer, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<Integer, Response> responses = new ConcurrentHashMap<>();
     private final Set<String> watched = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService threads;
     private final LongSupplier nanoTime;
     private final Brokers brokers;
-    private final Target.Whole whole;
+    private final Target.RecoveryCriterion recoveryCriterion;
 
     /**
-     * @param whole when a partition counts as recovered
+     * Starts polling the brokers.
+     *
+     * @param recoveryCriterion the criterion for a recovered partition
      * @param topics the topics to watch
      * @param nanoTime a monotonic clock in nanoseconds
      */
-    Observer(Brokers brokers, Target.Whole whole, List<String> topics, LongSupplier nanoTime) {
+    Observer(Brokers brokers, Target.RecoveryCriterion recoveryCriterion, List<String> topics, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.brokers = brokers;
-        this.whole = whole;
+        this.recoveryCriterion = recoveryCriterion;
         watched.addAll(topics);
         this.threads = Executors.newScheduledThreadPool(2 * brokers.numbers().size() + 2, task -> {
             Thread thread = new Thread(task, "observer");
@@ -62,42 +64,47 @@ public final class Observer implements AutoCloseable {
             return thread;
         });
         brokers.numbers().forEach(id -> {
-            ObserverConnection probe = new ObserverConnection(brokers, id, DEADLINE);
+            ObserverConnection probe = new ObserverConnection(brokers, id, REQUEST_TIMEOUT);
             probes.add(probe);
             repeat(
                     INTERVAL,
                     () -> probe.describe(List.copyOf(watched))
-                            .ifPresent(states -> answers.put(
+                            .ifPresent(states -> responses.put(
                                     id,
-                                    new Answer(
+                                    new Response(
                                             nanoTime.getAsLong(),
                                             states,
-                                            whole == Target.Whole.SERVES ? probe.served(states.keySet()) : Map.of()))));
+                                            recoveryCriterion == Target.RecoveryCriterion.SERVES
+                                                    ? probe.served(states.keySet())
+                                                    : Map.of()))));
         });
     }
 
-    /** Starts handing a view to {@code recorder} every {@link #INTERVAL}, the empty view too. */
+    /** Starts passing the current view to {@code recorder} every {@link #INTERVAL}, even if it is empty. */
     public void start(Consumer<ClusterView> recorder) {
         repeat(INTERVAL, () -> recorder.accept(view()));
     }
 
-    /** Starts asking each broker for the log end offsets and high watermarks of its replicas, and hands on what has changed. */
-    void watchOffsets(List<String> keys, Consumer<Map<String, ?>> recorder) {
+    /** Starts polling each broker for the log end offsets and high watermarks of its replicas, and reports changes. */
+    void watchOffsets(List<String> partitions, Consumer<Map<String, ?>> recorder) {
         brokers.numbers().forEach(id -> {
-            ObserverConnection probe = new ObserverConnection(brokers, id, DEADLINE);
+            ObserverConnection probe = new ObserverConnection(brokers, id, REQUEST_TIMEOUT);
             probes.add(probe);
             Map<String, Map<String, Number>> last = new HashMap<>();
             repeat(OFFSETS_INTERVAL, () -> {
-                Map<String, Long> ends = probe.endOffsets(keys);
-                Map<String, Long> marks = ends.isEmpty() ? Map.of() : probe.highWatermarks(ends);
+                Map<String, Long> ends = probe.endOffsets(partitions);
+                Map<String, Long> highWatermarks = ends.isEmpty() ? Map.of() : probe.highWatermarks(ends);
                 Map<String, Map<String, Number>> changed = new TreeMap<>();
-                for (String key : keys) {
-                    Map<String, Number> row = new LinkedHashMap<>(Map.of("replica", id));
-                    Optional.ofNullable(ends.get(key))
-                            .ifPresent(end -> row.put("leo", Math.max(end, marks.getOrDefault(key, end))));
-                    Optional.ofNullable(marks.get(key)).ifPresent(mark -> row.put("hw", mark));
-                    if ((ends.containsKey(key) || last.containsKey(key)) && !row.equals(last.put(key, row))) {
-                        changed.put(key, row);
+                for (String partition : partitions) {
+                    Map<String, Number> fields = new LinkedHashMap<>(Map.of("replica", id));
+                    Optional.ofNullable(ends.get(partition))
+                            .ifPresent(end ->
+                                    fields.put("leo", Math.max(end, highWatermarks.getOrDefault(partition, end))));
+                    Optional.ofNullable(highWatermarks.get(partition))
+                            .ifPresent(highWatermark -> fields.put("hw", highWatermark));
+                    if ((ends.containsKey(partition) || last.containsKey(partition))
+                            && !fields.equals(last.put(partition, fields))) {
+                        changed.put(partition, fields);
                     }
                 }
                 if (!changed.isEmpty()) {
@@ -107,77 +114,78 @@ public final class Observer implements AutoCloseable {
         });
     }
 
-    /** Watches one more topic, which need not exist yet. */
+    /** Adds a topic to watch. The topic need not exist yet. */
     public void watch(String topic) {
         watched.add(topic);
     }
 
-    /** The newest view. */
+    /** Returns the latest view. */
     public ClusterView view() {
         return ClusterView.merge(fresh());
     }
 
-    /** The newest state of a partition that any broker described lately. */
-    public Optional<PartitionView> partition(String key) {
-        return ClusterView.merge(fresh(), key);
+    /** Returns the latest state of a partition, or empty if no broker described it recently. */
+    public Optional<PartitionView> partition(String partition) {
+        return ClusterView.merge(fresh(), partition);
     }
 
-    /** Whether a partition is known to have recovered, by the target's measure. */
-    public boolean isWhole(String key) {
-        return partition(key)
-                .filter(state -> switch (whole) {
-                    case ISR -> state.isWhole();
+    /** Returns whether a partition is known to meet the target's recovery criterion. */
+    public boolean isRecovered(String partition) {
+        return partition(partition)
+                .filter(state -> switch (recoveryCriterion) {
+                    case ISR -> state.isFullyReplicated();
                     case LEADER -> state.leader().isPresent();
                     case SERVES ->
-                        answers.values().stream()
-                                .anyMatch(answer -> nanoTime.getAsLong() - answer.nanos() <= FRESH_NANOS
-                                        && answer.served().containsKey(key));
+                        responses.values().stream()
+                                .anyMatch(response -> nanoTime.getAsLong() - response.nanos() <= MAX_RESPONSE_AGE_NANOS
+                                        && response.served().containsKey(partition));
                 })
                 .isPresent();
     }
 
     /**
-     * The members of a partition's ISR that have answered in this run, but don't now. While the controller is away nobody leaves
-     * an ISR, so a partition can look whole although a replica is not back.
+     * Returns the ISR members that responded earlier in this run but no longer do. The ISR cannot shrink while the
+     * controller is down, so a partition can appear recovered although a replica is not back.
      */
-    List<Integer> silentInSync(String key) {
+    List<Integer> unresponsiveIsrMembers(String partition) {
         long now = nanoTime.getAsLong();
-        return partition(key).filter(state -> whole == Target.Whole.ISR).stream()
+        return partition(partition).filter(state -> recoveryCriterion == Target.RecoveryCriterion.ISR).stream()
                 .flatMap(state -> state.isr().stream())
-                .filter(id -> Optional.ofNullable(answers.get(id))
-                        .filter(answer -> now - answer.nanos() > FRESH_NANOS)
+                .filter(id -> Optional.ofNullable(responses.get(id))
+                        .filter(response -> now - response.nanos() > MAX_RESPONSE_AGE_NANOS)
                         .isPresent())
                 .toList();
     }
 
-    /** The end offset that a broker last told a client; only asked for where that is the target's measure. */
-    OptionalLong servedEnd(String key) {
-        return answers.values().stream()
-                .filter(answer -> answer.served().containsKey(key))
-                .mapToLong(answer -> answer.served().get(key))
+    /** Returns the end offset last served to a client. It is polled only if the recovery criterion needs it. */
+    OptionalLong servedEndOffset(String partition) {
+        return responses.values().stream()
+                .filter(response -> response.served().containsKey(partition))
+                .mapToLong(response -> response.served().get(partition))
                 .max();
     }
 
     private Map<Integer, Map<String, PartitionView>> fresh() {
         long now = nanoTime.getAsLong();
         Map<Integer, Map<String, PartitionView>> fresh = new HashMap<>();
-        answers.forEach((id, answer) -> {
-            if (now - answer.nanos() <= FRESH_NANOS) {
-                fresh.put(id, answer.states());
+        responses.forEach((id, response) -> {
+            if (now - response.nanos() <= MAX_RESPONSE_AGE_NANOS) {
+                fresh.put(id, response.states());
             }
         });
         return fresh;
     }
 
-    /** Runs a task again and again until this is closed. */
+    /** Runs a task periodically until this observer is closed. */
     void repeat(Duration interval, Runnable task) {
-        // The result is kept by the pool, which close() ends. A task that throws would never be run again.
+        // close() cancels the task through the pool. Exceptions are caught because they would suppress later
+        // executions.
         var unused = threads.scheduleWithFixedDelay(
                 () -> {
                     try {
                         task.run();
                     } catch (RuntimeException e) {
-                        LOG.warn("observing failed", e);
+                        LOG.warn("observer task failed", e);
                     }
                 },
                 0,

@@ -31,7 +31,8 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 
 /**
- * The observer's questions to one broker, whose answers name brokers by their numbers. One thread asks; any may close.
+ * The observer's connection to one broker. Node ids in responses are translated to broker numbers. One thread sends
+ * requests; any thread may close the connection.
  */
 final class ObserverConnection implements Closeable {
 
@@ -42,39 +43,39 @@ final class ObserverConnection implements Closeable {
 
     private final BrokerConnection connection;
 
-    ObserverConnection(Brokers brokers, int broker, Duration deadline) {
+    ObserverConnection(Brokers brokers, int broker, Duration timeout) {
         this.brokers = brokers;
 
-        this.connection = brokers.connect(broker, deadline);
+        this.connection = brokers.connect(broker, timeout);
     }
 
-    /** The broker's view of some topics by key, without those it doesn't know; empty if it gave no answer before the deadline. */
+    /** Returns the broker's view of the topics' partitions, omitting unknown topics; empty if the request times out. */
     Optional<Map<String, PartitionView>> describe(List<String> topics) {
-        return ask(new MetadataRequest.Builder(topics, false), MetadataResponse.class)
+        return send(new MetadataRequest.Builder(topics, false), MetadataResponse.class)
                 .map(this::views);
     }
 
-    /** Whom it takes for the controller. Kafka itself names any broker there. */
+    /** Returns the controller id in the broker's metadata. Apache Kafka returns an arbitrary broker here. */
     OptionalInt controller() {
-        return number(ask(new MetadataRequest.Builder(List.of(), true), MetadataResponse.class)
-                .map(answer -> answer.data().controllerId()));
+        return number(send(new MetadataRequest.Builder(List.of(), true), MetadataResponse.class)
+                .map(response -> response.data().controllerId()));
     }
 
-    /** Whom it takes for the coordinator of a group or a transactional id. */
+    /** Returns the coordinator that the broker names for a group or a transactional id. */
     OptionalInt coordinator(FindCoordinatorRequest.CoordinatorType type, String name) {
-        var question = new FindCoordinatorRequestData().setKeyType(type.id()).setKey(name);
-        return number(ask(new FindCoordinatorRequest.Builder(question), FindCoordinatorResponse.class)
-                .flatMap(answer -> answer.coordinators().stream().findFirst())
+        var request = new FindCoordinatorRequestData().setKeyType(type.id()).setKey(name);
+        return number(send(new FindCoordinatorRequest.Builder(request), FindCoordinatorResponse.class)
+                .flatMap(response -> response.coordinators().stream().findFirst())
                 .filter(found -> found.errorCode() == 0)
                 .map(FindCoordinatorResponseData.Coordinator::nodeId));
     }
 
-    private OptionalInt number(Optional<Integer> ownId) {
-        return ownId.map(brokers::number).orElseGet(OptionalInt::empty);
+    private OptionalInt number(Optional<Integer> nodeId) {
+        return nodeId.map(brokers::number).orElseGet(OptionalInt::empty);
     }
 
-    private List<Integer> numbers(List<Integer> ownIds) {
-        return ownIds.stream()
+    private List<Integer> numbers(List<Integer> nodeIds) {
+        return nodeIds.stream()
                 .flatMapToInt(id -> brokers.number(id).stream())
                 .distinct()
                 .boxed()
@@ -98,8 +99,8 @@ final class ObserverConnection implements Closeable {
     }
 
     /**
-     * The offset after the last record of the broker's own replica, which followers tell a debugger, too; empty if it has none of the
-     * partition or gave no answer before the deadline.
+     * Returns the log end offset of the broker's local replica, or empty if it has no replica or the request times out.
+     * The request uses the debugging replica id, so followers respond too.
      */
     OptionalLong endOffset(String key) {
         return endOffsets(List.of(key)).values().stream()
@@ -107,30 +108,30 @@ final class ObserverConnection implements Closeable {
                 .findFirst();
     }
 
-    /** The same for several partitions, without those for which it would be empty. */
+    /** Returns the log end offsets of several local replicas, omitting those that are unavailable. */
     Map<String, Long> endOffsets(Collection<String> keys) {
         return endOffsets(keys, ListOffsetsRequest.DEBUGGING_REPLICA_ID);
     }
 
-    /** The end offsets that it tells a client. */
+    /** Returns the end offsets that the broker reports to a consumer. */
     Map<String, Long> served(Collection<String> keys) {
         return keys.isEmpty() ? Map.of() : endOffsets(keys, ListOffsetsRequest.CONSUMER_REPLICA_ID);
     }
 
-    private Map<String, Long> endOffsets(Collection<String> keys, int asker) {
-        Map<TopicPartition, ListOffsetsPartition> asked = new HashMap<>();
+    private Map<String, Long> endOffsets(Collection<String> keys, int replicaId) {
+        Map<TopicPartition, ListOffsetsPartition> requested = new HashMap<>();
         keys.stream()
                 .map(ObserverConnection::partition)
-                .forEach(partition -> asked.put(
+                .forEach(partition -> requested.put(
                         partition,
                         new ListOffsetsPartition()
                                 .setPartitionIndex(partition.partition())
                                 .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)));
-        var request = ListOffsetsRequest.Builder.forReplica(LIST_OFFSETS_VERSION, asker)
-                .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(asked));
+        var request = ListOffsetsRequest.Builder.forReplica(LIST_OFFSETS_VERSION, replicaId)
+                .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(requested));
         Map<String, Long> ends = new HashMap<>();
-        ask(request, ListOffsetsResponse.class).stream()
-                .flatMap(answer -> answer.topics().stream())
+        send(request, ListOffsetsResponse.class).stream()
+                .flatMap(response -> response.topics().stream())
                 .forEach(topic -> topic.partitions().stream()
                         .filter(partition -> partition.errorCode() == 0)
                         .forEach(partition ->
@@ -138,19 +139,20 @@ final class ObserverConnection implements Closeable {
         return ends;
     }
 
-    /** The high watermarks of the broker's own replicas, as far as it tells them to a fetch at these end offsets (KIP-392). */
+    /** Returns the high watermarks of the broker's local replicas, from a fetch at the given end offsets (KIP-392). */
     Map<String, Long> highWatermarks(Map<String, Long> ends) {
-        Map<TopicPartition, FetchRequest.PartitionData> asked =
+        Map<TopicPartition, FetchRequest.PartitionData> requested =
                 new TreeMap<>(Comparator.comparing(TopicPartition::toString));
-        ends.forEach((key, end) -> asked.put(
+        ends.forEach((key, end) -> requested.put(
                 partition(key), new FetchRequest.PartitionData(Uuid.ZERO_UUID, end, -1, 1, Optional.empty())));
-        Map<String, Long> marks = new HashMap<>();
-        ask(FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, asked).setMaxBytes(1), FetchResponse.class).stream()
-                .flatMap(answer -> answer.responseData(Map.of(), FETCH_VERSION).entrySet().stream())
-                .filter(told -> told.getValue().highWatermark() >= 0)
-                .forEach(told ->
-                        marks.put(told.getKey().toString(), told.getValue().highWatermark()));
-        return marks;
+        Map<String, Long> highWatermarks = new HashMap<>();
+        send(FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, requested).setMaxBytes(1), FetchResponse.class)
+                .stream()
+                .flatMap(response -> response.responseData(Map.of(), FETCH_VERSION).entrySet().stream())
+                .filter(entry -> entry.getValue().highWatermark() >= 0)
+                .forEach(entry -> highWatermarks.put(
+                        entry.getKey().toString(), entry.getValue().highWatermark()));
+        return highWatermarks;
     }
 
     private static TopicPartition partition(String key) {
@@ -158,10 +160,10 @@ final class ObserverConnection implements Closeable {
         return new TopicPartition(key.substring(0, dash), Integer.parseInt(key.substring(dash + 1)));
     }
 
-    /** Whatever a broker under test answers, it is asked again. */
-    private <T extends AbstractResponse> Optional<T> ask(AbstractRequest.Builder<?> request, Class<T> answer) {
+    /** Sends a request. Any failure gives an empty result, and the next poll retries. */
+    private <T extends AbstractResponse> Optional<T> send(AbstractRequest.Builder<?> request, Class<T> responseType) {
         try {
-            return Optional.of(connection.ask(request, answer));
+            return Optional.of(connection.send(request, responseType));
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -13,60 +13,60 @@ import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs that say nothing while they go on, several at a time, and that can all be asked to end. Each one's {@code
- * sunder.log} has what all of them log. Thread-safe.
+ * A set of concurrent runs that print nothing and can be stopped together. The {@code sunder.log} of each run also
+ * receives the log output of the others. Thread-safe.
  */
 public final class OngoingRuns {
-    /** Of the runs that go on; each has its own, since a run may end only what is its own. */
-    private final Set<Interruption> going = ConcurrentHashMap.newKeySet();
+    /** One for each active run, because a run may stop only its own cluster. */
+    private final Set<Interruption> active = ConcurrentHashMap.newKeySet();
 
     private volatile boolean stopped;
 
     public OngoingRuns() {
-        // Several threads that log for the first time at once would get stand-ins for loggers.
+        // Initialize SLF4J now: threads that race to do so would get substitute loggers.
         LoggerFactory.getILoggerFactory();
     }
 
-    /** Carries a run out, as {@link #execute(RunSettings, Consumer)} does. */
+    /** Executes a run; see {@link #execute(RunSettings, Consumer)}. */
     public ScenarioRun.Result execute(RunSettings settings) throws InterruptedException {
         return execute(settings, directory -> {});
     }
 
     /**
-     * Carries a run out.
+     * Executes a run.
      *
-     * @param created takes the run's folder as soon as there is one
+     * @param created receives the run directory as soon as it is created
      * @throws RunException as {@link ScenarioRun#execute}
-     * @throws StoppedException if all were asked to end before its workload began
+     * @throws StoppedException if {@link #stop} was called before the workload started
      */
     public ScenarioRun.Result execute(RunSettings settings, Consumer<RunDirectory> created)
             throws InterruptedException {
         Interruption stop = enter();
         try {
             return new ScenarioRun(settings, silent(), stop, Clock.system())
-                    .execute(Instant.now(), told(settings, created));
+                    .execute(Instant.now(), listener(settings, created));
         } finally {
             leave(stop);
         }
     }
 
-    /** What tells one more run that it is to end. */
+    /** Registers a run, and returns its stop signal. */
     Interruption enter() {
         Interruption stop = new Interruption();
-        going.add(stop);
+        active.add(stop);
         if (stopped) {
-            stop.ask();
+            stop.request();
         }
         return stop;
     }
 
     void leave(Interruption stop) {
-        going.remove(stop);
+        active.remove(stop);
     }
 
-    private static Script told(RunSettings settings, Consumer<RunDirectory> created) {
-        Script untold = Script.until(settings.scenario().limits().time());
-        return new Script() {
+    private static RunListener listener(RunSettings settings, Consumer<RunDirectory> created) {
+        RunListener timeLimit = RunListener.until(settings.scenario().limits().time());
+        return new RunListener() {
             @Override
             public void created(RunDirectory directory) {
                 created.accept(directory);
@@ -74,29 +74,29 @@ public final class OngoingRuns {
 
             @Override
             public boolean isOver(Duration elapsed) {
-                return untold.isOver(elapsed);
+                return timeLimit.isOver(elapsed);
             }
         };
     }
 
-    /** Asks all runs to end early; those that begin later end at once. */
+    /** Requests that all runs stop early. Runs that start later stop immediately. */
     public void stop() {
         stopped = true;
-        going.forEach(Interruption::ask);
-        going.stream().filter(Interruption::isStaging).forEach(Interruption::force);
+        active.forEach(Interruption::request);
+        active.stream().filter(Interruption::isStarting).forEach(Interruption::force);
     }
 
-    /** Whether any of them {@link Interruption#hasToCleanUp}. */
-    public boolean hasToCleanUp() {
-        return going.stream().anyMatch(Interruption::hasToCleanUp);
+    /** Returns whether {@link Interruption#isCleanupRequired} is true for any active run. */
+    public boolean isCleanupRequired() {
+        return active.stream().anyMatch(Interruption::isCleanupRequired);
     }
 
-    /** Ends at once what did not end when it was asked to. */
+    /** Kills the clusters of all runs that have not stopped yet. */
     public void force() {
-        going.forEach(Interruption::force);
+        active.forEach(Interruption::force);
     }
 
-    /** Whether they were asked to stop: then a run has shown less than it would have. */
+    /** Returns whether {@link #stop} was called, in which case runs may be incomplete. */
     public boolean isStopped() {
         return stopped;
     }

@@ -31,43 +31,48 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The clients that a scenario's {@code client} names: the built-in ones, another release of them, or a program of the user's. */
+/**
+ * The clients selected by a scenario's {@code client}: the built-in ones, another kafka-clients release, or an external
+ * program.
+ */
 public final class RunClients implements AutoCloseable {
     private static final String RELEASE = "java:";
     private static final Pattern SUPPORTED =
             Pattern.compile("java:(2\\.8|([3-9]|[1-9][0-9])\\.[0-9]+)\\.[0-9][0-9A-Za-z.-]*");
 
-    /** A program that dies at every request must not bury the verdict. */
-    private static final int MOST_TOLD = 5;
+    /** Limits the notes, so that a program that crashes on every request does not bury the verdict. */
+    private static final int MAX_REPORTED_PROBLEMS = 5;
 
     private final Optional<ProgramClients> programs;
 
     private volatile Optional<RunJournal> journal = Optional.empty();
 
-    /** Returns when the programs for the first clients are ready. */
+    /** Starts the client programs for the initial clients, and waits until they are ready. */
     RunClients(Scenario scenario, RunDirectory directory, Console console, Clock clock) {
-        Set<String> given = ConcurrentHashMap.newKeySet();
-        given.addAll(scenario.workload().get(Workload.PRODUCER).keySet());
-        given.addAll(scenario.workload().get(Workload.CONSUMER).keySet());
+        Set<String> configured = ConcurrentHashMap.newKeySet();
+        configured.addAll(scenario.workload().get(Workload.PRODUCER).keySet());
+        configured.addAll(scenario.workload().get(Workload.CONSUMER).keySet());
         AtomicInteger problems = new AtomicInteger();
         ProgramClients.Notes notes = new ProgramClients.Notes() {
             @Override
-            public void problem(String words) {
-                LoggerFactory.getLogger(RunClients.class).warn("{}", words);
+            public void problem(String message) {
+                LoggerFactory.getLogger(RunClients.class).warn("{}", message);
                 int number = problems.incrementAndGet();
-                if (number <= MOST_TOLD + 1) {
-                    String told = number <= MOST_TOLD ? words : "more went wrong with client programs; see sunder.log";
+                if (number <= MAX_REPORTED_PROBLEMS + 1) {
+                    String note = number <= MAX_REPORTED_PROBLEMS
+                            ? message
+                            : "more client program errors occurred; see sunder.log";
                     journal.ifPresent(open -> {
-                        console.event(open.elapsed(), "client  " + told);
-                        open.note("client", List.of(told));
+                        console.event(open.elapsed(), "client  " + note);
+                        open.note("client", List.of(note));
                     });
                 }
             }
 
             @Override
             public void ignored(String property) {
-                if (given.remove(property)) {
-                    console.say("note      the client program ignores " + property);
+                if (configured.remove(property)) {
+                    console.print("note      the client program ignores " + property);
                 }
             }
         };
@@ -75,8 +80,8 @@ public final class RunClients implements AutoCloseable {
                 .map(client -> new ProgramClients(
                         command(client, console),
                         directory.clients(),
-                        scenario.keys(),
-                        ProgramClients.PATIENCE,
+                        scenario.partitions(),
+                        ProgramClients.GRACE_PERIOD,
                         notes,
                         clock));
         prepare(scenario.workload());
@@ -92,29 +97,32 @@ public final class RunClients implements AutoCloseable {
             programs.ifPresent(all -> all.prepare(count));
         } catch (KafkaException e) {
             close();
-            throw new RunException(count + " client programs can't be started at once: " + e.getMessage(), e);
+            throw new RunException(count + " client programs cannot be started concurrently: " + e.getMessage(), e);
         }
     }
 
-    /** From now on what goes wrong with programs is noted in a history, which is then unknown at best. To be closed before that. */
-    RunClients notingIn(RunJournal open) {
+    /**
+     * Records later program errors in the history, which makes the verdict unknown at best. Close this object before
+     * the journal.
+     */
+    RunClients reportingTo(RunJournal open) {
         journal = Optional.of(open);
         return this;
     }
 
     private static Optional<String> program(Scenario scenario) {
         return Optional.of(scenario.workload().get(Workload.CLIENT))
-                .filter(client -> !client.equals(Workload.CLIENT.standard()));
+                .filter(client -> !client.equals(Workload.CLIENT.defaultValue()));
     }
 
-    /** @throws ScenarioException if the client can't do the workload; nothing is started for it */
-    static void requireServed(Scenario scenario) {
+    /** Throws {@link ScenarioException} if the client does not support the workload. Starts nothing. */
+    static void requireWorkloadSupported(Scenario scenario) {
         program(scenario).ifPresent(client -> {
             requireSupported(client);
             Workload workload = scenario.workload().kind();
             if (workload.needsBuiltInClient()
                     || workload.mistake(scenario.workload()).isPresent()) {
-                throw wrong(
+                throw invalidClient(
                         client,
                         (workload.needsBuiltInClient() ? "the workload " + workload.name() : "'misbehave'")
                                 + " works only with the built-in client, 'java'");
@@ -122,29 +130,32 @@ public final class RunClients implements AutoCloseable {
         });
     }
 
-    /** @throws ScenarioException if the scenario's program does not start and answer; that takes no cluster to find out */
-    static void greet(Scenario scenario, RunDirectory directory, Console console, Clock clock) {
+    /**
+     * Throws {@link ScenarioException} if the client program fails to start or to complete the handshake. Needs no
+     * cluster.
+     */
+    static void checkHandshake(Scenario scenario, RunDirectory directory, Console console, Clock clock) {
         program(scenario).ifPresent(client -> {
-            console.say("client    " + client);
-            try (ProgramClients trial = new ProgramClients(
+            console.print("client    " + client);
+            try (ProgramClients probe = new ProgramClients(
                     command(client, console),
                     directory.clients(),
                     List.of(),
-                    ProgramClients.PATIENCE,
-                    thrownToo -> {},
+                    ProgramClients.GRACE_PERIOD,
+                    alsoThrown -> {},
                     clock)) {
-                trial.greet();
+                probe.handshake();
             } catch (ProgramException e) {
-                throw wrong(client, e.getMessage() + "; 'sunder client check' tries it step by step");
+                throw invalidClient(client, e.getMessage() + "; 'sunder check client' tests it step by step");
             }
         });
     }
 
     /**
-     * What starts a client program.
+     * Returns the command that starts a client program.
      *
-     * @param client {@code java:VERSION}, which is fetched now, or a command for the shell
-     * @throws ScenarioException if there can't be such a client
+     * @param client {@code java:VERSION}, which is downloaded now, or a shell command
+     * @throws ScenarioException if the client is invalid
      */
     public static List<String> command(String client, Console console) {
         requireSupported(client);
@@ -152,7 +163,7 @@ public final class RunClients implements AutoCloseable {
             return List.of("/bin/sh", "-c", client);
         }
         Stream<Path> release =
-                ApacheKafka.clients(client.substring(RELEASE.length()), CacheDirectory.find(), console::working)
+                ApacheKafka.clients(client.substring(RELEASE.length()), CacheDirectory.find(), console::progress)
                         .stream();
         Stream<Path> adapter = Stream.of(
                         JavaAdapter.class, EventType.class, JsonMapper.class, JsonParser.class, JsonProperty.class)
@@ -161,7 +172,7 @@ public final class RunClients implements AutoCloseable {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                // It is killed in the end, and its standard output belongs to the protocol.
+                // The JVM is killed at the end, and its standard output carries the protocol.
                 "-XX:-UsePerfData",
                 "-Xlog:disable",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
@@ -173,10 +184,10 @@ public final class RunClients implements AutoCloseable {
 
     private static void requireSupported(String client) {
         if (client.isBlank()
-                || client.equals(Workload.CLIENT.standard())
+                || client.equals(Workload.CLIENT.defaultValue())
                 || (client.startsWith(RELEASE) && !SUPPORTED.matcher(client).matches())) {
-            throw wrong(
-                    client, "a command, or a release of kafka-clients from 2.8.0 on such as java:4.1.1, was expected");
+            throw invalidClient(
+                    client, "expected a command, or a kafka-clients release of 2.8.0 or later such as java:4.1.1");
         }
     }
 
@@ -185,11 +196,11 @@ public final class RunClients implements AutoCloseable {
             return Path.of(
                     type.getProtectionDomain().getCodeSource().getLocation().toURI());
         } catch (URISyntaxException e) {
-            throw new RunException("the jar of " + type + " can't be found", e);
+            throw new RunException("the jar of " + type + " cannot be found", e);
         }
     }
 
-    private static ScenarioException wrong(String client, String problem) {
+    private static ScenarioException invalidClient(String client, String problem) {
         return new ScenarioException("client '" + client + "'", 0, 0, problem);
     }
 

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.FileAppender;
 import io.sunder.harness.cluster.DirectoryTree;
-import io.sunder.harness.target.WholeFile;
+import io.sunder.harness.target.AtomicFile;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * A run's folder in the store, {@code store/<scenario>/<time>/}, with the names of what lies in it.
- * {@code store/latest} and {@code store/<scenario>/latest} lead to the newest.
+ * The directory of a run, {@code store/<scenario>/<time>/}, and the paths of its files. The symbolic links
+ * {@code store/latest} and {@code store/<scenario>/latest} point to the newest run.
  */
 public final class RunDirectory {
     private static final DateTimeFormatter STAMP =
@@ -38,7 +38,7 @@ public final class RunDirectory {
     private static final Pattern NAME = Pattern.compile("[0-9]{8}T[0-9]{6}\\.[0-9]{3}Z");
     private static final String LATEST = "latest";
     private static final String LIVE = "live.txt";
-    private static final int TRIES = 100;
+    private static final int MAX_ATTEMPTS = 100;
 
     private final Path path;
 
@@ -47,41 +47,41 @@ public final class RunDirectory {
     }
 
     /**
-     * Makes the folder of a new run. Two runs that begin in the same millisecond get different folders.
+     * Creates the directory of a new run. Runs that start in the same millisecond get different directories.
      *
-     * @throws RunException if the store can't be written
+     * @throws RunException if the store cannot be written
      */
     public static synchronized RunDirectory create(Path store, String scenario, Instant now) {
         try {
             Path parent = store.toAbsolutePath().normalize().resolve(scenario);
             if (parent.toString().contains(",")) {
-                throw new RunException("the store " + store
-                        + " has a comma in its path, where Kafka's log.dirs ends; name another folder for it");
+                throw new RunException(
+                        "the store " + store
+                                + " has a comma in its path, which Kafka's log.dirs treats as a separator; choose another directory");
             }
-            for (int later = 0; later < TRIES; later++) {
+            for (int later = 0; later < MAX_ATTEMPTS; later++) {
                 Path fresh = parent.resolve(STAMP.format(now.plusMillis(later)));
                 Files.createDirectories(parent);
                 try {
                     Files.createDirectory(fresh);
                 } catch (FileAlreadyExistsException | NoSuchFileException e) {
-                    // Another run has the name, or whoever removed the scenario's last run has removed its folder just
-                    // now.
+                    // Another run has this name, or the parent directory was just deleted with the scenario's last run.
                     continue;
                 }
                 link(parent.resolve(LATEST), fresh.getFileName());
                 link(parent.resolveSibling(LATEST), parent.getFileName().resolve(fresh.getFileName()));
                 return new RunDirectory(fresh);
             }
-            throw new RunException("no free folder name in " + parent + " after " + TRIES + " tries");
+            throw new RunException("no free directory name in " + parent + " after " + MAX_ATTEMPTS + " attempts");
         } catch (IOException e) {
             throw new RunException(
-                    "the store " + store + " can't be written: " + IoReason.of(e)
-                            + "; name another folder with --store",
+                    "the store " + store + " cannot be written: " + IoReason.of(e)
+                            + "; choose another directory with --store",
                     e);
         }
     }
 
-    /** Replaces a link at once, so that nobody ever finds it missing. One at a time: a process has one name for fresh ones. */
+    /** Replaces a link atomically. Synchronized because all threads of a process use the same temporary name. */
     private static synchronized void link(Path link, Path target) throws IOException {
         Path fresh = link.resolveSibling(
                 link.getFileName() + "." + ProcessHandle.current().pid());
@@ -90,88 +90,90 @@ public final class RunDirectory {
             Files.createSymbolicLink(fresh, target);
             Files.move(fresh, link, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (UnsupportedOperationException e) {
-            // A file system without links: the folder itself is all there is.
+            // The file system has no symbolic links, and the run does not need them.
             return;
         }
     }
 
-    /** The folder of a run that was made before. */
+    /** Returns the directory of an existing run. */
     public static RunDirectory of(Path path) {
         return new RunDirectory(path.toAbsolutePath().normalize());
     }
 
     /**
-     * The folders that a person may mean, those first that are more likely.
+     * Returns the directories that a user-supplied name may refer to, most likely first.
      *
-     * @param name a run's folder, or its path below the store: {@code latest}, {@code quickstart} (its latest run) or {@code
-     *     quickstart/20261202T165412.878Z}
-     * @param store the folder of all runs
+     * @param name a run directory, or a path relative to the store: {@code latest}, {@code quickstart} (its latest run)
+     *     or {@code quickstart/20261202T165412.878Z}
+     * @param store the directory that contains all runs
      */
     public static Stream<RunDirectory> named(String name, Path store) {
         Path given = Path.of(name);
         return Stream.of(given, store.resolve(given))
                 .flatMap(path -> Stream.concat(
-                        Stream.of(path, path.resolve(LATEST)), Stream.of(path).flatMap(RunDirectory::unlinked)))
+                        Stream.of(path, path.resolve(LATEST)),
+                        Stream.of(path).flatMap(RunDirectory::latestWithoutLink)))
                 .filter(Files::isDirectory)
                 .map(RunDirectory::of);
     }
 
-    /** What {@code latest} would lead to where there are no links: in a campaign's folder, or one that came out of an archive. */
-    private static Stream<Path> unlinked(Path path) {
-        Path above = path.endsWith(LATEST) ? path.resolveSibling("") : path;
-        Path folder = Files.isDirectory(above.resolve("runs")) ? above.resolve("runs") : above;
+    /** Resolves {@code latest} where there are no links, as in a campaign directory or an extracted archive. */
+    private static Stream<Path> latestWithoutLink(Path path) {
+        Path parent = path.endsWith(LATEST) ? path.resolveSibling("") : path;
+        Path directory = Files.isDirectory(parent.resolve("runs")) ? parent.resolve("runs") : parent;
         try {
-            return above.toString().isEmpty() ? Stream.empty() : newest(folder).map(folder::resolve).stream();
+            return parent.toString().isEmpty() ? Stream.empty() : newest(directory).map(directory::resolve).stream();
         } catch (IOException e) {
             return Stream.empty();
         }
     }
 
-    /** When the run began, as its folder's name tells. */
-    public Instant began() {
+    /** Returns the run's start time, parsed from the directory name. */
+    public Instant startTime() {
         return STAMP.withResolverStyle(ResolverStyle.LENIENT).parse(fileName(path), Instant::from);
     }
 
-    /** Whether a folder of this name, inside one of a scenario's name, is a run's. */
+    /** Returns whether the name has the form of a run directory's name. */
     public static boolean isName(String name) {
         return NAME.matcher(name).matches();
     }
 
     /**
-     * Has {@code latest} lead to the newest run that there is, if the one that it led to is gone.
+     * Points {@code latest} to the newest remaining run if its target was deleted.
      *
-     * @param folder a store, or a scenario's folder in one
-     * @throws RunException if the link can't be changed
+     * @param directory a store, or a scenario's directory in a store
+     * @throws RunException if the link cannot be changed
      */
-    public static synchronized void mendLatest(Path folder) {
-        Path latest = folder.resolve(LATEST);
-        if (!Files.isDirectory(folder) || Files.exists(latest)) {
+    public static synchronized void repairLatest(Path directory) {
+        Path latest = directory.resolve(LATEST);
+        if (!Files.isDirectory(directory) || Files.exists(latest)) {
             return;
         }
         try {
-            Optional<Path> newest = newest(folder);
+            Optional<Path> newest = newest(directory);
             Optional<Path> linked = Optional.empty();
-            // Another process may have made a newer one, and linked it, in between.
+            // Another process may have created and linked a newer run in the meantime.
             while (newest.isPresent() && !newest.equals(linked)) {
                 link(latest, newest.get());
                 linked = newest;
-                newest = newest(folder);
+                newest = newest(directory);
             }
             if (newest.isEmpty()) {
                 Files.deleteIfExists(latest);
             }
         } catch (NoSuchFileException e) {
-            // A run vanished under the search: whoever removes it mends the link after that.
+            // A run was deleted during the search. The process that deleted it repairs the link afterwards.
             return;
         } catch (IOException e) {
-            throw new RunException(latest + " can't be changed: " + IoReason.of(e), e);
+            throw new RunException(latest + " cannot be changed: " + IoReason.of(e), e);
         }
     }
 
-    /** The newest run in a scenario's folder, or in the scenarios' folders of a store; relative to it. */
-    private static Optional<Path> newest(Path folder) throws IOException {
-        try (Stream<Path> runs = Files.find(folder, 2, (path, file) -> file.isDirectory() && isName(fileName(path)))) {
-            return runs.max(Comparator.comparing(RunDirectory::fileName)).map(folder::relativize);
+    /** Returns the relative path of the newest run in a scenario's directory or a store. */
+    private static Optional<Path> newest(Path directory) throws IOException {
+        try (Stream<Path> runs =
+                Files.find(directory, 2, (path, file) -> file.isDirectory() && isName(fileName(path)))) {
+            return runs.max(Comparator.comparing(RunDirectory::fileName)).map(directory::relativize);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -182,98 +184,98 @@ public final class RunDirectory {
     }
 
     /**
-     * Removes the folder with all that is in it, the links to it, and the scenario's folder if this was its last run.
+     * Deletes the directory and the links to it, and also the scenario's directory if this was its last run.
      *
-     * @throws RunException if something can't be removed
+     * @throws RunException if a file cannot be deleted
      */
     public void delete() {
-        try {
-            DirectoryTree.delete(path);
-        } catch (IOException e) {
-            throw new RunException(path + " can't be removed: " + IoReason.of(e), e);
-        }
-        mendLatest(path.resolve("..").normalize());
+        deleteTree(path);
+        repairLatest(path.resolve("..").normalize());
         removeEmpty(path.resolve("..").normalize());
-        mendLatest(path.resolve("../..").normalize());
+        repairLatest(path.resolve("../..").normalize());
     }
 
     /**
-     * Each test of a suite is a scenario of its own: those that passed would leave hundreds of empty folders. Never while a run
-     * gets its folder in there.
+     * Deletes a scenario's directory if it is empty. Each JUnit test is a scenario, so a suite would otherwise leave
+     * hundreds of them. Synchronized with {@link #create}.
      */
-    private static synchronized void removeEmpty(Path folder) {
+    private static synchronized void removeEmpty(Path directory) {
         try {
-            Files.deleteIfExists(folder);
+            Files.deleteIfExists(directory);
         } catch (DirectoryNotEmptyException e) {
-            // Other runs of the scenario are there, or one begins.
+            // The scenario has other runs, or one is starting.
             return;
         } catch (IOException e) {
-            throw new RunException(folder + " can't be removed: " + IoReason.of(e), e);
+            throw new RunException(directory + " cannot be removed: " + IoReason.of(e), e);
         }
     }
 
     /**
-     * Removes what the nodes left, their logs and data; the history and all that was made of it stays.
+     * Deletes the nodes' logs and data. The history and the files derived from it remain.
      *
-     * @throws RunException if something can't be removed
+     * @throws RunException if a file cannot be deleted
      */
     public void deleteNodes() {
+        deleteTree(nodes());
+    }
+
+    private static void deleteTree(Path root) {
         try {
-            DirectoryTree.delete(nodes());
+            DirectoryTree.delete(root);
         } catch (IOException e) {
-            throw new RunException(nodes() + " can't be removed: " + IoReason.of(e), e);
+            throw new RunException(root + " cannot be removed: " + IoReason.of(e), e);
         }
     }
 
     /**
-     * Writes one of its files at once: whoever looks finds all of it, or what was there before.
+     * Writes a file atomically.
      *
-     * @throws RunException if it can't be written
+     * @throws RunException if the file cannot be written
      */
     public static void write(Path file, CharSequence text) {
         try {
-            WholeFile.write(file, text);
+            AtomicFile.write(file, text);
         } catch (IOException e) {
-            throw new RunException(file + " can't be written: " + IoReason.of(e), e);
+            throw new RunException(file + " cannot be written: " + IoReason.of(e), e);
         }
     }
 
-    /** The folder itself, absolute. */
+    /** Returns the absolute path of the directory. */
     public Path path() {
         return path;
     }
 
-    /** The scenario as it was run. */
+    /** Returns the path of the scenario as it was run. */
     public Path scenario() {
         return path.resolve("scenario.yaml");
     }
 
-    /** The faults as they were, with resolved targets. */
+    /** Returns the path of the faults as they were injected, with resolved targets. */
     public Path schedule() {
         return path.resolve("schedule.yaml");
     }
 
-    /** The history. */
+    /** Returns the path of the history. */
     public Path history() {
         return path.resolve("history.jsonl.zst");
     }
 
-    /** The verdict. */
+    /** Returns the path of the verdict. */
     public Path verdict() {
         return path.resolve("verdict.json");
     }
 
-    /** The page that shows what happened. */
-    public Path page() {
+    /** Returns the path of the HTML report. */
+    public Path report() {
         return path.resolve("report.html");
     }
 
-    /** Tells whoever watches the store what goes on. Nothing depends on it, so a failure is only logged. */
+    /** Publishes the run's progress for processes that watch the store. A failure is only logged. */
     void showLive(List<String> screen) {
         try {
-            WholeFile.write(path.resolve(LIVE), ProcessHandle.current().pid() + "\n" + String.join("\n", screen));
+            AtomicFile.write(path.resolve(LIVE), ProcessHandle.current().pid() + "\n" + String.join("\n", screen));
         } catch (IOException e) {
-            LoggerFactory.getLogger(RunDirectory.class).debug("the progress can't be shown", e);
+            LoggerFactory.getLogger(RunDirectory.class).debug("cannot write the progress file", e);
         }
     }
 
@@ -281,7 +283,7 @@ public final class RunDirectory {
         var unused = path.resolve(LIVE).toFile().delete();
     }
 
-    /** What the run shows at the moment; empty if it is over, or its process is gone. */
+    /** Returns the run's current progress, or empty if the run has finished or its process has exited. */
     public Optional<String> live() {
         try {
             String[] parts = Files.readString(path.resolve(LIVE)).split("\n", 2);
@@ -291,27 +293,27 @@ public final class RunDirectory {
         }
     }
 
-    /** The harness's own log. */
+    /** Returns the path of the harness's log. */
     public Path log() {
         return path.resolve("sunder.log");
     }
 
-    /** Where the run's links are commanded while it lasts. */
+    /** Returns the path of the file that lists the API addresses of the link engines during the run. */
     public Path links() {
         return path.resolve("links.url");
     }
 
-    /** The logs of client programs. */
+    /** Returns the directory for the logs of client programs. */
     public Path clients() {
         return path.resolve("clients");
     }
 
-    /** The node's folders. */
+    /** Returns the directory that contains the nodes' directories. */
     public Path nodes() {
         return path.resolve("nodes");
     }
 
-    /** Leads the harness's own log, and that of the Kafka clients in it, into the run's folder. */
+    /** Copies the log output of the harness and its Kafka clients into the run directory. */
     static final class RunLog implements AutoCloseable {
         private final Logger root;
         private final FileAppender<ILoggingEvent> appender = new FileAppender<>();
@@ -327,7 +329,7 @@ public final class RunDirectory {
             appender.setEncoder(encoder);
             appender.start();
             root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-            // Whoever has loggers of their own, as a test suite has, goes on with their level.
+            // Keep the level if the application, such as a test suite, has configured logging itself.
             if (root.getLevel() == Level.OFF) {
                 root.setLevel(Level.INFO);
             }

@@ -24,28 +24,28 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What comes after the faults: all is healed, the cluster becomes whole again, what is in flight is finished, and everything that is
- * left is read. Takes its time, unless somebody asks to stop.
+ * The final phase of a run: heals all faults, waits for the cluster to recover, drains in-flight requests and performs
+ * the final read. Timeouts are shortened if a stop is requested.
  */
 final class RunEnd {
-    /** When somebody presses Ctrl-C, everything has to be over within 15 seconds. */
-    private static final Duration HURRY = Duration.ofSeconds(3);
+    /** The timeout of each step after a stop request. After Ctrl-C, the run must finish within 15 seconds. */
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final Duration DRAIN_LIMIT = Duration.ofSeconds(25);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(25);
 
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final TestBed bed;
     private final FaultScheduler nemesis;
     private final RunningWorkload workload;
     private final Observer observer;
-    private final GonePartitions gone;
+    private final MissingPartitions gone;
     private final Console console;
     private final Interruption stop;
     private final Clock clock;
     private BooleanSupplier groupWaits = () -> false;
 
-    /** @param missing asks the cluster which of some partitions it does not have; one that nobody can tell of is none of them */
+    /** {@code missing} returns those of the given partitions that the cluster definitely does not have. */
     RunEnd(
             TestBed bed,
             FaultScheduler nemesis,
@@ -59,197 +59,205 @@ final class RunEnd {
         this.nemesis = nemesis;
         this.workload = workload;
         this.observer = observer;
-        this.gone = new GonePartitions(missing);
+        this.gone = new MissingPartitions(missing);
         this.console = console;
         this.stop = stop;
         this.clock = clock;
     }
 
     /**
-     * Heals, and waits until every partition that is not gone has a leader and all of its replicas in sync, and a group is served again.
+     * Heals all faults. Then waits until every existing partition has recovered and the consumer group is served again.
      *
-     * @return what a person should know: nodes that ended by themselves or could not be brought back, partitions that did not become
-     *     whole in time
+     * @return the problems found: nodes that exited unexpectedly or could not be restarted, and partitions that did not
+     *     recover in time
      */
-    List<String> heal(List<String> keys, Duration limit) throws InterruptedException {
+    List<String> heal(List<String> partitions, Duration timeout) throws InterruptedException {
         List<String> problems = new ArrayList<>();
         nemesis.healAll();
-        // What this undoes and brings back may be what a heal that failed was waiting for.
+        // A heal that failed may be waiting for the links to be reset or the nodes to be restarted.
         bed.mesh().resetAll();
         BrokerCluster cluster = bed.cluster();
         for (Node node : cluster.nodes()) {
             NodeState state = cluster.state(node.id());
             if (state == NodeState.CRASHED) {
-                problems.add(node.name() + " ended by itself; its log: "
-                        + cluster.nodeDirectory(node.id()).resolve("server.log"));
+                problems.add(node.name() + " exited unexpectedly; its log: "
+                        + cluster.node(node.id()).files().log());
             }
-            bringBack(node, state).ifPresent(problems::add);
+            restore(node, state).ifPresent(problems::add);
         }
         nemesis.close();
-        awaitWhole(keys, limit).forEach(key -> problems.add("not whole again: " + describe(key)));
+        awaitRecovery(partitions, timeout).forEach(partition -> problems.add("not recovered: " + describe(partition)));
         if (problems.isEmpty()) {
-            groupWaits = workload.groupWaits();
+            groupWaits = workload.groupStalled();
             awaitGroup();
         }
         return problems;
     }
 
-    /** The checker counts a group's silence from the last heal; after a slow restart the group has had no chance yet. */
+    /**
+     * The checker measures a group's stall from the last heal, so after a slow restart the group needs time to rejoin.
+     */
     private void awaitGroup() throws InterruptedException {
         long deadline = clock.nanoTime() + HistoryCheck.GROUP_RECOVERY.toNanos();
-        while (groupWaits.getAsBoolean() && !stop.isAsked() && clock.nanoTime() - deadline < 0) {
-            clock.sleep(LOOK.toNanos());
+        while (groupWaits.getAsBoolean() && !stop.isRequested() && clock.nanoTime() - deadline < 0) {
+            clock.sleep(POLL_INTERVAL.toNanos());
         }
     }
 
-    private Optional<String> bringBack(Node node, NodeState state) {
+    private Optional<String> restore(Node node, NodeState state) {
         try {
             switch (state) {
                 case RUNNING -> {}
-                case PAUSED -> bed.cluster().resume(node.id());
-                case STOPPED, CRASHED -> bed.cluster().start(node.id());
+                case PAUSED -> bed.cluster().node(node.id()).resume();
+                case STOPPED, CRASHED -> bed.cluster().node(node.id()).start();
             }
             return Optional.empty();
         } catch (ClusterException e) {
-            return Optional.of(node.name() + " could not be brought back: " + e.getMessage());
+            return Optional.of(node.name() + " could not be restarted: " + e.getMessage());
         }
     }
 
-    /** The partitions that are not whole when the time is over. */
-    private List<String> awaitWhole(List<String> keys, Duration limit) throws InterruptedException {
-        long begun = clock.nanoTime();
-        long hurrySince = begun;
+    /** Waits for recovery, and returns the partitions that have not recovered when the timeout expires. */
+    private List<String> awaitRecovery(List<String> partitions, Duration timeout) throws InterruptedException {
+        long start = clock.nanoTime();
+        long stopRequestedAt = start;
         while (true) {
             long now = clock.nanoTime();
-            if (!stop.isAsked()) {
-                // A question to a cluster that is just coming back may take seconds.
-                gone.look(
-                        keys.stream()
-                                .filter(key -> observer.partition(key).isEmpty())
+            if (!stop.isRequested()) {
+                // Skipped when stopping: a request to a recovering cluster may take seconds.
+                gone.poll(
+                        partitions.stream()
+                                .filter(partition ->
+                                        observer.partition(partition).isEmpty())
                                 .toList(),
                         now);
             }
-            Set<String> lost = gone.certain();
-            List<String> broken = keys.stream()
-                    .filter(key -> !(observer.isWhole(key)
-                                    && observer.silentInSync(key).isEmpty())
-                            && !lost.contains(key))
+            Set<String> deleted = gone.confirmed();
+            List<String> unrecovered = partitions.stream()
+                    .filter(partition -> !(observer.isRecovered(partition)
+                                    && observer.unresponsiveIsrMembers(partition)
+                                            .isEmpty())
+                            && !deleted.contains(partition))
                     .toList();
-            hurrySince = stop.isAsked() ? hurrySince : now;
-            if (broken.isEmpty() || now - begun >= limit.toNanos() || now - hurrySince >= HURRY.toNanos()) {
-                return broken;
+            stopRequestedAt = stop.isRequested() ? stopRequestedAt : now;
+            if (unrecovered.isEmpty()
+                    || now - start >= timeout.toNanos()
+                    || now - stopRequestedAt >= STOP_TIMEOUT.toNanos()) {
+                return unrecovered;
             }
-            clock.sleep(LOOK.toNanos());
+            clock.sleep(POLL_INTERVAL.toNanos());
         }
     }
 
-    private String describe(String key) {
-        return observer.partition(key)
-                .map(state -> key + " (leader "
+    private String describe(String partition) {
+        return observer.partition(partition)
+                .map(state -> partition + " (leader "
                         + (state.leader().isPresent() ? state.leader().getAsInt() : "none") + ", ISR " + state.isr()
                         + " of " + state.replicas()
-                        + observer.silentInSync(key).stream()
-                                .map(id -> ", no answer from " + id)
+                        + observer.unresponsiveIsrMembers(partition).stream()
+                                .map(id -> ", no response from " + id)
                                 .collect(Collectors.joining())
                         + ")")
-                .orElse(key + " (no broker describes it)");
+                .orElse(partition + " (not in any broker's metadata)");
     }
 
-    /** The partitions that the cluster does not have any more: nobody waits for them. */
+    /** Returns the partitions that no longer exist. The run does not wait for them. */
     Set<String> gone() {
-        return gone.certain();
+        return gone.confirmed();
     }
 
-    /** Finishes what is in flight, then reads everything from the beginning. */
-    void readAll(Duration limit) throws InterruptedException {
-        Set<String> lost = gone.certain();
-        console.working("healed; finishing what is in flight");
-        // What was sent to a partition that is gone stays in flight until its producer gives up.
-        workload.stopProducing(stop.isAsked() || !lost.isEmpty() ? HURRY : DRAIN_LIMIT);
-        console.working("final read");
-        FinalReader.Extent read = read(limit, lost);
-        String progress = read.keys().entrySet().stream()
+    /** Drains in-flight requests, then reads all partitions from the beginning. */
+    void readAll(Duration timeout) throws InterruptedException {
+        Set<String> deleted = gone.confirmed();
+        console.progress("healed; draining in-flight requests");
+        // A send to a deleted partition stays in flight until the producer times out.
+        workload.stopProducing(stop.isRequested() || !deleted.isEmpty() ? STOP_TIMEOUT : DRAIN_TIMEOUT);
+        console.progress("final read");
+        FinalReader.Extent read = read(timeout, deleted);
+        String progress = read.partitions().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(entry -> entry.getKey() + " " + entry.getValue().reached() + " of "
-                        + entry.getValue().wanted())
+                        + entry.getValue().endOffset())
                 .collect(Collectors.joining(", "));
-        console.say("final     read " + (read.complete() ? "complete" : "INCOMPLETE")
-                + (lost.isEmpty() ? "" : " but for what is gone") + ": " + progress
+        console.print("final     read " + (read.complete() ? "complete" : "INCOMPLETE")
+                + (deleted.isEmpty() ? "" : " except for deleted partitions") + ": " + progress
                 + (read.complete()
                         ? ""
                         : read.lastError().map(error -> " (" + error + ")").orElse("")));
         if (read.complete()) {
-            // Only this proves that the cluster serves: it looks whole without its controller, too.
+            // Only a complete read proves that the cluster serves: its metadata looks healthy even without a
+            // controller.
             awaitGroup();
         }
     }
 
-    private FinalReader.Extent read(Duration limit, Set<String> lost) {
-        Thread hurry = new Thread(() -> hurry(limit), "hurry");
-        hurry.setDaemon(true);
-        hurry.start();
+    private FinalReader.Extent read(Duration timeout, Set<String> deleted) {
+        Thread aborter = new Thread(() -> abortReadOnStop(timeout), "final-read-abort");
+        aborter.setDaemon(true);
+        aborter.start();
         try {
-            return workload.finalRead(limit, lost);
+            return workload.finalRead(timeout, deleted);
         } finally {
-            hurry.interrupt();
+            aborter.interrupt();
         }
     }
 
-    private void hurry(Duration limit) {
+    private void abortReadOnStop(Duration timeout) {
         try {
-            if (stop.await(limit)) {
-                clock.sleep(HURRY.toNanos());
+            if (stop.await(timeout)) {
+                clock.sleep(STOP_TIMEOUT.toNanos());
                 workload.close();
             }
         } catch (InterruptedException e) {
-            // The read is over; nothing has to be hurried.
+            // The read has finished, so there is nothing to abort.
             Thread.currentThread().interrupt();
         }
     }
 
     /**
-     * Partitions that the cluster says it does not have. One answer may be that of a broker which lags behind, so a
-     * partition has to be denied several times over some seconds, with nobody who knows it in between.
+     * Detects partitions that no longer exist. A single response may come from a broker with stale metadata, so a
+     * partition must be reported missing several times in a row, over several seconds.
      */
-    static final class GonePartitions {
-        static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(1);
-        static final int DENIALS = 4;
+    static final class MissingPartitions {
+        static final Duration QUERY_INTERVAL = Duration.ofSeconds(1);
+        static final int REQUIRED_CONFIRMATIONS = 4;
 
         private final Function<Collection<String>, Set<String>> missing;
-        private final Map<String, Integer> denials = new HashMap<>();
-        private long lastAsked;
+        private final Map<String, Integer> confirmations = new HashMap<>();
+        private long lastQueryNanos;
 
-        /** @param missing asks the cluster which of some partitions it does not have; one that nobody can tell of is none of them */
-        GonePartitions(Function<Collection<String>, Set<String>> missing) {
+        /** {@code missing} returns those of the given partitions that the cluster definitely does not have. */
+        MissingPartitions(Function<Collection<String>, Set<String>> missing) {
             this.missing = missing;
         }
 
         /**
-         * Looks again, if it is time for that.
+         * Queries the cluster if the query interval has elapsed.
          *
-         * @param undescribed all partitions that no broker describes now
-         * @param now monotonic, in nanoseconds
+         * @param undescribed all partitions that no broker currently describes
+         * @param now the monotonic time in nanoseconds
          */
-        void look(Collection<String> undescribed, long now) {
-            denials.keySet().retainAll(undescribed);
-            if (undescribed.isEmpty() || (!denials.isEmpty() && now - lastAsked < BETWEEN_QUESTIONS.toNanos())) {
+        void poll(Collection<String> undescribed, long now) {
+            confirmations.keySet().retainAll(undescribed);
+            if (undescribed.isEmpty()
+                    || (!confirmations.isEmpty() && now - lastQueryNanos < QUERY_INTERVAL.toNanos())) {
                 return;
             }
-            lastAsked = now;
-            Set<String> denied = missing.apply(undescribed);
-            denials.keySet().retainAll(denied);
-            denied.forEach(key -> denials.merge(key, 1, Integer::sum));
+            lastQueryNanos = now;
+            Set<String> absent = missing.apply(undescribed);
+            confirmations.keySet().retainAll(absent);
+            absent.forEach(partition -> confirmations.merge(partition, 1, Integer::sum));
         }
 
-        /** Those that are gone for certain, sorted. */
-        Set<String> certain() {
-            Set<String> certain = new TreeSet<>();
-            denials.forEach((key, times) -> {
-                if (times >= DENIALS) {
-                    certain.add(key);
+        /** Returns the partitions that are confirmed missing, sorted by name. */
+        Set<String> confirmed() {
+            Set<String> confirmed = new TreeSet<>();
+            confirmations.forEach((partition, times) -> {
+                if (times >= REQUIRED_CONFIRMATIONS) {
+                    confirmed.add(partition);
                 }
             });
-            return certain;
+            return confirmed;
         }
     }
 }

@@ -2,7 +2,7 @@ package io.sunder.harness.run;
 
 import io.sunder.histories.history.SunderException;
 
-/** A harness error: the run could not be carried out, whatever the target does. The message says what to do. */
+/** A harness error: the run could not be executed, through no fault of the target. The message says what to do. */
 public final class RunException extends SunderException {
     private static final long serialVersionUID = 1L;
 

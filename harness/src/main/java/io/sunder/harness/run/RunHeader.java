@@ -6,10 +6,11 @@ import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
-import io.sunder.workloads.client.EffectiveContract.TopicPromise;
+import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,16 +21,16 @@ import org.apache.kafka.common.config.ConfigException;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The history's first line: what was run and by which promises it is judged. */
+/** Builds the history header, which identifies the run and the contract that it is checked against. */
 final class RunHeader {
     private RunHeader() {}
 
     /**
-     * The header.
+     * Returns the header for a run.
      *
-     * @param topicConfigurations each topic's configuration in force, defaults included
-     * @param eligibleLeaderReplicas whether the cluster keeps them (KIP-966)
-     * @throws RunException if the clients refuse the scenario's properties
+     * @param topicConfigurations the effective configuration of each topic, including defaults
+     * @param eligibleLeaderReplicas whether the cluster has eligible leader replicas (KIP-966)
+     * @throws RunException if the clients reject the scenario's properties
      */
     static HistoryHeader of(
             Scenario scenario,
@@ -60,13 +61,14 @@ final class RunHeader {
     private static Contract effective(Scenario scenario, Map<String, Map<String, String>> topicConfigurations) {
         try {
             List<Contract> byTopic = scenario.topics().stream()
-                    .map(topic -> contract(topic, scenario, inForce(topic, topicConfigurations)))
+                    .map(topic -> contract(topic, scenario, effectiveConfig(topic, topicConfigurations)))
                     .distinct()
                     .toList();
-            // One contract judges all; the weakest would excuse in one topic what only another allows.
+            // A run has one contract. Using the weakest would permit anomalies in topics that forbid them.
             if (byTopic.size() > 1) {
-                throw new RunException("the scenario's topics promise different things, and one contract judges a run: "
-                        + byTopic + "; run them as scenarios of their own");
+                throw new RunException(
+                        "the scenario's topics have different guarantees, but a run is checked against one contract: "
+                                + byTopic + "; run them as separate scenarios");
             }
             Contract weakest = byTopic.get(0);
             for (Contract later : reconfigured(scenario, topicConfigurations)) {
@@ -78,7 +80,7 @@ final class RunHeader {
         }
     }
 
-    /** What topics promise while a fault has changed their settings. */
+    /** Returns the contracts that apply while faults have changed topic configurations. */
     private static List<Contract> reconfigured(
             Scenario scenario, Map<String, Map<String, String>> topicConfigurations) {
         List<Contract> contracts = new ArrayList<>();
@@ -86,7 +88,7 @@ final class RunHeader {
             if (fault.fault() instanceof ConfigFault change) {
                 for (TopicSpec topic : scenario.topics()) {
                     if (change.topic().equals(Optional.of(topic.name()))) {
-                        Map<String, String> changed = new HashMap<>(inForce(topic, topicConfigurations));
+                        Map<String, String> changed = new HashMap<>(effectiveConfig(topic, topicConfigurations));
                         changed.putAll(change.settings());
                         contracts.add(contract(topic, scenario, changed));
                     }
@@ -96,18 +98,20 @@ final class RunHeader {
         return contracts;
     }
 
-    private static Map<String, String> inForce(TopicSpec topic, Map<String, Map<String, String>> topicConfigurations) {
+    private static Map<String, String> effectiveConfig(
+            TopicSpec topic, Map<String, Map<String, String>> topicConfigurations) {
         return topicConfigurations.getOrDefault(topic.name(), topic.config());
     }
 
     private static Contract contract(TopicSpec topic, Scenario scenario, Map<String, String> settings) {
-        return scenario.workload().contract(Racks.of(scenario), TopicPromise.of(topic.replicationFactor(), settings));
+        return scenario.workload()
+                .contract(Racks.of(scenario), TopicGuarantees.of(topic.replicationFactor(), settings));
     }
 
     /**
-     * The contract that a scenario claims: the effective one with some fields replaced; empty where nothing is claimed.
+     * Returns the effective contract with the scenario's claimed fields replaced, or empty if nothing is claimed.
      *
-     * @throws RunException if a field has a value that it can't have
+     * @throws RunException if a field has an invalid value
      */
     private static Optional<Contract> claimed(Contract effective, Map<String, String> claimed) {
         if (claimed.isEmpty()) {
@@ -124,7 +128,7 @@ final class RunHeader {
             }
         });
         try {
-            return Optional.of(Contract.ofJson(fields, effective));
+            return Optional.of(ContractJson.read(fields, effective));
         } catch (IllegalArgumentException e) {
             throw new RunException("the scenario's claim: " + e.getMessage(), e);
         }

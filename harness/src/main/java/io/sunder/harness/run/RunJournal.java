@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What happens in a run besides its operations: written to the history, and told on the console where a person should know. It keeps
- * the run's time, which is zero when the journal begins, and monotonic. Thread-safe.
+ * Records a run's events other than client operations, and prints the important ones to the console. Also keeps the
+ * run's monotonic time, which is zero when the journal is created. Thread-safe.
  */
 final class RunJournal implements AutoCloseable {
     private final Path file;
@@ -34,17 +34,17 @@ final class RunJournal implements AutoCloseable {
         this.recorder = HistoryRecorder.create(file, header.startedAt(started), () -> clock.nanoTime() - origin);
     }
 
-    /** Takes the operations of clients. */
+    /** Returns the recorder for client operations. */
     HistoryRecorder recorder() {
         return recorder;
     }
 
-    /** Nanoseconds since the run's beginning. */
+    /** Returns the nanoseconds since the start of the run. */
     long nanos() {
         return clock.nanoTime() - origin;
     }
 
-    /** The wall clock at the run's beginning. */
+    /** Returns the wall-clock time at the start of the run. */
     Instant started() {
         return started;
     }
@@ -53,58 +53,58 @@ final class RunJournal implements AutoCloseable {
         return Duration.ofNanos(nanos());
     }
 
-    /** What the observer sees, several times a second. */
+    /** Records the observer's view. Called several times a second. */
     synchronized void observed(ClusterView view) {
         if (!closed) {
             recorder.observe(view.toEvent());
         }
     }
 
-    /** What replicas tell of themselves, by key. The observer outlives the journal by a moment. */
-    synchronized void replicas(Map<String, ?> rows) {
+    /** Records replica states by partition. The observer may call this shortly after the journal is closed. */
+    synchronized void replicas(Map<String, ?> states) {
         if (!closed) {
-            recorder.observeReplicas(rows);
+            recorder.observeReplicas(states);
         }
     }
 
-    /** The cluster says that it does not have a partition any more. */
+    /** Records that a partition no longer exists. */
     void gone(String key) {
-        console.say("note      " + key + " is gone: the cluster says that it does not exist");
+        console.print("note      " + key + " is gone: the cluster reports that it does not exist");
         recorder.observe(Map.of(key, Map.of("exists", false)));
     }
 
-    /** A fault begins, takes effect or ends. */
+    /** Records that a fault was injected, took effect or was healed. */
     void fault(String kind, Map<String, Object> value) {
         recorder.nemesis(kind, value);
         String targets = ((List<?>) value.get("targets"))
                 .stream().map(target -> " " + target).collect(Collectors.joining());
-        String more = List.of("error", "witness", "note", "trigger").stream()
+        String detail = List.of("error", "witness", "note", "trigger").stream()
                 .filter(value::containsKey)
                 .findFirst()
                 .map(key -> (key.equals("trigger") ? "  since " : "  ") + value.get(key))
                 .orElse("");
-        String line =
-                String.format(Locale.ROOT, "%-7s %s: %s%s%s", value.get("phase"), value.get("id"), kind, targets, more);
+        String line = String.format(
+                Locale.ROOT, "%-7s %s: %s%s%s", value.get("phase"), value.get("id"), kind, targets, detail);
         console.event(elapsed(), line);
     }
 
-    /** The harness did nothing for a while. */
+    /** Records that the harness was suspended. */
     void suspended(SuspensionDetector.Gap gap) {
-        recorder.nemesis("harness", gap.row());
-        console.event(elapsed(), "note    " + gap.words());
+        recorder.nemesis("harness", gap.event());
+        console.event(elapsed(), "note    " + gap.describe());
     }
 
-    /** Why the run shows less than it would have: such a history is unknown at best. */
+    /** Records why the run is incomplete, which makes the verdict unknown at best. */
     void note(String kind, List<String> problems) {
         recorder.nemesis(kind, Map.of("id", kind, "phase", "note", "targets", List.of(), "problems", problems));
     }
 
-    /** @throws RunException if the history can't be written any more */
+    /** Throws {@link RunException} if the history can no longer be written. */
     void requireWritable() {
         recorder.failure().ifPresent(problem -> {
             throw new RunException(
-                    "the history can't be written to " + file + ": " + problem.getMessage()
-                            + "; free some space there, or name another folder with --store",
+                    "the history cannot be written to " + file + ": " + problem.getMessage()
+                            + "; free some space there, or choose another directory with --store",
                     problem);
         });
     }

@@ -9,20 +9,20 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/** What faults wait for: how much is acknowledged, and how far followers are behind. Thread-safe. */
+/** Supplies the values that fault triggers wait for: acknowledged records and follower lag. Thread-safe. */
 final class RunSignals implements RunProgress, AutoCloseable {
-    private static final Duration DEADLINE = Duration.ofMillis(300);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(300);
 
     private final RunningWorkload workload;
     private final Map<Integer, ObserverConnection> probes = new HashMap<>();
     private final Map<String, Long> lastEnds = new HashMap<>();
     private final Function<String, OptionalInt> leader;
 
-    /** @param leader who leads a partition */
+    /** {@code leader} returns the current leader of a partition. */
     RunSignals(RunningWorkload workload, Brokers brokers, Function<String, OptionalInt> leader) {
         this.workload = workload;
         this.leader = leader;
-        brokers.numbers().forEach(id -> probes.put(id, new ObserverConnection(brokers, id, DEADLINE)));
+        brokers.numbers().forEach(id -> probes.put(id, new ObserverConnection(brokers, id, REQUEST_TIMEOUT)));
     }
 
     @Override
@@ -31,31 +31,31 @@ final class RunSignals implements RunProgress, AutoCloseable {
     }
 
     /**
-     * How many of the leader's records a replica lacks; empty while nobody can tell. The leader has to answer at once; of a follower that
-     * doesn't its last answer counts, since a broker that is down gets no further.
+     * Returns how many records a replica is behind the leader, or empty if unknown. The leader must respond now. For an
+     * unresponsive follower the last known offset is used, since a broker that is down makes no progress.
      */
     @Override
-    public synchronized OptionalLong lag(String key, int replica) {
-        OptionalInt leads = leader.apply(key);
-        if (leads.isEmpty()) {
+    public synchronized OptionalLong lag(String partition, int replica) {
+        OptionalInt leaderId = leader.apply(partition);
+        if (leaderId.isEmpty()) {
             return OptionalLong.empty();
         }
-        OptionalLong has = end(key, replica);
-        OptionalLong all = end(key, leads.getAsInt());
-        String name = key + " " + replica;
-        has.ifPresent(end -> lastEnds.put(name, end));
+        OptionalLong replicaEnd = end(partition, replica);
+        OptionalLong leaderEnd = end(partition, leaderId.getAsInt());
+        String name = partition + " " + replica;
+        replicaEnd.ifPresent(end -> lastEnds.put(name, end));
         Long known = lastEnds.get(name);
-        return all.isEmpty() || known == null
+        return leaderEnd.isEmpty() || known == null
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, all.getAsLong() - known));
+                : OptionalLong.of(Math.max(0, leaderEnd.getAsLong() - known));
     }
 
-    private OptionalLong end(String key, int broker) {
+    private OptionalLong end(String partition, int broker) {
         ObserverConnection probe = probes.get(broker);
-        return probe == null ? OptionalLong.empty() : probe.endOffset(key);
+        return probe == null ? OptionalLong.empty() : probe.endOffset(partition);
     }
 
-    /** Not synchronized: whoever is asking just then is not waited for. */
+    /** Not synchronized, so that it does not wait for a request in progress. */
     @Override
     public void close() {
         probes.values().forEach(ObserverConnection::close);

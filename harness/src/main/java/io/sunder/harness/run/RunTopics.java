@@ -40,37 +40,37 @@ import org.apache.kafka.common.requests.MetadataResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates, describes and deletes the topics of a run, by plain requests: kafka-clients' Admin needs more of a broker than many have.
- * Methods throw {@link RunException} if the cluster refuses, or doesn't answer in time.
+ * Creates, describes and deletes the topics of a run. It sends raw requests, because the Admin client needs APIs that
+ * many Kafka-compatible brokers lack. Methods throw {@link RunException} if a request is rejected or times out.
  */
 final class RunTopics {
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofSeconds(6);
-    private static final Duration MOMENT = Duration.ofSeconds(2);
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(6);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
     private static final int REQUEST_TIMEOUT_MS = 5_000;
 
     private final Brokers brokers;
-    private final List<String> made = new ArrayList<>();
+    private final List<String> created = new ArrayList<>();
 
     RunTopics(Brokers brokers) {
         this.brokers = brokers;
     }
 
-    private interface Question<T> {
-        T to(BrokerConnection broker) throws IOException;
+    private interface Call<T> {
+        T send(BrokerConnection broker) throws IOException;
     }
 
-    /** Asks one broker after the other, since only one of them may be the controller, or know a new topic yet. */
-    private <T> T insist(String problem, Question<T> question) throws InterruptedException {
-        Deadline deadline = Deadline.after(DEADLINE);
-        for (int turn = 0; ; turn++) {
+    /** Retries a request on each broker in turn, since only one may be the controller or have seen a new topic yet. */
+    private <T> T retry(String problem, Call<T> call) throws InterruptedException {
+        Deadline deadline = Deadline.after(RETRY_TIMEOUT);
+        for (int attempt = 0; ; attempt++) {
             try (BrokerConnection broker =
-                    brokers.connect(1 + turn % brokers.numbers().size(), PATIENCE)) {
-                return question.to(broker);
+                    brokers.connect(1 + attempt % brokers.numbers().size(), RESPONSE_TIMEOUT)) {
+                return call.send(broker);
             } catch (IOException | ApiException e) {
-                boolean mayPass = e instanceof RetriableException
+                boolean retriable = e instanceof RetriableException
                         || (e instanceof IOException && !(e.getCause() instanceof UnsupportedVersionException));
-                if (!mayPass || deadline.passed()) {
+                if (!retriable || deadline.passed()) {
                     throw new RunException(problem + ": " + e.getMessage(), e);
                 }
             }
@@ -84,15 +84,15 @@ final class RunTopics {
         }
     }
 
-    /** The requests that the cluster says it takes. */
+    /** Returns the APIs that the cluster advertises. */
     Set<ApiKeys> apis() throws InterruptedException {
-        return insist("no broker tells what it can do", BrokerConnection::apis);
+        return retry("no broker reported its supported APIs", BrokerConnection::apis);
     }
 
-    private static MetadataResponseTopic describe(BrokerConnection broker, String topic, boolean creating)
+    private static MetadataResponseTopic describe(BrokerConnection broker, String topic, boolean autoCreate)
             throws IOException {
         return Optional.ofNullable(
-                        broker.ask(new MetadataRequest.Builder(List.of(topic), creating), MetadataResponse.class)
+                        broker.send(new MetadataRequest.Builder(List.of(topic), autoCreate), MetadataResponse.class)
                                 .data()
                                 .topics()
                                 .find(topic))
@@ -104,62 +104,63 @@ final class RunTopics {
     }
 
     /**
-     * Makes those that are not given, and returns the ids of all by name. It never takes over a topic that another has made.
+     * Creates the topics that are not marked as existing, and returns the ids of all topics by name. Fails if a topic to be
+     * created already exists.
      *
-     * @param shared whether others may create topics in this cluster, too
+     * @param shared whether other clients may also create topics in this cluster
      */
-    Map<String, String> provide(List<TopicSpec> topics, boolean shared) throws InterruptedException {
+    Map<String, String> ensureCreated(List<TopicSpec> topics, boolean shared) throws InterruptedException {
         Map<String, String> ids = new HashMap<>();
         for (TopicSpec topic : topics) {
             String name = "the topic " + topic.name();
-            boolean there =
-                    !isUnknown(insist(name + " can't be described", broker -> describe(broker, topic.name(), false)));
-            boolean own = made.contains(topic.name());
-            if (!own && there != topic.given()) {
+            boolean exists =
+                    !isUnknown(retry(name + " cannot be described", broker -> describe(broker, topic.name(), false)));
+            boolean own = created.contains(topic.name());
+            if (!own && exists != topic.existing()) {
                 throw new RunException(
-                        there
+                        exists
                                 ? "the cluster has " + name
-                                        + " already, or hides it from this user; give the scenario's topic another name,"
-                                        + " or 'given: true' if the run may write to it"
-                                : name + " is 'given', but the cluster doesn't have it");
+                                        + " already, or hides it from this user; rename the scenario's topic,"
+                                        + " or set 'existing: true' if the run may write to it"
+                                : name + " has 'existing: true', but does not exist in the cluster");
             }
-            if (!own && !there) {
+            if (!own && !exists) {
                 create(topic, shared);
             }
-            ids.put(topic.name(), insist(name + " can't be described", broker -> {
-                MetadataResponseTopic told = describe(broker, topic.name(), false);
-                require(told.errorCode(), null);
-                if (told.partitions().size() != topic.partitions()) {
-                    throw new RunException(name + " has " + told.partitions().size()
-                            + " partitions, and the scenario says " + topic.partitions());
+            ids.put(topic.name(), retry(name + " cannot be described", broker -> {
+                MetadataResponseTopic metadata = describe(broker, topic.name(), false);
+                require(metadata.errorCode(), null);
+                if (metadata.partitions().size() != topic.partitions()) {
+                    throw new RunException(
+                            name + " has " + metadata.partitions().size() + " partitions, but the scenario specifies "
+                                    + topic.partitions());
                 }
-                return told.topicId().toString();
+                return metadata.topicId().toString();
             }));
         }
         return ids;
     }
 
     /**
-     * A broker without CreateTopics may make what it is asked for. "It exists" can be the answer to the very first request: a broker
-     * repeats what it passes on to a slow controller.
+     * Creates a topic, using auto-creation if the broker lacks CreateTopics. Even the first attempt can return
+     * TOPIC_ALREADY_EXISTS, because a broker retries a request that it forwards to a slow controller.
      */
     private void create(TopicSpec topic, boolean shared) throws InterruptedException {
-        AtomicBoolean unanswered = new AtomicBoolean();
-        made.add(insist("the topic " + topic.name() + " can't be created", broker -> {
+        AtomicBoolean mayHaveSucceeded = new AtomicBoolean();
+        created.add(retry("the topic " + topic.name() + " cannot be created", broker -> {
             if (!broker.apis().contains(ApiKeys.CREATE_TOPICS)) {
                 require(
                         describe(broker, topic.name(), true).errorCode(),
-                        "the cluster has no CreateTopics, and doesn't make topics that it is asked for");
+                        "the cluster supports neither CreateTopics nor automatic topic creation");
                 return topic.name();
             }
-            boolean mayBeOurs = unanswered.getAndSet(true) || !shared;
-            for (var result : broker.ask(creation(topic), CreateTopicsResponse.class)
+            boolean mayBeOurs = mayHaveSucceeded.getAndSet(true) || !shared;
+            for (var result : broker.send(creation(topic), CreateTopicsResponse.class)
                     .data()
                     .topics()) {
-                unanswered.set(mayBeOurs || result.errorCode() == Errors.REQUEST_TIMED_OUT.code());
+                mayHaveSucceeded.set(mayBeOurs || result.errorCode() == Errors.REQUEST_TIMED_OUT.code());
                 if (!shared && result.errorCode() == Errors.INVALID_REPLICA_ASSIGNMENT.code()) {
-                    // The brokers are ours and exist. But all may be fenced for a moment, as after their controller's
-                    // restart.
+                    // The brokers exist, but all may be fenced briefly, for example after a controller restart. Retry.
                     throw new IOException(Errors.INVALID_REPLICA_ASSIGNMENT
                             .exception(result.errorMessage())
                             .getMessage());
@@ -174,41 +175,47 @@ final class RunTopics {
 
     private CreateTopicsRequest.Builder creation(TopicSpec topic) {
         boolean placed = !topic.replicas().isEmpty();
-        var wanted = new CreatableTopic()
+        var creatable = new CreatableTopic()
                 .setName(topic.name())
                 .setNumPartitions(placed ? -1 : topic.partitions())
                 .setReplicationFactor((short) (placed ? -1 : topic.replicationFactor()));
         topic.replicas()
-                .forEach(numbers -> wanted.assignments()
+                .forEach(numbers -> creatable
+                        .assignments()
                         .add(new CreatableReplicaAssignment()
-                                .setPartitionIndex(wanted.assignments().size())
+                                .setPartitionIndex(creatable.assignments().size())
                                 .setBrokerIds(
-                                        numbers.stream().map(brokers::ownId).toList())));
+                                        numbers.stream().map(brokers::nodeId).toList())));
         topic.config()
-                .forEach((name, value) -> wanted.configs()
+                .forEach((name, value) -> creatable
+                        .configs()
                         .add(new CreatableTopicConfig().setName(name).setValue(value)));
         var request = new CreateTopicsRequestData().setTimeoutMs(REQUEST_TIMEOUT_MS);
-        request.topics().add(wanted);
+        request.topics().add(creatable);
         return new CreateTopicsRequest.Builder(request);
     }
 
-    /** Those that {@link #provide} has made. */
-    List<String> made() {
-        return List.copyOf(made);
+    /** Returns the topics that {@link #ensureCreated} created. */
+    List<String> created() {
+        return List.copyOf(created);
     }
 
     void delete(String topic) throws InterruptedException {
-        insist("the topic " + topic + " can't be deleted", broker -> {
+        retry("the topic " + topic + " cannot be deleted", broker -> {
             var request =
                     new DeleteTopicsRequestData().setTopicNames(List.of(topic)).setTimeoutMs(REQUEST_TIMEOUT_MS);
-            broker.ask(new DeleteTopicsRequest.Builder(request), DeleteTopicsResponse.class).data().responses().stream()
+            broker
+                    .send(new DeleteTopicsRequest.Builder(request), DeleteTopicsResponse.class)
+                    .data()
+                    .responses()
+                    .stream()
                     .filter(result -> result.errorCode() != Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
                     .forEach(result -> require(result.errorCode(), result.errorMessage()));
             return topic;
         });
     }
 
-    /** Each topic's configuration in force, defaults included; where the cluster doesn't tell, what the scenario asked for. */
+    /** Returns each topic's effective configuration, or the scenario's if the cluster lacks DescribeConfigs. */
     Map<String, Map<String, String>> configurations(List<TopicSpec> topics) throws InterruptedException {
         Map<String, Map<String, String>> all = new HashMap<>();
         for (TopicSpec topic : topics) {
@@ -218,10 +225,10 @@ final class RunTopics {
                     .setConfigurationKeys(null);
             var request = new DescribeConfigsRequest.Builder(
                     new DescribeConfigsRequestData().setResources(List.of(resource)));
-            all.put(topic.name(), insist("the configuration of " + topic.name() + " can't be read", broker -> {
+            all.put(topic.name(), retry("the configuration of " + topic.name() + " cannot be read", broker -> {
                 Map<String, String> entries = new HashMap<>(topic.config());
                 if (broker.apis().contains(ApiKeys.DESCRIBE_CONFIGS)) {
-                    for (var result : broker.ask(request, DescribeConfigsResponse.class)
+                    for (var result : broker.send(request, DescribeConfigsResponse.class)
                             .data()
                             .results()) {
                         require(result.errorCode(), result.errorMessage());
@@ -236,16 +243,17 @@ final class RunTopics {
         return all;
     }
 
-    /** Which of these partitions every broker says it does not have; none if one of them is silent. */
+    /** Returns the partitions that every broker reports as missing; none if any broker does not respond. */
     Set<String> missing(Collection<String> keys) {
         Set<String> missing = new HashSet<>(keys);
         for (int number : brokers.numbers()) {
-            try (BrokerConnection broker = brokers.connect(number, MOMENT)) {
+            try (BrokerConnection broker = brokers.connect(number, PROBE_TIMEOUT)) {
                 for (String key : List.copyOf(missing)) {
-                    MetadataResponseTopic told = describe(broker, key.substring(0, key.lastIndexOf('-')), false);
-                    if (told.errorCode() == 0
-                            ? told.partitions().stream().anyMatch(there -> key.endsWith("-" + there.partitionIndex()))
-                            : !isUnknown(told)) {
+                    MetadataResponseTopic metadata = describe(broker, key.substring(0, key.lastIndexOf('-')), false);
+                    if (metadata.errorCode() == 0
+                            ? metadata.partitions().stream()
+                                    .anyMatch(described -> key.endsWith("-" + described.partitionIndex()))
+                            : !isUnknown(metadata)) {
                         missing.remove(key);
                     }
                 }

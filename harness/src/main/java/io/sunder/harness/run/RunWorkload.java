@@ -21,24 +21,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
-/** What a scenario's workload needs of the cluster and the run to work. */
+/** Derives the workload's settings and addresses from a scenario. */
 final class RunWorkload {
-    /** Few enough that a few seconds bring each of them many values. */
-    private static final int KEYS_WHERE_COMPACTED = 50;
+    /** Small enough that each record key gets many values within a few seconds. */
+    private static final int COMPACTED_TOPIC_KEYS = 50;
 
     private RunWorkload() {}
 
-    /**
-     * Said before anything is started.
-     *
-     * @throws ScenarioException if the target can't serve the workload
-     */
-    static void requireServed(Scenario scenario) {
+    /** Throws {@link ScenarioException} if the target does not support the workload. Starts nothing. */
+    static void requireWorkloadSupported(Scenario scenario) {
         Workload workload = scenario.workload().kind();
-        Set<String> lacking = Target.parse(scenario.target()).lacks();
-        if (workload.feature().filter(lacking::contains).isPresent()) {
-            List<String> served = Workload.all().stream()
-                    .filter(other -> other.feature().filter(lacking::contains).isEmpty())
+        Set<String> unsupported = Target.parse(scenario.target()).unsupportedFeatures();
+        if (workload.feature().filter(unsupported::contains).isPresent()) {
+            List<String> supported = Workload.all().stream()
+                    .filter(other ->
+                            other.feature().filter(unsupported::contains).isEmpty())
                     .map(Workload::name)
                     .toList();
             throw new ScenarioException(
@@ -47,25 +44,25 @@ final class RunWorkload {
                     0,
                     "the workload " + workload.name() + " needs "
                             + workload.feature().get()
-                            + ", which the target broker does not have; run it with --target kafka, or the target broker"
+                            + ", which the built-in broker does not support; use --target kafka, or run the built-in broker"
                             + " with the workload "
-                            + String.join(", ", served.subList(0, served.size() - 1)) + " or "
-                            + served.get(served.size() - 1));
+                            + String.join(", ", supported.subList(0, supported.size() - 1)) + " or "
+                            + supported.get(supported.size() - 1));
         }
     }
 
     /**
-     * The workload's settings. A compacted topic refuses records without a key, so there they have some unless the scenario says how
-     * many.
+     * Returns the workload's settings. Compacted topics reject records without a key, so for them keys are enabled by
+     * default.
      */
     static WorkloadSettings settings(Scenario scenario) {
-        WorkloadSettings given = scenario.workload();
-        return given.get(Workload.RECORD_KEYS) == 0 && compacts(scenario)
-                ? given.with(Workload.RECORD_KEYS, KEYS_WHERE_COMPACTED)
-                : given;
+        WorkloadSettings configured = scenario.workload();
+        return configured.get(Workload.RECORD_KEYS) == 0 && compacts(scenario)
+                ? configured.with(Workload.RECORD_KEYS, COMPACTED_TOPIC_KEYS)
+                : configured;
     }
 
-    /** The same for clients that have to log in; what the workload says itself wins. */
+    /** Returns the settings with security properties added. The workload's own client properties take precedence. */
     static WorkloadSettings settings(Scenario scenario, Map<String, String> security) {
         WorkloadSettings settings = settings(scenario);
         for (var clients : List.of(Workload.PRODUCER, Workload.CONSUMER)) {
@@ -92,10 +89,10 @@ final class RunWorkload {
     }
 
     /**
-     * Where the workload finds the cluster.
+     * Returns the addresses that the workload connects to.
      *
-     * @param bootstrapServers where clients begin, through the mesh
-     * @param brokers where each broker listens outside the mesh, for reads of its own log
+     * @param bootstrapServers the bootstrap servers, reached through the links
+     * @param brokers the direct address of each broker, for replica reads
      */
     static ClusterAddresses addresses(
             Scenario scenario, String bootstrapServers, Map<Integer, BrokerEndpoint> brokers) {

@@ -8,14 +8,14 @@ import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.nemesis.FaultScheduler;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.report.LiveStatus;
-import io.sunder.harness.report.RunPage;
+import io.sunder.harness.report.RunReport;
 import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.run.RunDirectory.RunLog;
-import io.sunder.harness.run.Script.LiveRun;
+import io.sunder.harness.run.RunListener.LiveRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.Target;
-import io.sunder.harness.target.WholeFile;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
@@ -43,14 +43,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One execution of a scenario, from an empty folder to a verdict: a cluster is set up behind links, clients work while faults strike,
- * all is healed and read to the end, and the history on disk is checked. Whatever happens, nothing that it started is left running
- * when it returns.
+ * One execution of a scenario. It starts a cluster behind links, runs the workload while injecting faults, heals them,
+ * performs the final read and checks the history. All processes that it started have stopped when it returns.
  */
 public final class ScenarioRun {
     private static final Logger LOG = LoggerFactory.getLogger(ScenarioRun.class);
     private static final Duration TICK = Duration.ofMillis(250);
-    private static final Duration TOPIC_LIMIT = Duration.ofSeconds(30);
+    private static final Duration TOPIC_READY_TIMEOUT = Duration.ofSeconds(30);
 
     private final RunSettings settings;
     private final Scenario scenario;
@@ -62,15 +61,15 @@ public final class ScenarioRun {
     private boolean keepData;
 
     /**
-     * A run that is about to begin.
+     * Creates a run.
      *
-     * @param settings what to run
-     * @param console tells a person how it goes
-     * @param stop asks the run to end early
-     * @param clock time and chance
+     * @param settings the scenario and its settings
+     * @param console receives progress output
+     * @param stop the signal to stop early
+     * @param clock the source of time and randomness
      */
     public ScenarioRun(RunSettings settings, Console console, Interruption stop, Clock clock) {
-        this.settings = settings.drawn(clock);
+        this.settings = settings.withRandomFaults(clock);
         this.scenario = this.settings.scenario();
         this.fit = new TargetFit(scenario);
         this.text = settings.scenarioFile();
@@ -79,57 +78,59 @@ public final class ScenarioRun {
         this.clock = clock;
     }
 
-    /** Says whether the nodes' logs stay in the run's folder however large they are; else only their dumps do. */
-    public ScenarioRun keepingData(boolean keep) {
-        keepData = keep;
+    /**
+     * Sets whether the nodes' partition logs are kept regardless of size. Otherwise large logs are kept only as dumps.
+     */
+    public ScenarioRun keepingData(boolean enabled) {
+        keepData = enabled;
         return this;
     }
 
     /**
-     * A run's outcome.
+     * The outcome of a run.
      *
-     * @param directory where everything lies
-     * @param verdict what its history proves
+     * @param directory the run directory
+     * @param verdict the verdict on its history
      */
     public record Result(RunDirectory directory, Verdict verdict) {}
 
     /**
-     * Carries it out.
+     * Executes the run.
      *
-     * @param now the wall clock, for the folder's name alone
-     * @throws RunException if the harness can't do its part
-     * @throws StoppedException if it was asked to stop before the workload began
+     * @param now the wall-clock time, used only to name the run directory
+     * @throws RunException if the harness fails
+     * @throws StoppedException if a stop was requested before the workload started
      */
     public Result execute(Instant now) throws InterruptedException {
-        return execute(now, Script.until(scenario.limits().time()));
+        return execute(now, RunListener.until(scenario.limits().time()));
     }
 
-    /** The same, with a script that says how long workload and faults go on, and that may strike faults by hand. */
-    public Result execute(Instant now, Script script) throws InterruptedException {
+    /** Executes the run with a listener that decides when the workload ends and may inject faults manually. */
+    public Result execute(Instant now, RunListener listener) throws InterruptedException {
         settings.requireRunnable();
         RunDirectory directory = RunDirectory.create(settings.store(), scenario.name(), now);
-        console.say("run       " + directory.path());
-        script.created(directory);
+        console.print("run       " + directory.path());
+        listener.created(directory);
         RunDirectory.write(directory.scenario(), text);
         RunLog log = new RunLog(directory.log());
         directory.showLive(List.of("starting the cluster"));
         try {
-            RunClients.greet(scenario, directory, console, clock);
+            RunClients.checkHandshake(scenario, directory, console, clock);
             try (TestBed bed = setUp(directory)) {
-                console.say("bootstrap " + bed.cluster().bootstrapServers());
-                experiment(bed, new RunTopics(bed.brokers()), directory, script);
+                console.print("bootstrap " + bed.cluster().bootstrapServers());
+                runOn(bed, new RunTopics(bed.brokers()), directory, listener);
             } catch (FailedStartException e) {
                 e.record(settings, directory, console, clock);
             } catch (StoppedException e) {
                 condense(directory, List.of());
                 throw e;
             } catch (RuntimeException e) {
-                LOG.error("the run broke off", e);
+                LOG.error("the run was aborted", e);
                 return salvage(directory, e);
             }
-            console.working("checking " + directory.history());
+            console.progress("checking " + directory.history());
             CheckedHistory checked = HistoryCheck.examine(directory.history());
-            keep(directory, checked.verdict());
+            saveVerdict(directory, checked.verdict());
             report(directory, checked);
             return new Result(directory, checked.verdict());
         } finally {
@@ -138,112 +139,116 @@ public final class ScenarioRun {
         }
     }
 
-    /** Whoever asks to stop meanwhile need not wait: there is nothing yet that would have to end in good order. */
+    /** Starts the cluster. A stop request during startup takes effect immediately, without a graceful shutdown. */
     TestBed setUp(RunDirectory directory) {
-        stop.staging(true);
+        stop.starting(true);
         try {
             TestBed bed = TestBed.setUp(settings, directory, console, stop, clock);
-            if (stop.isAsked()) {
+            if (stop.isRequested()) {
                 bed.close();
                 throw new StoppedException();
             }
             return bed;
         } catch (RuntimeException e) {
-            // The cluster is closed under whatever is setting it up, which may fail in any way.
-            throw stop.isAsked() ? new StoppedException() : e;
+            // A stop request closes the cluster during startup, which may then fail with any exception.
+            throw stop.isRequested() ? new StoppedException() : e;
         } finally {
-            stop.staging(false);
+            stop.starting(false);
         }
     }
 
-    /** Makes the topics that are not made yet, and opens the history: from then on all that happens is recorded. */
-    void experiment(TestBed bed, RunTopics topics, RunDirectory directory, Script script) throws InterruptedException {
+    /** Creates any missing topics, opens the history, and runs the workload and the faults. */
+    void runOn(TestBed bed, RunTopics topics, RunDirectory directory, RunListener listener)
+            throws InterruptedException {
         List<String> watched = Stream.concat(
                         scenario.topics().stream().map(TopicSpec::name),
                         scenario.workload().kind().coordinatorTopics().stream())
                 .toList();
         Target target = bed.cluster().target();
-        stop.changingForeignThings(target.running().isPresent()
+        stop.setCleanupRequired(target.existingCluster().isPresent()
                 || scenario.faults().stream().anyMatch(spec -> spec.fault() instanceof CommandFault));
         try (ClusterAdmin admin = new ClusterAdmin(bed.brokers());
-                Observer observer = new Observer(bed.brokers(), target.whole(), watched, clock::nanoTime)) {
+                Observer observer = new Observer(bed.brokers(), target.recoveryCriterion(), watched, clock::nanoTime)) {
             HistoryHeader header = prepare(bed, admin, topics, observer, directory);
             try (RunClients clients = new RunClients(scenario, directory, console, clock);
                     RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
                 observer.start(journal::observed);
-                observer.watchOffsets(scenario.keys(), journal::replicas);
+                observer.watchOffsets(scenario.partitions(), journal::replicas);
                 ServerLogs logs = new ServerLogs(
                         directory.path(),
                         bed.logs(),
                         target.logPatterns(),
                         journal.started(),
-                        settings.cluster().faultSupport().movableClocks(),
+                        settings.cluster().faultSupport().adjustableClocks(),
                         (key, row) -> journal.replicas(Map.of(key, row)));
-                observer.repeat(TICK, () -> logs.look(journal.elapsed()));
-                work(bed, admin, observer, clients, journal, directory, script);
-                besides("the nodes' last log lines", () -> logs.look(journal.elapsed()));
+                observer.repeat(TICK, () -> logs.poll(journal.elapsed()));
+                runWorkload(bed, admin, observer, clients, journal, directory, listener);
+                saveEvidence("the nodes' last log lines", () -> logs.poll(journal.elapsed()));
             }
         } finally {
-            if (target.running().isPresent() && !keepData) {
-                deleteOwn(topics);
+            if (target.existingCluster().isPresent() && !keepData) {
+                deleteCreatedTopics(topics);
             }
-            stop.changingForeignThings(false);
+            stop.setCleanupRequired(false);
         }
     }
 
-    /** Sees to the topics, and finds out what the cluster can do and promises. */
+    /** Creates the topics, and reads the cluster's capabilities and effective settings. */
     private HistoryHeader prepare(
             TestBed bed, ClusterAdmin admin, RunTopics topics, Observer observer, RunDirectory directory)
             throws InterruptedException {
         Target target = bed.cluster().target();
 
-        fit.requireApis(admin::has, RunHeader.isIdempotent(scenario));
-        bed.mesh().nameTopics(topics.provide(scenario.topics(), target.running().isPresent()));
+        fit.requireApis(admin::supports, RunHeader.isIdempotent(scenario));
+        bed.mesh()
+                .registerTopicIds(topics.ensureCreated(
+                        scenario.topics(), target.existingCluster().isPresent()));
         admin.configureGroup(
                 ClientDefaults.group(scenario.workload().get(Workload.CONSUMER)),
                 scenario.workload().kind().groupSettings());
-        ClusterView whole = awaitTopics(observer, directory);
+        ClusterView view = awaitTopics(observer, directory);
         if (target.jvm().isPresent()) {
-            admin.ignored(scenario.cluster().properties().keySet(), 1).forEach(this::note);
+            admin.unknownPropertyWarnings(scenario.cluster().properties().keySet(), 1)
+                    .forEach(this::note);
         } else {
-            // Brokers may connect to each other only now that they have something to replicate.
+            // Some brokers connect to each other only once they have a topic to replicate.
             bed.cluster().checkMesh();
         }
         return RunHeader.of(
                 fit.replicated(
-                        key -> whole.partition(key)
+                        key -> view.partition(key)
                                 .map(ClusterView.PartitionView::replicas)
                                 .orElse(List.of()),
                         this::note),
                 directory,
                 topics.configurations(scenario.topics()),
                 target.alwaysKeepsEligibleLeaders()
-                        || (admin.has(ApiKeys.UPDATE_FEATURES) && admin.keepsEligibleLeaders()));
+                        || (admin.supports(ApiKeys.UPDATE_FEATURES) && admin.hasEligibleLeaderReplicas()));
     }
 
-    private void deleteOwn(RunTopics topics) throws InterruptedException {
-        for (String topic : topics.made()) {
+    private void deleteCreatedTopics(RunTopics topics) throws InterruptedException {
+        for (String topic : topics.created()) {
             try {
                 topics.delete(topic);
             } catch (RunException e) {
-                note(e.getMessage() + "; the run made it, so delete it by hand");
+                note(e.getMessage() + "; the run created it, so delete it manually");
             }
         }
     }
 
-    private void note(String words) {
-        console.say("note      " + words);
+    private void note(String message) {
+        console.print("note      " + message);
     }
 
     private ClusterView awaitTopics(Observer observer, RunDirectory directory) throws InterruptedException {
-        long deadline = clock.nanoTime() + TOPIC_LIMIT.toNanos();
-        // On a cluster that has served before, the coordinators' topics may still be catching up.
-        while (!scenario.keys().stream().allMatch(observer::isWhole)
-                || !observer.view().partitions().keySet().stream().allMatch(observer::isWhole)) {
+        long deadline = clock.nanoTime() + TOPIC_READY_TIMEOUT.toNanos();
+        // On a reused cluster, the internal topics may still be catching up.
+        while (!scenario.partitions().stream().allMatch(observer::isRecovered)
+                || !observer.view().partitions().keySet().stream().allMatch(observer::isRecovered)) {
             if (clock.nanoTime() - deadline >= 0) {
-                throw new RunException("the topics were created, but after " + TOPIC_LIMIT.toSeconds()
-                        + " s not every partition is whole ("
-                        + YamlValue.word(settings.cluster().target().whole()) + "): "
+                throw new RunException("the topics were created, but after " + TOPIC_READY_TIMEOUT.toSeconds()
+                        + " s not every partition is ready ("
+                        + YamlValue.keyword(settings.cluster().target().recoveryCriterion()) + "): "
                         + observer.view().toEvent() + "; see " + directory.nodes());
             }
             clock.sleep(TICK.toNanos() / 10);
@@ -251,26 +256,26 @@ public final class ScenarioRun {
         return observer.view();
     }
 
-    /** Clients work and faults strike until the script is over; then all is healed, and read to the end. */
-    private void work(
+    /** Runs the workload and the faults until the listener ends the run. Then heals and performs the final read. */
+    private void runWorkload(
             TestBed bed,
             ClusterAdmin admin,
             Observer observer,
             RunClients prepared,
             RunJournal journal,
             RunDirectory directory,
-            Script script)
+            RunListener listener)
             throws InterruptedException {
         Administrator administrator = admin.administrator(clock::nanoTime);
-        ObservedRoles roles = new ObservedRoles(bed.cluster(), scenario.keys(), observer, admin);
+        ObservedRoles roles = new ObservedRoles(bed.cluster(), scenario.partitions(), observer, admin);
         ScheduleFile schedule = new ScheduleFile(settings, roles::replicas);
         FaultContext faults = new FaultContext(bed.cluster(), bed.mesh(), roles, administrator);
-        Map<String, Long> firstOffsets = fit.firstOffsets(observer::servedEnd);
-        try (RunClients clients = prepared.notingIn(journal);
+        Map<String, Long> firstOffsets = fit.firstOffsets(observer::servedEndOffset);
+        try (RunClients clients = prepared.reportingTo(journal);
                 RunningWorkload workload = new RunningWorkload(
                         RunWorkload.settings(scenario, bed.cluster().security()),
                         RunWorkload.addresses(
-                                        script.ofWorkload(scenario),
+                                        listener.workloadScenario(scenario),
                                         bed.cluster().bootstrapServers(),
                                         bed.brokers().endpoints())
                                 .from(firstOffsets),
@@ -286,14 +291,14 @@ public final class ScenarioRun {
                         signals,
                         journal::fault,
                         journal::elapsed,
-                        fault -> clock.chance(scenario.seed(), fault.hashCode()));
+                        fault -> clock.random(scenario.seed(), fault.hashCode()));
                 SuspensionDetector suspensions =
                         new SuspensionDetector(journal::nanos, System::currentTimeMillis, clock, journal::suspended)) {
-            bed.startFaults().tell(journal::fault);
+            bed.startFaults().writeTo(journal::fault);
             suspensions.start();
             workload.start();
             nemesis.start();
-            script.begun(new LiveRun(
+            listener.started(new LiveRun(
                     scenario,
                     firstOffsets,
                     bed.cluster(),
@@ -307,55 +312,55 @@ public final class ScenarioRun {
             RunEnd end = new RunEnd(
                     bed, nemesis, workload, observer, new RunTopics(bed.brokers())::missing, console, stop, clock);
             Duration length = scenario.limits().time();
-            boolean cutShort;
+            boolean stoppedEarly;
             try {
-                watch(workload, nemesis, observer, journal, directory, script);
-                directory.showLive(List.of("healing, reading everything, checking"));
-                script.ending(journal.elapsed());
-                length = script.length(length, journal.elapsed());
-                cutShort = stop.isAsked();
-                if (cutShort) {
-                    callOff(nemesis, journal, length);
+                monitor(workload, nemesis, observer, journal, directory, listener);
+                directory.showLive(List.of("healing, final read, checking"));
+                listener.ending(journal.elapsed());
+                length = listener.length(length, journal.elapsed());
+                stoppedEarly = stop.isRequested();
+                if (stoppedEarly) {
+                    recordEarlyStop(nemesis, journal, length);
                 }
-                if (!script.sendsWhileRecovering()) {
-                    workload.sendNoMore(scenario.limits().recovery());
+                if (!listener.sendsWhileRecovering()) {
+                    workload.stopSending(scenario.limits().recovery());
                 }
                 heal(end, journal);
             } finally {
-                var struck = Stream.concat(bed.startFaults().struck().stream(), nemesis.struck().stream());
-                RunDirectory.write(directory.schedule(), schedule.text(struck.toList(), length));
+                var injected = Stream.concat(bed.startFaults().injected().stream(), nemesis.injected().stream());
+                RunDirectory.write(directory.schedule(), schedule.text(injected.toList(), length));
             }
-            script.healed();
+            listener.healed();
             end.readAll(scenario.limits().recovery());
-            script.conclude().forEach(problem -> journal.note("client", List.of(problem)));
-            if (stop.isAsked() && !cutShort) {
-                journal.note("stopped", List.of(Interruption.inTheEnd(journal.elapsed())));
+            listener.conclude().forEach(problem -> journal.note("client", List.of(problem)));
+            if (stop.isRequested() && !stoppedEarly) {
+                journal.note("stopped", List.of(Interruption.duringFinalRead(journal.elapsed())));
             }
         }
     }
 
-    private void watch(
+    private void monitor(
             RunningWorkload workload,
             FaultScheduler nemesis,
             Observer observer,
             RunJournal journal,
             RunDirectory directory,
-            Script script)
+            RunListener listener)
             throws InterruptedException {
-        Console screen = script.showsProgress() ? console : OngoingRuns.silent();
-        while (!script.isOver(journal.elapsed()) && !stop.await(TICK)) {
+        Console screen = listener.showsProgress() ? console : OngoingRuns.silent();
+        while (!listener.isOver(journal.elapsed()) && !stop.await(TICK)) {
             journal.requireWritable();
             workload.failure().ifPresent(problem -> {
                 throw new RunException(
-                        "the workload broke down: "
+                        "the workload failed: "
                                 + (problem.getCause() instanceof ProgramException refusal
                                         ? refusal.getMessage()
                                         : problem),
                         problem);
             });
-            List<LiveStatus.FaultNow> active = nemesis.struck().stream()
+            List<LiveStatus.ActiveFault> active = nemesis.injected().stream()
                     .filter(fault -> fault.ended().isEmpty())
-                    .map(fault -> new LiveStatus.FaultNow(
+                    .map(fault -> new LiveStatus.ActiveFault(
                             fault.id(),
                             fault.kind(),
                             fault.targets(),
@@ -367,7 +372,7 @@ public final class ScenarioRun {
                     scenario.limits().time(),
                     tally(workload.stats().send()),
                     tally(workload.stats().poll()),
-                    observer.view().forPeople(),
+                    observer.view().toLiveStatus(),
                     active)));
         }
     }
@@ -376,19 +381,17 @@ public final class ScenarioRun {
         return new LiveStatus.Tally(counts.ok(), counts.fail(), counts.info());
     }
 
-    /**
-     * A run that is cut short has shown less than it would have, also where all of its faults had struck: its history
-     * says so.
-     */
-    private void callOff(FaultScheduler nemesis, RunJournal journal, Duration length) {
+    /** Records an early stop in the history. The run is incomplete even if all its faults were injected. */
+    private void recordEarlyStop(FaultScheduler nemesis, RunJournal journal, Duration length) {
         Duration elapsed = journal.elapsed();
-        console.say("stopping  healing, reading what there is, checking");
-        List<String> waiting = nemesis.callOff();
-        journal.note("stopped", List.of(Interruption.during(elapsed, length, waiting)));
+        console.print("stopping  healing, reading the remaining records, checking");
+        List<String> waiting = nemesis.cancelPending();
+        journal.note("stopped", List.of(Interruption.duringWorkload(elapsed, length, waiting)));
     }
 
     private void heal(RunEnd end, RunJournal journal) throws InterruptedException {
-        List<String> problems = end.heal(scenario.keys(), scenario.limits().recovery());
+        List<String> problems =
+                end.heal(scenario.partitions(), scenario.limits().recovery());
         problems.forEach(this::note);
         if (!problems.isEmpty()) {
             journal.note("recovery", problems);
@@ -398,48 +401,48 @@ public final class ScenarioRun {
 
     void report(RunDirectory directory, CheckedHistory checked) {
         condense(directory, checked.verdict().findings());
-        besides(
-                "the page",
-                () -> WholeFile.write(
-                        directory.page(),
-                        RunPage.of(checked, directory.history(), Optional.of(directory.path()), directory.path())));
+        saveEvidence(
+                "the HTML report",
+                () -> AtomicFile.write(
+                        directory.report(),
+                        RunReport.of(checked, directory.history(), Optional.of(directory.path()), directory.path())));
     }
 
     void condense(RunDirectory directory, List<Findings> findings) {
-        besides("the replicas' logs", () -> NodeData.condense(directory.path(), findings, keepData));
+        saveEvidence("the replicas' logs", () -> NodeData.condense(directory.path(), findings, keepData));
     }
 
-    private interface Gathering {
+    private interface EvidenceWriter {
         void run() throws IOException;
     }
 
-    /** Evidence that can't be had is told of, and costs no verdict. */
-    private void besides(String what, Gathering gathering) {
+    /** Saves optional evidence. A failure is reported but does not affect the verdict. */
+    private void saveEvidence(String what, EvidenceWriter writer) {
         try {
-            gathering.run();
+            writer.run();
         } catch (IOException | RuntimeException e) {
-            LOG.warn("{} could not be kept", what, e);
-            console.say("note      " + what + " could not be kept: " + e);
+            LOG.warn("{} could not be saved", what, e);
+            console.print("note      " + what + " could not be saved: " + e);
         }
     }
 
-    private static void keep(RunDirectory directory, Verdict verdict) {
+    private static void saveVerdict(RunDirectory directory, Verdict verdict) {
         RunDirectory.write(directory.verdict(), verdict.toPrettyJson() + "\n");
     }
 
     /**
-     * A run that broke off proves nothing good any more, but what it had recorded may prove a violation. One that broke off in
-     * the end, when its nodes did not, has all that there is to judge.
+     * Checks the history of an aborted run. It cannot be valid, but may prove a violation. If only the cluster's
+     * shutdown failed, the history is complete.
      */
     private Result salvage(RunDirectory directory, RuntimeException problem) {
         if (Files.exists(directory.history())) {
             try {
                 CheckedHistory checked = HistoryCheck.examine(directory.history());
                 Verdict verdict = checked.verdict();
-                keepIfPossible(directory, verdict, problem);
+                trySaveVerdict(directory, verdict, problem);
                 report(directory, checked);
                 if (verdict.outcome() == Outcome.INVALID) {
-                    console.say("note      the run broke off: " + problem.getMessage());
+                    console.print("note      the run was aborted: " + problem.getMessage());
                     return new Result(directory, verdict);
                 }
             } catch (HistoryException e) {
@@ -451,10 +454,10 @@ public final class ScenarioRun {
         throw problem;
     }
 
-    /** A full disk may be what it broke off for: what is known is told all the same. */
-    private static void keepIfPossible(RunDirectory directory, Verdict verdict, RuntimeException problem) {
+    /** Saves the verdict if possible. The run may have been aborted because the disk is full. */
+    private static void trySaveVerdict(RunDirectory directory, Verdict verdict, RuntimeException problem) {
         try {
-            keep(directory, verdict);
+            saveVerdict(directory, verdict);
         } catch (RunException e) {
             problem.addSuppressed(e);
         }

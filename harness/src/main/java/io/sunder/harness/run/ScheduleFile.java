@@ -3,7 +3,7 @@ package io.sunder.harness.run;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.nemesis.Anchor;
 import io.sunder.harness.nemesis.FaultSpec;
-import io.sunder.harness.nemesis.StruckFault;
+import io.sunder.harness.nemesis.InjectedFault;
 import io.sunder.harness.run.RunSettings.Containers;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.RecordedSchedule;
@@ -21,19 +21,22 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Writes down what really was: the scenario with every setting in force, its replicas where they lay, and the faults that
- * struck, when and whom. Each fault that was planned in other words (a role, an event) tells those too, since they carry over
- * better to a run in which elections go another way. {@link RecordedSchedule} reads it back.
+ * Writes {@code schedule.yaml}: the scenario with its effective settings, the actual replica assignment, and the times
+ * and targets of the injected faults. A fault planned by role or trigger also keeps that form, which replays better
+ * when elections go differently. {@link RecordedSchedule} reads the file.
  */
 public final class ScheduleFile {
-    private static final Duration READY = Duration.ofSeconds(60);
+    private static final Duration DEFAULT_READY_TIMEOUT = Duration.ofSeconds(60);
 
     private final Scenario planned;
-    private final Map<String, Object> told;
+    private final Map<String, Object> runEntries;
 
     /**
-     * @param settings what was run, with the faults that chance drew
-     * @param replicas where the cluster has put those of a partition, the first leader first: that decides what a fault on it means
+     * Captures the settings and the replica assignment.
+     *
+     * @param settings the run's settings, including generated random faults
+     * @param replicas returns the replicas of a partition, with the initial leader first; a fault's effect depends on
+     *     them
      */
     ScheduleFile(RunSettings settings, Function<String, List<Integer>> replicas) {
         this.planned = settings.scenario()
@@ -41,12 +44,12 @@ public final class ScheduleFile {
                         .map(topic -> placed(topic, replicas))
                         .toList())
                 .withTarget(settings.cluster().target().toString());
-        this.told = told(settings);
+        this.runEntries = runEntries(settings);
     }
 
-    /** A topic with its replicas as they are; one of which not every partition is known stays as it is. */
+    /** Returns the topic with its actual replica assignment, or unchanged if that of any partition is unknown. */
     private static TopicSpec placed(TopicSpec topic, Function<String, List<Integer>> replicas) {
-        List<List<Integer>> placed = topic.keys()
+        List<List<Integer>> placed = topic.partitionNames()
                 .map(replicas)
                 .filter(ids -> ids.size() == topic.replicationFactor())
                 .toList();
@@ -54,86 +57,88 @@ public final class ScheduleFile {
     }
 
     /**
-     * The YAML.
+     * Returns the YAML text.
      *
-     * @param length how long a run has to go on to be like this one
+     * @param length the time limit that a replay needs
      */
-    String text(List<StruckFault> struck, Duration length) {
+    String text(List<InjectedFault> injected, Duration length) {
         Scenario scenario = planned.withLimits(planned.limits().withTime(length));
-        Map<String, FaultSpec> words =
+        Map<String, FaultSpec> specsById =
                 scenario.faults().stream().collect(Collectors.toMap(FaultSpec::id, fault -> fault));
         List<Map<String, Object>> faults = new ArrayList<>();
-        List<Map<String, Object>> never = new ArrayList<>();
-        for (StruckFault fault : struck) {
+        List<Map<String, Object>> notInjected = new ArrayList<>();
+        for (InjectedFault fault : injected) {
             if (fault.fault().isPresent()) {
-                faults.add(entry(fault, words.getOrDefault(fault.id(), byHand(fault, length)), length));
+                faults.add(entry(fault, specsById.getOrDefault(fault.id(), manualSpec(fault, length)), length));
             } else {
-                never.add(neverStruck(fault));
+                notInjected.add(notInjectedEntry(fault));
             }
         }
         Map<String, Object> more = new LinkedHashMap<>();
-        if (!never.isEmpty()) {
-            more.put("never-struck", never);
+        if (!notInjected.isEmpty()) {
+            more.put("not-injected", notInjected);
         }
-        more.put("run", told);
+        more.put("run", runEntries);
         return RecordedSchedule.text(scenario, faults, more);
     }
 
-    /** One that nobody planned: as if it had been, for the time at which it struck. */
-    private static FaultSpec byHand(StruckFault fault, Duration length) {
+    /** Returns a specification for a manually injected fault, scheduled at its actual injection time. */
+    private static FaultSpec manualSpec(InjectedFault fault, Duration length) {
         return new FaultSpec(fault.id(), fault.began(), length, fault.fault().orElseThrow());
     }
 
-    private static Map<String, Object> entry(StruckFault fault, FaultSpec planned, Duration limit) {
+    private static Map<String, Object> entry(InjectedFault fault, FaultSpec planned, Duration limit) {
         FaultSpec concrete = concrete(fault, planned, limit);
         Map<String, Object> entry =
                 new LinkedHashMap<>(concrete.withoutSecrets().yaml(limit));
         if (planned.anchor() instanceof Anchor.On || !planned.fault().equals(concrete.fault())) {
             Anchor anchor = planned.anchor().until(limit);
-            FaultSpec words =
-                    new FaultSpec(planned.id(), anchor, planned.lasts(), planned.fault(), concrete.optional());
-            entry.put("planned", words.withoutSecrets().yaml(limit));
+            FaultSpec original =
+                    new FaultSpec(planned.id(), anchor, planned.duration(), planned.fault(), concrete.optional());
+            entry.put("planned", original.withoutSecrets().yaml(limit));
         }
         fault.trigger().ifPresent(seen -> entry.put("trigger", seen));
         entry.put("targets", fault.targets());
-        fault.witness().ifPresent(words -> entry.put("witness", words));
-        fault.problem().ifPresent(words -> entry.put("problem", words));
+        fault.witness().ifPresent(message -> entry.put("witness", message));
+        fault.problem().ifPresent(message -> entry.put("problem", message));
         return entry;
     }
 
-    /** A fault without a witness had no effect: a replay may do without it. */
-    private static FaultSpec concrete(StruckFault fault, FaultSpec planned, Duration limit) {
+    /**
+     * Returns the fault with its actual time and targets. Without a witness it had no effect, so it becomes optional.
+     */
+    private static FaultSpec concrete(InjectedFault fault, FaultSpec planned, Duration limit) {
         if (planned.atStart()) {
             return new FaultSpec(
                     planned.id(),
                     planned.anchor(),
-                    planned.lasts(),
+                    planned.duration(),
                     planned.fault(),
                     planned.optional() || fault.witness().isEmpty());
         }
         Duration last = limit.minusMillis(1);
-        Duration began = fault.began().compareTo(last) < 0 ? fault.began() : last;
+        Duration start = fault.began().compareTo(last) < 0 ? fault.began() : last;
         return new FaultSpec(
                 fault.id(),
-                new Anchor.At(began),
-                fault.ended().map(end -> end.minus(fault.began())).orElse(planned.lasts()),
+                new Anchor.At(start),
+                fault.ended().map(end -> end.minus(fault.began())).orElse(planned.duration()),
                 fault.fault().orElse(planned.fault()),
                 planned.optional() || fault.witness().isEmpty());
     }
 
-    private static Map<String, Object> neverStruck(StruckFault fault) {
+    private static Map<String, Object> notInjectedEntry(InjectedFault fault) {
         Map<String, Object> entry = new LinkedHashMap<>();
         entry.put("id", fault.id());
         entry.put("kind", fault.kind());
-        entry.put("problem", fault.problem().orElse("the run ended before it began"));
+        entry.put("problem", fault.problem().orElse("the run ended before it was injected"));
         return entry;
     }
 
-    /** What a run was told besides its scenario. */
-    private static Map<String, Object> told(RunSettings settings) {
+    /** Returns the run's settings other than the scenario. */
+    private static Map<String, Object> runEntries(RunSettings settings) {
         Map<String, Object> entries = new LinkedHashMap<>();
         entries.put("runtime", settings.containers().runtime().name().toLowerCase(Locale.ROOT));
-        entries.put("toxiproxy", settings.engine().inWords());
+        entries.put("toxiproxy", settings.engine().text());
         entries.put("ready-timeout", DurationText.format(settings.readyTimeout()));
         ImageSettings images = settings.containers().images();
         images.kafka().ifPresent(name -> entries.put("kafka", name));
@@ -143,26 +148,27 @@ public final class ScheduleFile {
     }
 
     /**
-     * Settings for a run like the one that these entries are of.
+     * Returns the settings for repeating a recorded run.
      *
-     * @param kept the entries of {@code run} in its {@code schedule.yaml}; what is missing has the values that {@code sunder run} takes
-     * @param scenario what is to be run
-     * @param text its YAML
-     * @param store the folder of all runs
-     * @throws RunException if an entry makes no sense
+     * @param recorded the entries of {@code run} in its {@code schedule.yaml}; missing ones default as in {@code sunder
+     *     run}
+     * @param scenario the scenario to run
+     * @param text the scenario's YAML
+     * @param store the directory that contains all runs
+     * @throws RunException if an entry is invalid
      */
-    public static RunSettings like(Map<String, String> kept, Scenario scenario, String text, Path store) {
+    public static RunSettings replaySettings(Map<String, String> recorded, Scenario scenario, String text, Path store) {
         Map<String, String> images = new LinkedHashMap<>();
-        copy(kept, "kafka", images, "kafka");
-        copy(kept, "target-broker", images, "target-broker");
-        copy(kept, "toxiproxy-image", images, "toxiproxy");
+        copy(recorded, "kafka", images, "kafka");
+        copy(recorded, "target-broker", images, "target-broker");
+        copy(recorded, "toxiproxy-image", images, "toxiproxy");
         return new RunSettings(
                 scenario,
                 text,
                 store,
-                LinkEngine.of(kept.getOrDefault("toxiproxy", "fitting")),
-                DurationText.parse(kept.getOrDefault("ready-timeout", "")).orElse(READY),
-                new Containers(runtime(kept.getOrDefault("runtime", "process")), images(images, scenario)));
+                LinkEngine.of(recorded.getOrDefault("toxiproxy", "auto")),
+                DurationText.parse(recorded.getOrDefault("ready-timeout", "")).orElse(DEFAULT_READY_TIMEOUT),
+                new Containers(runtime(recorded.getOrDefault("runtime", "process")), images(images, scenario)));
     }
 
     private static ImageSettings images(Map<String, String> named, Scenario scenario) {
@@ -175,12 +181,12 @@ public final class ScheduleFile {
         }
     }
 
-    private static RuntimeKind runtime(String word) {
+    private static RuntimeKind runtime(String name) {
         for (RuntimeKind kind : RuntimeKind.values()) {
-            if (kind.name().toLowerCase(Locale.ROOT).equals(word)) {
+            if (kind.name().toLowerCase(Locale.ROOT).equals(name)) {
                 return kind;
             }
         }
-        throw new RunException("the run's schedule names a runtime '" + word + "', which there is not");
+        throw new RunException("the run's schedule names an unknown runtime '" + name + "'");
     }
 }

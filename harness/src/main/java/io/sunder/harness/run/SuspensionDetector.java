@@ -12,41 +12,44 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Notices when this process, or the whole machine, stood still: what clients waited for meanwhile is not the cluster's
- * doing. A process that was stopped (SIGSTOP) finds its monotonic clock far ahead. That of a machine that sleeps stands
- * still with it; only the wall clock goes on.
+ * Detects that this process or the machine was suspended, so that the resulting client delays are not blamed on the
+ * cluster. After SIGSTOP, the monotonic clock has jumped ahead. After system sleep, only the wall clock has.
  */
 final class SuspensionDetector implements AutoCloseable {
     static final Duration TICK = Duration.ofMillis(250);
 
-    /** Well above what a loaded machine of two processors keeps a thread waiting. */
-    private static final Duration LONG = Duration.ofSeconds(2);
+    /** Well above the scheduling delay on a loaded machine with two CPUs. */
+    private static final Duration MIN_SUSPENSION = Duration.ofSeconds(2);
 
     /**
-     * A time in which nothing was done.
+     * A period during which the harness was suspended.
      *
-     * @param from the last sign of life, in run time
-     * @param to the next one, in run time, which goes on for a stopped process and not for a machine that sleeps
-     * @param by why
-     * @param lasted how long it really was
+     * @param from the run time of the last tick before it, in nanoseconds
+     * @param to the run time of the next tick; run time advances while the process is stopped, but not during system
+     *     sleep
+     * @param cause the cause
+     * @param duration the actual duration
      */
-    record Gap(long from, long to, String by, Duration lasted) {
-        /** As the history has it. */
-        Map<String, Object> row() {
-            Map<String, Object> row = new LinkedHashMap<>();
-            row.put("id", "harness");
-            row.put("phase", "note");
-            row.put("targets", List.of());
-            row.put("from", from);
-            row.put("to", to);
-            row.put("by", by);
-            return row;
+    record Gap(long from, long to, String cause, Duration duration) {
+        /** Returns the value of the history event. */
+        Map<String, Object> event() {
+            Map<String, Object> event = new LinkedHashMap<>();
+            event.put("id", "harness");
+            event.put("phase", "note");
+            event.put("targets", List.of());
+            event.put("from", from);
+            event.put("to", to);
+            event.put("by", cause);
+            return event;
         }
 
-        /** For people. */
-        String words() {
+        /** Returns a description for the console. */
+        String describe() {
             return String.format(
-                    Locale.ROOT, "%s for %.1f s; that is no doing of the cluster's", by, lasted.toMillis() / 1e3);
+                    Locale.ROOT,
+                    "%s for %.1f s; this time is not counted against the cluster",
+                    cause,
+                    duration.toMillis() / 1e3);
         }
     }
 
@@ -56,10 +59,7 @@ final class SuspensionDetector implements AutoCloseable {
     private long lastRun;
     private long lastWall;
 
-    /**
-     * @param runNanos monotonic
-     * @param wallMillis the time of day
-     */
+    /** {@code runNanos} is the monotonic run time, and {@code wallMillis} the wall-clock time. */
     SuspensionDetector(LongSupplier runNanos, LongSupplier wallMillis, Clock clock, Consumer<Gap> log) {
         this.runNanos = runNanos;
         this.wallMillis = wallMillis;
@@ -85,7 +85,7 @@ final class SuspensionDetector implements AutoCloseable {
         }
     }
 
-    /** To be called every {@link #TICK}; the gap since the last call, if there was one. */
+    /** Returns the suspension since the previous call, if any. Must be called every {@link #TICK}. */
     Optional<Gap> tick() {
         long from = lastRun;
         long wallBefore = lastWall;
@@ -93,10 +93,10 @@ final class SuspensionDetector implements AutoCloseable {
         lastWall = wallMillis.getAsLong();
         Duration passed = Duration.ofNanos(lastRun - from);
         Duration byWall = Duration.ofMillis(lastWall - wallBefore);
-        if (passed.minus(TICK).compareTo(LONG) > 0) {
+        if (passed.minus(TICK).compareTo(MIN_SUSPENSION) > 0) {
             return Optional.of(new Gap(from, lastRun, "the harness was stopped", passed));
         }
-        return byWall.minus(passed).compareTo(LONG) > 0
+        return byWall.minus(passed).compareTo(MIN_SUSPENSION) > 0
                 ? Optional.of(new Gap(from, lastRun, "the machine slept", byWall))
                 : Optional.empty();
     }

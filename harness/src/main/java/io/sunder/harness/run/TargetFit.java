@@ -29,9 +29,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** What a scenario needs and its target lacks. Such a scenario is refused by name, or adapted if the user asks for that. */
+/**
+ * Compares a scenario's requirements with the target's capabilities. An unsupported scenario is rejected with the
+ * missing capabilities, or adapted if the user requests that.
+ */
 public final class TargetFit {
-    private static final Map<String, ApiKeys> ASKED_BY = Map.of(
+    private static final Map<String, ApiKeys> API_BY_FEATURE = Map.of(
             "transactions",
             ApiKeys.END_TXN,
             "share groups",
@@ -53,71 +56,73 @@ public final class TargetFit {
     }
 
     /**
-     * Said before anything is started.
+     * Validates the scenario against the target's declared capabilities, without starting anything.
      *
-     * @throws ScenarioException with a line for each thing that is lacking
+     * @throws ScenarioException with one line for each missing capability
      */
     void require() {
-        if (target.running().isEmpty() && scenario.topics().stream().anyMatch(TopicSpec::given)) {
-            refuse(List.of("only a cluster that runs already has 'given' topics"));
+        if (target.existingCluster().isEmpty() && scenario.topics().stream().anyMatch(TopicSpec::existing)) {
+            rejectIfAny(List.of("topics with 'existing: true' require an existing cluster"));
         }
-        List<String> lacks = new ArrayList<>();
-        if (scenario.cluster().brokers() > mostBrokers()) {
-            lacks.add("it has " + scenario.cluster().brokers() + " brokers, and the target at most " + mostBrokers());
+        List<String> missing = new ArrayList<>();
+        if (scenario.cluster().brokers() > maxBrokers()) {
+            missing.add("it has " + scenario.cluster().brokers() + " brokers, but the target supports at most "
+                    + maxBrokers());
         }
-        unreadProperties().forEach(name -> lacks.add("nothing would read the property " + name));
-        if (!takesFeatures()) {
-            lacks.add("its 'features' would change a cluster that is not the run's");
+        unsupportedProperties().forEach(name -> missing.add("the target does not support the property " + name));
+        if (!acceptsFeatures()) {
+            missing.add("its 'features' would modify an existing cluster");
         }
         scenario.faults()
-                .forEach(spec -> lack(spec.fault()).ifPresent(what -> lacks.add(words(spec) + " needs " + what)));
-        if (!lacks.isEmpty()) {
-            lacks.add("change the scenario, or let --adapt do it");
+                .forEach(spec -> missingCapability(spec.fault())
+                        .ifPresent(what -> missing.add(describe(spec) + " needs " + what)));
+        if (!missing.isEmpty()) {
+            missing.add("change the scenario, or use --adapt");
         }
-        refuse(lacks);
+        rejectIfAny(missing);
     }
 
     /**
-     * Said when the cluster can be asked, before any client works.
+     * Validates the scenario against the APIs of the running cluster, before the workload starts.
      *
-     * @throws ScenarioException with a line for each request that it doesn't take
+     * @throws ScenarioException with one line for each unsupported API
      */
-    void requireApis(Predicate<ApiKeys> taken, boolean idempotence) {
+    void requireApis(Predicate<ApiKeys> supported, boolean idempotence) {
         Workload workload = scenario.workload().kind();
-        List<String> lacks = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
         Stream.of(
                         workload.feature(),
                         workload.coordinatorTopics().stream().findFirst().map(any -> "groups"),
                         Optional.of("idempotent producers").filter(any -> idempotence))
                 .flatMap(Optional::stream)
-                .filter(feature -> !taken.test(ASKED_BY.get(feature)))
-                .forEach(feature -> lacks.add("the workload " + workload.name() + " needs " + feature
-                        + ", and the target has no " + ASKED_BY.get(feature).name));
+                .filter(feature -> !supported.test(API_BY_FEATURE.get(feature)))
+                .forEach(feature -> missing.add("the workload " + workload.name() + " needs " + feature
+                        + ", but the target does not support " + API_BY_FEATURE.get(feature).name));
         scenario.faults()
                 .forEach(spec -> spec.fault().apis().stream()
-                        .filter(taken.negate())
-                        .forEach(api ->
-                                lacks.add(words(spec) + " needs " + api.name + ", which the target doesn't have")));
-        refuse(lacks);
+                        .filter(supported.negate())
+                        .forEach(api -> missing.add(
+                                describe(spec) + " needs " + api.name + ", which the target does not support")));
+        rejectIfAny(missing);
     }
 
     /**
-     * The scenario with as many replicas as the cluster has really made, which decides what is promised.
+     * Returns the scenario with the replication factors that the cluster actually used, which determine the contract.
      *
-     * @throws ScenarioException if it made no follower, and a fault that the run can't do without names one
+     * @throws ScenarioException if a required fault targets a follower of an unreplicated topic
      */
-    Scenario replicated(Function<String, List<Integer>> replicas, Consumer<String> told) {
+    Scenario replicated(Function<String, List<Integer>> replicas, Consumer<String> notes) {
         List<TopicSpec> topics = new ArrayList<>();
         for (TopicSpec topic : scenario.topics()) {
-            int made = Math.max(1, replicas.apply(topic.name() + "-0").size());
-            topics.add(made == topic.replicationFactor() ? topic : topic.withReplicationFactor(made));
-            if (made != topic.replicationFactor()) {
-                told.accept(topic.name() + " has replication factor " + made + ", not " + topic.replicationFactor());
-                refuse(scenario.faults().stream()
-                        .filter(spec -> made == 1
+            int actual = Math.max(1, replicas.apply(topic.name() + "-0").size());
+            topics.add(actual == topic.replicationFactor() ? topic : topic.withReplicationFactor(actual));
+            if (actual != topic.replicationFactor()) {
+                notes.accept(topic.name() + " has replication factor " + actual + ", not " + topic.replicationFactor());
+                rejectIfAny(scenario.faults().stream()
+                        .filter(spec -> actual == 1
                                 && !spec.optional()
-                                && spec.fault().named().stream().anyMatch(TargetFit::isFollower))
-                        .map(spec -> words(spec) + " needs replication")
+                                && spec.fault().selectors().stream().anyMatch(TargetFit::isFollower))
+                        .map(spec -> describe(spec) + " needs replication")
                         .toList());
             }
         }
@@ -125,165 +130,169 @@ public final class TargetFit {
     }
 
     /**
-     * Where the run's records begin in topics that were given, by key.
+     * Returns the offset at which this run's records start in each non-empty existing partition.
      *
-     * @throws ScenarioException if a group would meet older records: its commits can't be judged without them
+     * @throws ScenarioException if a consumer group would read older records, because its commits could not be checked
      */
     Map<String, Long> firstOffsets(Function<String, OptionalLong> end) {
         Map<String, Long> offsets = new TreeMap<>();
         scenario.topics().stream()
-                .filter(TopicSpec::given)
-                .flatMap(TopicSpec::keys)
+                .filter(TopicSpec::existing)
+                .flatMap(TopicSpec::partitionNames)
                 .forEach(key -> offsets.put(
                         key,
                         end.apply(key)
-                                .orElseThrow(() -> new RunException("no broker tells the end offset of " + key))));
+                                .orElseThrow(() -> new RunException("no broker reported the end offset of " + key))));
         offsets.values().removeIf(offset -> offset == 0);
         if (!offsets.isEmpty()
                 && !scenario.workload().kind().coordinatorTopics().isEmpty()) {
-            refuse(List.of("the workload " + scenario.workload().kind().name() + " needs new topics, and "
-                    + offsets.keySet() + " were written before"));
+            rejectIfAny(List.of("the workload " + scenario.workload().kind().name() + " needs empty topics, but "
+                    + offsets.keySet() + " already contain records"));
         }
         return offsets;
     }
 
-    /** Without those of its random faults that the target can't take, unless none would be left. */
-    Scenario withoutUnfitDraws(Scenario written) {
+    /** Returns the scenario without the random faults that the target does not support, unless none would remain. */
+    Scenario withoutUnsupportedRandomFaults(Scenario written) {
         List<FaultSpec> fit = scenario.faults().stream()
-                .filter(spec ->
-                        written.faults().contains(spec) || lack(spec.fault()).isEmpty())
+                .filter(spec -> written.faults().contains(spec)
+                        || missingCapability(spec.fault()).isEmpty())
                 .toList();
         return fit.size() == written.faults().size() ? scenario : scenario.withFaults(fit);
     }
 
     /**
-     * The nearest scenario that the target can run. A cluster that runs already is asked for its size.
+     * Returns the closest scenario that the target can run. For an existing cluster, queries the number of brokers.
      *
-     * @param told hears of each change
-     * @throws ScenarioException if none of its faults would be left
+     * @param notes receives a description of each change
+     * @throws ScenarioException if no fault would remain
      */
-    public Scenario adapted(Consumer<String> told) {
+    public Scenario adapted(Consumer<String> notes) {
         ClusterSettings cluster = scenario.cluster();
         Map<String, String> properties = new HashMap<>(cluster.properties());
-        unreadProperties().forEach(properties::remove);
-        int brokers = target.running()
+        unsupportedProperties().forEach(properties::remove);
+        int brokers = target.existingCluster()
                 .map(running -> running.brokers(properties).size())
-                .orElse(Math.min(cluster.brokers(), mostBrokers()));
+                .orElse(Math.min(cluster.brokers(), maxBrokers()));
         IntStream.rangeClosed(brokers + 1, cluster.brokers())
-                .forEach(gone -> properties.keySet().removeIf(name -> name.endsWith("@" + gone)));
-        unreadProperties().forEach(name -> told.accept("without the property " + name));
-        if (!takesFeatures()) {
-            told.accept("without its features");
+                .forEach(removed -> properties.keySet().removeIf(name -> name.endsWith("@" + removed)));
+        unsupportedProperties().forEach(name -> notes.accept("without the property " + name));
+        if (!acceptsFeatures()) {
+            notes.accept("without its features");
         }
         if (brokers != cluster.brokers()) {
-            told.accept("brokers: " + brokers + ", not " + cluster.brokers());
+            notes.accept("brokers: " + brokers + ", not " + cluster.brokers());
         }
         return new TargetFit(scenario.withCluster(new ClusterSettings(
                                 brokers,
                                 cluster.controllers(),
                                 properties,
                                 cluster.images(),
-                                takesFeatures() ? cluster.features() : Map.of()))
+                                acceptsFeatures() ? cluster.features() : Map.of()))
                         .withTopics(scenario.topics().stream()
                                 .map(topic -> brokers < cluster.brokers()
                                         ? topic.withReplicationFactor(Math.min(brokers, topic.replicationFactor()))
                                         : topic)
                                 .toList()))
-                .withFittingFaults(told);
+                .withSupportedFaults(notes);
     }
 
-    private Scenario withFittingFaults(Consumer<String> told) {
+    private Scenario withSupportedFaults(Consumer<String> notes) {
         List<FaultSpec> faults = new ArrayList<>();
         Duration limit = scenario.limits().time();
         for (FaultSpec spec : scenario.faults()) {
             Optional<Fault> fitting = Stream.concat(Stream.of(spec.fault()), spec.fault().onClientLinks().stream())
-                    .filter(fault -> lack(fault).isEmpty())
+                    .filter(fault -> missingCapability(fault).isEmpty())
                     .findFirst();
-            lack(spec.fault())
-                    .ifPresent(what ->
-                            told.accept(spec.id() + (fitting.isPresent() ? " strikes clients' links" : " is left out")
+            missingCapability(spec.fault())
+                    .ifPresent(what -> notes.accept(
+                            spec.id() + (fitting.isPresent() ? " is applied to client links" : " is omitted")
                                     + ": it needs " + what));
-            // Put off until it is too late, it takes along those that wait for it.
-            faults.add(
-                    fitting.map(fault -> new FaultSpec(spec.id(), spec.anchor(), spec.lasts(), fault, spec.optional()))
-                            .orElse(spec.withAnchor(new Anchor.At(limit))));
+            // Postponing an unsupported fault to the time limit also drops the faults that wait for it.
+            faults.add(fitting.map(
+                            fault -> new FaultSpec(spec.id(), spec.anchor(), spec.duration(), fault, spec.optional()))
+                    .orElse(spec.withAnchor(new Anchor.At(limit))));
         }
         List<FaultSpec> dropped = FaultSpec.tooLate(faults, limit);
         dropped.forEach(spec -> spec.anchor()
                 .awaitedFault()
-                .ifPresent(other -> told.accept(spec.id() + " is left out: it waits for " + other)));
+                .ifPresent(other -> notes.accept(spec.id() + " is omitted: it waits for " + other)));
         faults.removeAll(dropped);
         if (faults.isEmpty() && !dropped.isEmpty()) {
-            refuse(List.of("none of its faults can strike there; write some of the kind 'run'"));
+            rejectIfAny(List.of("the target supports none of its faults; use faults of the kind 'run'"));
         }
         return scenario.withFaults(faults);
     }
 
-    private int mostBrokers() {
-        return target.file().map(TargetFile::mostBrokers).orElse(Integer.MAX_VALUE);
+    private int maxBrokers() {
+        return target.file().map(TargetFile::maxBrokers).orElse(Integer.MAX_VALUE);
     }
 
-    private boolean takesFeatures() {
-        return target.running().isEmpty() || scenario.cluster().features().isEmpty();
+    private boolean acceptsFeatures() {
+        return target.existingCluster().isEmpty()
+                || scenario.cluster().features().isEmpty();
     }
 
-    private List<String> unreadProperties() {
+    private List<String> unsupportedProperties() {
         return scenario.cluster().properties().keySet().stream()
-                .filter(name -> !target.takesProperty(name.replaceFirst("@\\d+$", "")))
+                .filter(name -> !target.supportsProperty(name.replaceFirst("@\\d+$", "")))
                 .sorted()
                 .toList();
     }
 
-    /** What a fault needs and the target lacks. */
-    private Optional<String> lack(Fault fault) {
-        if (!target.takesFault(fault.family())) {
+    /** Returns the capability that a fault needs and the target lacks, if any. */
+    private Optional<String> missingCapability(Fault fault) {
+        if (!target.supportsFault(fault.family())) {
             return Optional.of(
-                    target.running().isPresent()
-                            ? "a cluster that Sunder has started"
+                    target.existingCluster().isPresent()
+                            ? "a cluster started by Sunder"
                             : "'" + fault.family() + "' among the target's faults");
         }
         if (fault.linkEffect().isPresent()) {
-            if (target.running().isPresent()
+            if (target.existingCluster().isPresent()
                     && !BootstrapTarget.allowsLinks(scenario.cluster().properties())) {
-                return Optional.of("links, through which neither TLS nor Kerberos can be led");
+                return Optional.of("links, which do not support TLS or Kerberos");
             }
             boolean onClients = fault.onClientLinks().equals(Optional.of(fault));
             if (!onClients
-                    && fault.named().stream().noneMatch(Selector::isService)
+                    && fault.selectors().stream().noneMatch(Selector::isService)
                     && !topology.hasLinksTo(Role.BROKER, Role.CONTROLLER)) {
                 return Optional.of("links between brokers");
             }
         }
-        return fault.named().stream().filter(named -> !has(named)).findFirst().map(named -> "the node " + named);
+        return fault.selectors().stream()
+                .filter(selector -> !has(selector))
+                .findFirst()
+                .map(selector -> "the node " + selector);
     }
 
-    private boolean has(Selector named) {
-        if (named instanceof Selector.ByService service) {
+    private boolean has(Selector selector) {
+        if (selector instanceof Selector.ByService service) {
             return topology.nodes().stream().anyMatch(node -> node.name().equals(service.name()));
         }
-        if (named instanceof Selector.ById byId) {
+        if (selector instanceof Selector.ById byId) {
             return topology.nodes().stream().anyMatch(node -> node.id() == byId.id());
         }
-        return !isFollower(named) || scenario.cluster().brokers() > 1;
+        return !isFollower(selector) || scenario.cluster().brokers() > 1;
     }
 
-    private static boolean isFollower(Selector named) {
-        return named instanceof Selector.ByPartitionRole towards
-                && towards.role() != Selector.PartitionRole.LEADER
-                && towards.role() != Selector.PartitionRole.LAST_IN_ISR;
+    private static boolean isFollower(Selector selector) {
+        return selector instanceof Selector.ByPartitionRole byRole
+                && byRole.role() != Selector.PartitionRole.LEADER
+                && byRole.role() != Selector.PartitionRole.LAST_IN_ISR;
     }
 
-    private static String words(FaultSpec spec) {
-        return "the fault '" + spec.id() + "' (" + spec.fault().word() + ")";
+    private static String describe(FaultSpec spec) {
+        return "the fault '" + spec.id() + "' (" + spec.fault().name() + ")";
     }
 
-    private void refuse(List<String> lacks) {
-        if (!lacks.isEmpty()) {
+    private void rejectIfAny(List<String> missing) {
+        if (!missing.isEmpty()) {
             throw new ScenarioException(
                     scenario.name(),
                     0,
                     0,
-                    "can't be run on " + target + ":\n        " + String.join("\n        ", lacks));
+                    "cannot be run on " + target + ":\n        " + String.join("\n        ", missing));
         }
     }
 }

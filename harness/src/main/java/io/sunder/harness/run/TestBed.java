@@ -10,17 +10,17 @@ import io.sunder.harness.docker.DockerCluster;
 import io.sunder.harness.evidence.ServerLogs.LogPositions;
 import io.sunder.harness.link.Delay;
 import io.sunder.harness.link.Direction;
+import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkException;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
-import io.sunder.harness.link.OnFrames;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.StartFaults;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.WholeFile;
 import io.sunder.histories.history.IoReason;
 import io.sunder.workloads.client.BrokerConnection;
 import io.sunder.workloads.client.Clock;
@@ -35,12 +35,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The cluster that a run is made on, whose every connection is proven to go through the mesh of links. */
+/** The cluster of a run and its mesh of links. Startup verifies that all connections between nodes use the links. */
 final class TestBed implements AutoCloseable {
     private final LinkMesh mesh;
     private final BrokerCluster cluster;
     private final LogPositions logs;
-    /** Engines that live in containers go with the cluster, so the mesh has to let go of them before. */
+    /** Engines in containers stop with the cluster, so the mesh must be closed first. */
     private final boolean meshFirst;
 
     private StartFaults startFaults = new StartFaults(List.of(), fault -> Optional.empty());
@@ -52,7 +52,7 @@ final class TestBed implements AutoCloseable {
         this.logs = new LogPositions(directory.path().toAbsolutePath().normalize(), cluster.nodes());
     }
 
-    /** Starts it; nothing of it is left if that fails. */
+    /** Starts the links and the cluster. Stops everything again if that fails. */
     static TestBed setUp(
             RunSettings settings, RunDirectory directory, Console console, Interruption stop, Clock clock) {
         Optional<ContainerPlan> containers = ContainerPlan.of(settings, console);
@@ -61,31 +61,31 @@ final class TestBed implements AutoCloseable {
                 : asProcesses(settings, directory, console, stop);
         try {
             requireKafkaAware(bed.mesh, settings.scenario());
-            if (stop.isAsked()) {
+            if (stop.isRequested()) {
                 throw new Interruption.StoppedException();
             }
             bed.start(settings, directory, console, stop, clock);
-            bed.admitNewClients(console);
+            bed.workAroundApiVersions(console);
             bed.setFeatures(settings.scenario().cluster().features());
             return bed;
         } catch (RuntimeException e) {
             try {
                 bed.close();
-            } catch (ClusterException | LinkException also) {
-                // A cluster that failed to start has ended its engines, too; what went wrong first is what counts.
-                e.addSuppressed(also);
+            } catch (ClusterException | LinkException closeFailure) {
+                // A cluster that failed to start has also stopped its engines. Report the original failure.
+                e.addSuppressed(closeFailure);
             }
             throw e;
         }
     }
 
-    /** Said before anything is started: a fault that can't strike would only make the verdict unknown, and late. */
+    /** Rejects unsupported faults before the nodes start, rather than returning an unknown verdict after a full run. */
     private static void requireKafkaAware(LinkMesh mesh, Scenario scenario) {
         for (FaultSpec fault : scenario.faults()) {
-            if (fault.fault().linkEffect().orElse(null) instanceof OnFrames && !mesh.knowsKafka()) {
+            if (fault.fault().linkEffect().orElse(null) instanceof FrameEffect && !mesh.supportsKafkaFrames()) {
                 throw new LinkException(
-                        "the fault '" + fault.id() + "' (" + fault.fault().word()
-                                + ") acts on Kafka frames, which only the embedded link engine can; run it without --toxiproxy");
+                        "the fault '" + fault.id() + "' (" + fault.fault().name()
+                                + ") acts on Kafka frames, which only the embedded link engine supports; run it without --toxiproxy");
             }
         }
     }
@@ -98,9 +98,9 @@ final class TestBed implements AutoCloseable {
                 plan.images(),
                 directory.path(),
                 settings.scenario().seed(),
-                console::working);
-        cluster.leaveExitToOwner();
-        stop.asLastResort(cluster::close);
+                console::progress);
+        cluster.disableShutdownHook();
+        stop.onForce(cluster::close);
         try {
             return new TestBed(LinkMesh.connect(cluster.engines(), cluster.engineSockets()), cluster, true, directory);
         } catch (RuntimeException e) {
@@ -116,11 +116,11 @@ final class TestBed implements AutoCloseable {
         try {
             ClusterSpec spec = settings.cluster();
             BrokerCluster cluster = spec.target()
-                    .running()
+                    .existingCluster()
                     .<BrokerCluster>map(running -> new AttachedCluster(running, spec, mesh))
-                    .orElseGet(() -> ProcessCluster.create(spec, directory.path(), console::working));
-            cluster.leaveExitToOwner();
-            stop.asLastResort(cluster::close);
+                    .orElseGet(() -> ProcessCluster.create(spec, directory.path(), console::progress));
+            cluster.disableShutdownHook();
+            stop.onForce(cluster::close);
             return new TestBed(mesh, cluster, false, directory);
         } catch (RuntimeException e) {
             mesh.close();
@@ -130,40 +130,40 @@ final class TestBed implements AutoCloseable {
 
     private void start(RunSettings settings, RunDirectory directory, Console console, Interruption stop, Clock clock) {
         mesh.add(cluster.links());
-        tellEngines(directory.links());
-        rehearse();
-        long began = clock.nanoTime();
+        writeEngineAddresses(directory.links());
+        warmUp();
+        long startNanos = clock.nanoTime();
         startNodes(settings.scenario().faults(), stop);
-        double seconds = (clock.nanoTime() - began) / 1e9;
+        double seconds = (clock.nanoTime() - startNanos) / 1e9;
         int connections = cluster.checkMesh().values().stream()
                 .mapToInt(Integer::intValue)
                 .sum();
-        console.say(String.format(
+        console.print(String.format(
                 Locale.ROOT,
                 "cluster   %s, %s; %d links, %s",
                 cluster.nodes().stream().map(this::name).collect(Collectors.joining(" ")),
-                cluster.target().running().isPresent()
-                        ? "running already"
+                cluster.target().existingCluster().isPresent()
+                        ? "existing"
                         : String.format(Locale.ROOT, "ready in %.1f s", seconds),
                 mesh.links().size(),
                 mesh.links().stream().allMatch(link -> link.from().equals(Addresses.CLIENT))
                         ? "none between nodes"
-                        : "all " + connections + " connections between nodes proven to go through them"));
+                        : "all " + connections + " connections between nodes verified to use them"));
     }
 
     private String name(Node node) {
-        int own = node.isBroker() ? cluster.ownIds().get(node.id() - 1) : node.id();
-        return own == node.id() ? node.name() : node.name() + " (id " + own + ")";
+        int nodeId = node.isBroker() ? cluster.nativeIds().get(node.id() - 1) : node.id();
+        return nodeId == node.id() ? node.name() : node.name() + " (id " + nodeId + ")";
     }
 
-    /** Returns when the nodes serve and the faults of their start are healed. */
+    /** Starts the nodes, and waits until they are ready and all startup faults are healed. */
     private void startNodes(List<FaultSpec> schedule, Interruption stop) {
         try (StartFaults faults = new StartFaults(schedule, fault -> fault.inject(cluster, mesh))) {
             startFaults = faults;
             faults.begin();
             cluster.start();
             while (!faults.awaitOver(Duration.ofMillis(100))) {
-                if (stop.isAsked()) {
+                if (stop.isRequested()) {
                     throw new Interruption.StoppedException();
                 }
             }
@@ -175,17 +175,18 @@ final class TestBed implements AutoCloseable {
         }
     }
 
-    /** What was done to the links while the nodes started. */
+    /** Returns the faults that were injected during startup. */
     StartFaults startFaults() {
         return startFaults;
     }
 
-    private void admitNewClients(Console console) {
+    private void workAroundApiVersions(Console console) {
         try (BrokerConnection broker = brokers().connect(1, Duration.ofSeconds(10))) {
-            if (cluster.target().jvm().isEmpty() && broker.hangsUpOnNewClients()) {
-                console.say("note      the target hangs up on the newest ApiVersions request, against KIP-511"
-                        + (mesh.links().isEmpty() ? "" : "; the links pass it on in an older version"));
-                mesh.greetInAnOldVersion();
+            if (cluster.target().jvm().isEmpty() && broker.disconnectsOnLatestApiVersions()) {
+                console.print(
+                        "note      the target disconnects on the newest ApiVersions request, which violates KIP-511"
+                                + (mesh.links().isEmpty() ? "" : "; the links downgrade the request"));
+                mesh.downgradeApiVersionsRequests();
             }
         }
     }
@@ -202,24 +203,24 @@ final class TestBed implements AutoCloseable {
         }
     }
 
-    /** For whoever wants to look at links or change them by hand; a line for each engine. */
-    private void tellEngines(Path file) {
+    /** Writes one line for each engine's API address, so that users can inspect or change links manually. */
+    private void writeEngineAddresses(Path file) {
         String lines = mesh.engines().stream().map(engine -> engine + "\n").collect(Collectors.joining());
         try {
-            WholeFile.writePrivately(file, lines);
+            AtomicFile.writePrivately(file, lines);
         } catch (IOException e) {
-            throw new RunException(file + " can't be written: " + IoReason.of(e), e);
+            throw new RunException(file + " cannot be written: " + IoReason.of(e), e);
         }
     }
 
     /**
-     * The first effect of an engine takes a second to load what it needs; on an unused link that costs no fault its start. Each node
-     * may have an engine of its own.
+     * Warms up each engine while its links are unused. An engine's first effect takes a second to load, which would
+     * delay the first fault. Each node may have its own engine.
      */
-    private void rehearse() {
-        Set<String> rehearsed = new HashSet<>();
+    private void warmUp() {
+        Set<String> warmedUp = new HashSet<>();
         for (LinkId link : mesh.links()) {
-            if (rehearsed.add(link.from())) {
+            if (warmedUp.add(link.from())) {
                 mesh.apply(link, new Delay(Duration.ofMillis(1)), Direction.BOTH)
                         .heal();
             }

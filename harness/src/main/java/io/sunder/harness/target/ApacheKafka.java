@@ -15,15 +15,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
-/** Apache Kafka in KRaft mode: a published release, or a build that the user has unpacked. */
+/** Apache Kafka in KRaft mode: a published release or a local build. */
 public sealed interface ApacheKafka extends JvmTarget {
-    /** The release that plain {@code kafka} means. */
+    /** The version of the target {@code kafka}. */
     String DEFAULT_VERSION = "4.4.0";
 
-    /** The folder of the jars in the official image, and in ours. */
+    /** The directory of the jars in both the official image and Sunder's. */
     String IMAGE_JARS = "/opt/kafka/libs";
 
-    /** Reads {@code kafka}, {@code kafka:VERSION} or {@code kafka-home:DIRECTORY}; empty if it is none of these. */
+    /** Parses {@code kafka}, {@code kafka:VERSION} or {@code kafka-home:DIRECTORY}; empty for anything else. */
     static Optional<Target> parse(String text) {
         if (text.equals("kafka")) {
             return Optional.of(new Release(DEFAULT_VERSION));
@@ -38,9 +38,9 @@ public sealed interface ApacheKafka extends JvmTarget {
     }
 
     /**
-     * The jars of the command line tools, of the release that plain {@code kafka} means.
+     * Returns the jars of the default version's command line tools.
      *
-     * @throws ClusterException if they can't be fetched
+     * @throws ClusterException if they cannot be downloaded
      */
     static List<Path> tools(Path cacheDirectory, ClusterProgress progress) {
         return new ClassPathCache(cacheDirectory)
@@ -48,9 +48,9 @@ public sealed interface ApacheKafka extends JvmTarget {
     }
 
     /**
-     * The jars of a release of kafka-clients.
+     * Returns the jars of a kafka-clients release.
      *
-     * @throws ClusterException if they can't be fetched
+     * @throws ClusterException if they cannot be downloaded
      */
     static List<Path> clients(String version, Path cacheDirectory, ClusterProgress progress) {
         return new ClassPathCache(cacheDirectory)
@@ -89,19 +89,19 @@ public sealed interface ApacheKafka extends JvmTarget {
     }
 
     @Override
-    default Map<String, String> files(NodePlace place, Map<String, String> overrides) {
-        return KafkaConfiguration.files(place, overrides);
+    default Map<String, String> files(NodeLayout layout, Map<String, String> overrides) {
+        return KafkaConfiguration.files(layout, overrides);
     }
 
     @Override
-    default List<String> formatArguments(NodePlace place, String cluster) {
-        return KafkaConfiguration.formatArguments(place, cluster);
+    default List<String> formatArguments(NodeLayout layout, String cluster) {
+        return KafkaConfiguration.formatArguments(layout, cluster);
     }
 
     /**
-     * A release, fetched from the user's Maven repositories.
+     * A release, downloaded from the user's Maven repositories.
      *
-     * @param version as published, for example {@code 4.4.0}
+     * @param version such as {@code 4.4.0}
      */
     record Release(String version) implements ApacheKafka {
         private static final Pattern VERSION = Pattern.compile("[0-9][0-9A-Za-z.+_-]*");
@@ -110,7 +110,7 @@ public sealed interface ApacheKafka extends JvmTarget {
         public Release {
             if (!VERSION.matcher(version).matches()) {
                 throw new IllegalArgumentException(
-                        "'" + version + "' is no Kafka version; write for example kafka:" + DEFAULT_VERSION);
+                        "'" + version + "' is not a Kafka version; use, for example, kafka:" + DEFAULT_VERSION);
             }
             requireDynamicQuorum(version);
         }
@@ -156,9 +156,9 @@ public sealed interface ApacheKafka extends JvmTarget {
     }
 
     /**
-     * A build of the user's.
+     * A local build.
      *
-     * @param directory the one that holds {@code libs/*.jar}
+     * @param directory the directory that contains {@code libs/*.jar}
      */
     record Home(Path directory) implements ApacheKafka {
         private static final Pattern SERVER =
@@ -167,7 +167,7 @@ public sealed interface ApacheKafka extends JvmTarget {
         public Home {
             if (!Files.isDirectory(directory.resolve("libs"))) {
                 throw new IllegalArgumentException(
-                        directory + " is no Kafka home: it has no directory libs with the jars of a"
+                        directory + " is not a Kafka home: it has no directory libs with the jars of a"
                                 + " build; name the directory that a Kafka release archive unpacks to");
             }
             directory = directory.toAbsolutePath().normalize();
@@ -181,7 +181,7 @@ public sealed interface ApacheKafka extends JvmTarget {
                     .noneMatch(
                             jar -> SERVER.matcher(jar.getFileName().toString()).matches())) {
                 throw new ClusterException(
-                        libs + " holds no Kafka server: a file kafka_2.13-VERSION.jar was expected among its "
+                        libs + " contains no Kafka server: a file kafka_2.13-VERSION.jar was expected among its "
                                 + jars.size() + " jars");
             }
             return jars;
@@ -194,7 +194,7 @@ public sealed interface ApacheKafka extends JvmTarget {
                 try {
                     sum.update(Files.readAllBytes(jar));
                 } catch (IOException e) {
-                    throw new ClusterException(this + " can't be read: " + IoReason.of(e), e);
+                    throw new ClusterException(this + " cannot be read: " + IoReason.of(e), e);
                 }
             }
             return Optional.of(Long.toHexString(sum.getValue()));
@@ -213,13 +213,13 @@ public sealed interface ApacheKafka extends JvmTarget {
         }
     }
 
-    /** All jars of a folder, in the order of their names. */
-    static List<Path> jarsIn(Path folder) {
+    /** Returns the jars in a directory, sorted by name. */
+    static List<Path> jarsIn(Path directory) {
         List<Path> jars = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.jar")) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.jar")) {
             files.forEach(jars::add);
         } catch (IOException e) {
-            throw new ClusterException(folder + " can't be read: " + e, e);
+            throw new ClusterException(directory + " cannot be read: " + e, e);
         }
         Collections.sort(jars);
         return jars;

@@ -1,8 +1,8 @@
 package io.sunder.harness.target;
 
-import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.target.Target.NotReady;
-import io.sunder.harness.target.Target.Whole;
+import io.sunder.harness.target.Target.RecoveryCriterion;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,13 +21,13 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * A cluster that runs already. Sunder can't touch its nodes, so the scenario's properties are those that a client needs to log in.
+ * An existing cluster. Sunder cannot configure its nodes, so the scenario's properties are client security settings.
  *
  * @param servers {@code host:port,...}
  */
 public record BootstrapTarget(String servers) implements Target {
     private static final String PREFIX = "bootstrap:";
-    private static final int ANSWER_WITHIN_MS = 10_000;
+    private static final int REQUEST_TIMEOUT_MS = 10_000;
     private static final Pattern SECURITY = Pattern.compile("(security|ssl|sasl)\\..+|config\\.providers.*");
 
     public BootstrapTarget {
@@ -45,8 +45,9 @@ public record BootstrapTarget(String servers) implements Target {
                 .map(String::strip)
                 .map(server -> {
                     if (!server.matches("([\\w.-]+|\\[[\\p{XDigit}:]+]):\\d{1,5}")) {
-                        throw new IllegalArgumentException("'" + server
-                                + "' is no address; bootstrap:HOST:PORT was expected, several with commas");
+                        throw new IllegalArgumentException(
+                                "'" + server
+                                        + "' is not an address; bootstrap:HOST:PORT was expected, with commas between several addresses");
                     }
                     return InetSocketAddress.createUnresolved(Utils.getHost(server), Utils.getPort(server));
                 })
@@ -54,21 +55,21 @@ public record BootstrapTarget(String servers) implements Target {
     }
 
     /**
-     * Its brokers by their own ids. Each of them has answered.
+     * Returns the brokers by their real ids, after checking that each responds.
      *
      * @param security client properties for TLS and SASL
-     * @throws ClusterException if none of the servers answers, or a broker that they name doesn't; says what to check
+     * @throws ClusterException if no bootstrap server responds, or an advertised broker does not
      */
     public SortedMap<Integer, InetSocketAddress> brokers(Map<String, String> security) {
         SortedMap<Integer, InetSocketAddress> brokers = advertised(security);
         brokers.forEach((id, address) -> {
             BrokerEndpoint broker = new BrokerEndpoint(address, security);
             try {
-                new BrokerProbe(broker, ANSWER_WITHIN_MS).advertised();
+                new BrokerProbe(broker, REQUEST_TIMEOUT_MS).advertised();
             } catch (IOException e) {
                 throw new ClusterException(
-                        servers + " answers, but its broker with id " + id
-                                + " doesn't at the address that it advertises, " + broker + ": " + e.getMessage()
+                        servers + " responds, but its broker with id " + id
+                                + " does not respond at its advertised address, " + broker + ": " + e.getMessage()
                                 + "\n        check advertised.listeners, or run Sunder where that address can be reached",
                         e);
             }
@@ -77,28 +78,31 @@ public record BootstrapTarget(String servers) implements Target {
     }
 
     private SortedMap<Integer, InetSocketAddress> advertised(Map<String, String> security) {
-        List<String> seen = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
         String protocol = security.getOrDefault("security.protocol", "PLAINTEXT");
         for (InetSocketAddress address : addresses(servers)) {
             BrokerEndpoint server = new BrokerEndpoint(address, security);
             try {
-                return new BrokerProbe(server, ANSWER_WITHIN_MS).advertised();
+                return new BrokerProbe(server, REQUEST_TIMEOUT_MS).advertised();
             } catch (IOException e) {
                 if (e.getCause() instanceof AuthenticationException) {
                     throw new ClusterException(
-                            "the login at " + server + " by " + protocol + " failed: " + e.getMessage()
+                            "authentication at " + server + " with " + protocol + " failed: " + e.getMessage()
                                     + "\n        check the sasl.* and ssl.* properties of the target's 'client'",
                             e);
                 }
-                seen.add(server + ": " + e.getMessage());
+                failures.add(server + ": " + e.getMessage());
             }
         }
         throw new ClusterException(
-                "a broker that speaks " + protocol + " was expected at " + String.join(", or at ", seen)
+                "a broker that speaks " + protocol + " was expected at " + String.join(", or at ", failures)
                         + "\n        check the address, and security.protocol and the other properties of the target's 'client'");
     }
 
-    /** Whether clients can be led through links: their answers must be readable, and their login must not hang on a host's name. */
+    /**
+     * Returns whether clients can use links. Responses must be unencrypted, and authentication must not depend on host
+     * names.
+     */
     public static boolean allowsLinks(Map<String, String> security) {
         String protocol = security.getOrDefault("security.protocol", "PLAINTEXT");
         return protocol.equalsIgnoreCase("PLAINTEXT")
@@ -107,7 +111,7 @@ public record BootstrapTarget(String servers) implements Target {
     }
 
     @Override
-    public Optional<BootstrapTarget> running() {
+    public Optional<BootstrapTarget> existingCluster() {
         return Optional.of(this);
     }
 
@@ -123,20 +127,20 @@ public record BootstrapTarget(String servers) implements Target {
         return new Topology(ports, false);
     }
 
-    /** Nobody knows what an ISR means there. */
+    /** The meaning of the ISR in an unknown cluster cannot be assumed. */
     @Override
-    public Whole whole() {
-        return Whole.SERVES;
+    public RecoveryCriterion recoveryCriterion() {
+        return RecoveryCriterion.SERVES;
     }
 
-    /** None that could change more than the run's topics, but by the user's own commands. */
+    /** Allows only faults that affect nothing but the run's topics, and the user's own commands. */
     @Override
-    public boolean takesFault(String kind) {
+    public boolean supportsFault(String kind) {
         return Set.of("links", "run", "elect", "reassign").contains(kind);
     }
 
     @Override
-    public boolean takesProperty(String name) {
+    public boolean supportsProperty(String name) {
         return SECURITY.matcher(name).matches();
     }
 
@@ -145,9 +149,9 @@ public record BootstrapTarget(String servers) implements Target {
         return LogPatterns.ANY;
     }
 
-    /** Its nodes are never started, so none is waited for. */
+    /** Sunder does not start these nodes, so there is nothing to wait for. */
     @Override
-    public Optional<NotReady> missing(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
+    public Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
         return Optional.empty();
     }
 

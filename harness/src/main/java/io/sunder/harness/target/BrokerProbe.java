@@ -26,21 +26,21 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 
 /**
- * Asks one broker, and only that one, what it knows. An ordinary client goes over to other brokers as soon as it has
- * learned of them, so its answer doesn't tell whose it was.
+ * Queries one specific broker. An ordinary client switches to other brokers once it has metadata, so the source of its
+ * responses is unknown.
  */
 public final class BrokerProbe {
     private static final String CLIENT_ID = "sunder-probe";
 
-    private static final int ANSWER_WITHIN_MS = 1000;
+    private static final int REQUEST_TIMEOUT_MS = 1000;
 
     private final BrokerEndpoint endpoint;
     private final int timeoutMs;
 
     /**
-     * A probe that waits for an answer only so long.
+     * Creates a probe.
      *
-     * @param timeoutMs for connecting, and for each read
+     * @param timeoutMs the timeout for connecting and for each read
      */
     public BrokerProbe(InetSocketAddress address, int timeoutMs) {
         this(BrokerEndpoint.plain(address), timeoutMs);
@@ -52,15 +52,15 @@ public final class BrokerProbe {
     }
 
     /**
-     * What is missing before every broker among the nodes lists all of these brokers as unfenced, and every controller
-     * takes part in the quorum. A broker that lists itself serves: it opens its listeners only once it is unfenced.
+     * Checks that every broker lists all brokers as unfenced, and that every controller participates in the quorum. A
+     * broker that lists itself is serving, because it opens its listeners only after it is unfenced.
      */
-    static Optional<Target.NotReady> missing(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
-        Function<Node, BrokerProbe> probe = node -> new BrokerProbe(listener.apply(node), ANSWER_WITHIN_MS);
+    static Optional<Target.NotReady> checkReady(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
+        Function<Node, BrokerProbe> probe = node -> new BrokerProbe(listener.apply(node), REQUEST_TIMEOUT_MS);
         List<Node> brokers = nodes.stream().filter(Node::isBroker).toList();
-        Optional<Target.NotReady> broker = missingBroker(brokers, listener, probe.andThen(BrokerProbe::knownBrokers));
+        Optional<Target.NotReady> broker = checkBrokers(brokers, listener, probe.andThen(BrokerProbe::knownBrokers));
         Set<Integer> controllers = ids(nodes, node -> !node.isBroker());
-        // A single controller has unfenced the brokers.
+        // A single controller must be up, because it has unfenced the brokers.
         if (broker.isPresent() || controllers.size() <= 1) {
             return broker;
         }
@@ -74,12 +74,13 @@ public final class BrokerProbe {
                 .findFirst()
                 .map(absent -> new Target.NotReady(
                         absent,
-                        absent + " takes no part in the quorum; those of " + controllers + " that do: "
-                                + (live.isEmpty() ? "unknown, since no broker could tell" : live)));
+                        absent + " is not participating in the quorum; the controllers of " + controllers
+                                + " that are: "
+                                + (live.isEmpty() ? "unknown, because no broker reported them" : live)));
     }
 
-    /** A broker that doesn't serve is to blame before those that miss it. If all serve, it is the one that knows too few. */
-    static Optional<Target.NotReady> missingBroker(
+    /** Blames a broker that is not serving, if any, and otherwise one whose metadata lacks other brokers. */
+    static Optional<Target.NotReady> checkBrokers(
             List<Node> brokers,
             Function<Node, InetSocketAddress> listener,
             Function<Node, Optional<Set<Integer>>> knownBy) {
@@ -88,22 +89,22 @@ public final class BrokerProbe {
         for (Node node : brokers) {
             Optional<Set<Integer>> known = knownBy.apply(node);
             if (known.isEmpty()) {
-                return Optional.of(new Target.NotReady(node, node + " doesn't answer at " + listener.apply(node)));
+                return Optional.of(new Target.NotReady(node, node + " does not respond at " + listener.apply(node)));
             }
             if (!known.get().contains(node.id())
                     || (behind.isEmpty() && !known.get().containsAll(all))) {
                 behind = Optional.of(
-                        new Target.NotReady(node, node + " knows only the brokers " + known.get() + " of " + all));
+                        new Target.NotReady(node, node + " lists only the brokers " + known.get() + " of " + all));
             }
         }
         return behind;
     }
 
-    private static Set<Integer> ids(Collection<Node> nodes, Predicate<Node> wanted) {
-        return nodes.stream().filter(wanted).map(Node::id).collect(Collectors.toCollection(TreeSet::new));
+    private static Set<Integer> ids(Collection<Node> nodes, Predicate<Node> filter) {
+        return nodes.stream().filter(filter).map(Node::id).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The ids of the unfenced brokers that this one knows; empty if it doesn't answer in time. */
+    /** Returns the ids of the unfenced brokers in this broker's metadata; empty if the request fails. */
     public Optional<Set<Integer>> knownBrokers() {
         try {
             return Optional.of(advertised().keySet());
@@ -112,12 +113,12 @@ public final class BrokerProbe {
         }
     }
 
-    /** The ids of the controllers that lead or have fetched from the leader; empty without an answer in time. */
+    /** Returns the ids of the quorum leader and of the voters that have fetched from it; empty if the request fails. */
     public Optional<Set<Integer>> liveVoters() {
         var request = new DescribeQuorumRequest.Builder(
                 DescribeQuorumRequest.singletonRequest(new TopicPartition("__cluster_metadata", 0)));
         try {
-            DescribeQuorumResponse response = ask(request, DescribeQuorumResponse.class);
+            DescribeQuorumResponse response = send(request, DescribeQuorumResponse.class);
             return Optional.of(liveVoters(response.data()));
         } catch (IOException e) {
             return Optional.empty();
@@ -138,10 +139,10 @@ public final class BrokerProbe {
         return ids;
     }
 
-    /** Where it sends clients: the address of each broker that it knows, unresolved, by the cluster's own ids. */
+    /** Returns the unresolved advertised address of each broker, by real broker id. */
     SortedMap<Integer, InetSocketAddress> advertised() throws IOException {
         SortedMap<Integer, InetSocketAddress> brokers = new TreeMap<>();
-        ask(new MetadataRequest.Builder(List.of(), true), MetadataResponse.class)
+        send(new MetadataRequest.Builder(List.of(), true), MetadataResponse.class)
                 .data()
                 .brokers()
                 .forEach(broker ->
@@ -149,9 +150,10 @@ public final class BrokerProbe {
         return brokers;
     }
 
-    private <T extends AbstractResponse> T ask(AbstractRequest.Builder<?> request, Class<T> answer) throws IOException {
+    private <T extends AbstractResponse> T send(AbstractRequest.Builder<?> request, Class<T> responseType)
+            throws IOException {
         try (BrokerConnection connection = new BrokerConnection(endpoint, CLIENT_ID, Duration.ofMillis(timeoutMs))) {
-            return connection.ask(request, answer);
+            return connection.send(request, responseType);
         }
     }
 }

@@ -18,36 +18,39 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The one directory of a user where things outlive a run: resolved class paths, class data archives, cluster numbers in
- * use and the record of running nodes. Anything in it may be deleted while no cluster runs.
+ * The per-user directory for state that outlives a run: resolved class paths, class data archives, cluster number locks
+ * and process records. Its contents may be deleted while no cluster is running.
  *
- * <p>Nodes run code from it, so it belongs to the user, and nobody else can enter it.
+ * <p>Nodes execute code from it, so it must be owned by the user and inaccessible to others.
  */
 public final class CacheDirectory {
     private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rwx------");
-    private static final FileAttribute<?> MADE_PRIVATE = PosixFilePermissions.asFileAttribute(PRIVATE);
+    private static final FileAttribute<?> PRIVATE_ATTRIBUTE = PosixFilePermissions.asFileAttribute(PRIVATE);
     private static final int WRITABLE_BY_OTHERS = 022;
     private static final String NAME = "sunder";
 
-    /** Where zstd, snappy and JNA look first for a folder. LZ4 has no such setting, and does without native code. */
+    /**
+     * The properties that set the unpack directory of zstd, snappy and JNA. LZ4 has none, and works without native
+     * code.
+     */
     private static final List<String> NATIVE_SETTINGS =
             List.of("ZstdTempFolder", "org.xerial.snappy.tempdir", "jna.tmpdir");
 
-    private static final Duration LONGEST_START = Duration.ofHours(1);
+    private static final Duration MAX_STARTUP_TIME = Duration.ofHours(1);
 
     private CacheDirectory() {}
 
-    /** The same without a word on where it is. */
+    /** Like {@link #find(ClusterProgress)}, without reporting a fallback. */
     public static Path find() {
         return find(ClusterProgress.silent());
     }
 
     /**
-     * {@code $XDG_CACHE_HOME/sunder}, else {@code ~/.cache/sunder}, else one among the temporary files: the first that can
-     * be written, and in which nobody else could have put anything. It exists on return.
+     * Returns the first of {@code $XDG_CACHE_HOME/sunder}, {@code ~/.cache/sunder} and a temporary directory that only
+     * this user can write to. Creates it if necessary.
      *
-     * @param progress hears why it is not one of the first two
-     * @throws ClusterException if none will do
+     * @param progress receives a message if a temporary directory is used
+     * @throws ClusterException if no candidate is usable
      */
     public static Path find(ClusterProgress progress) {
         Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
@@ -66,44 +69,44 @@ public final class CacheDirectory {
         List<String> failures = new ArrayList<>();
         for (Path candidate : candidates) {
             try {
-                Files.createDirectories(candidate, MADE_PRIVATE);
-                // What a link leads to now is what is looked at and used.
-                Path folder = candidate.toRealPath();
-                String objection = objection(folder);
-                if (objection.isEmpty()) {
-                    Files.setPosixFilePermissions(folder, PRIVATE);
-                    return folder;
+                Files.createDirectories(candidate, PRIVATE_ATTRIBUTE);
+                // Resolve symbolic links once, so that the checked directory is also the one that is used.
+                Path directory = candidate.toRealPath();
+                String problem = problem(directory);
+                if (problem.isEmpty()) {
+                    Files.setPosixFilePermissions(directory, PRIVATE);
+                    return directory;
                 }
-                failures.add(candidate + " " + objection);
+                failures.add(candidate + " " + problem);
             } catch (IOException e) {
                 failures.add(candidate + ": " + IoReason.of(e));
             }
         }
         try {
-            Path folder = amongTemporaryFiles(temporary.toRealPath());
-            progress.step("keeping cached files in " + folder + " (" + String.join("; ", failures) + ")");
-            return folder;
+            Path directory = temporaryCache(temporary.toRealPath());
+            progress.step("keeping cached files in " + directory + " (" + String.join("; ", failures) + ")");
+            return directory;
         } catch (IOException e) {
             failures.add(temporary + ": " + IoReason.of(e));
         }
-        throw new ClusterException("no directory for cached files can be written (" + String.join("; ", failures)
-                + "); set XDG_CACHE_HOME to one that can");
+        throw new ClusterException("no writable cache directory was found (" + String.join("; ", failures)
+                + "); set XDG_CACHE_HOME to a writable directory");
     }
 
-    /** Anybody can make a folder of any name there: only one that is the user's own is used again. */
-    private static Path amongTemporaryFiles(Path temporary) throws IOException {
-        try (DirectoryStream<Path> folders = Files.newDirectoryStream(temporary, NAME + "-cache-*")) {
-            for (Path folder : folders) {
-                if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
-                        && objection(folder).isEmpty()) {
-                    return folder;
+    /** Any user can create any name in the temporary directory, so only a directory owned by this user is reused. */
+    private static Path temporaryCache(Path temporary) throws IOException {
+        try (DirectoryStream<Path> directories = Files.newDirectoryStream(temporary, NAME + "-cache-*")) {
+            for (Path directory : directories) {
+                if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
+                        && problem(directory).isEmpty()) {
+                    return directory;
                 }
             }
         }
-        return Files.createTempDirectory(temporary, NAME + "-cache-", MADE_PRIVATE);
+        return Files.createTempDirectory(temporary, NAME + "-cache-", PRIVATE_ATTRIBUTE);
     }
 
-    /** Java 17 takes a user without a name, as containers have them, for root. */
+    /** Java 17 reports uid 0 for a user without a name, which is common in containers. */
     private static long userId() throws IOException {
         UnixSystem system = new UnixSystem();
         return system.getUsername() == null
@@ -111,57 +114,57 @@ public final class CacheDirectory {
                 : system.getUid();
     }
 
-    /** What speaks against a folder; empty if nothing does. */
-    private static String objection(Path folder) throws IOException {
-        Map<String, Object> unix = Files.readAttributes(folder, "unix:uid,mode", LinkOption.NOFOLLOW_LINKS);
+    /** Returns why a directory is unusable, or an empty string if it is usable. */
+    private static String problem(Path directory) throws IOException {
+        Map<String, Object> unix = Files.readAttributes(directory, "unix:uid,mode", LinkOption.NOFOLLOW_LINKS);
         if (((Number) unix.get("uid")).longValue() != userId()) {
             return "belongs to another user";
         }
         if ((((Number) unix.get("mode")).intValue() & WRITABLE_BY_OTHERS) != 0) {
-            return "can be written by others, who may have put code there: remove it";
+            return "is writable by other users, who may have put code there: remove it";
         }
-        return Files.isWritable(folder) ? "" : "can't be written";
+        return Files.isWritable(directory) ? "" : "is not writable";
     }
 
     /**
-     * Makes the libraries of this JVM unpack their native code here, but for those that the user leads elsewhere. By
-     * themselves they take the folder for temporary files, which others can write to, and from which some machines let
-     * nothing be run ({@code noexec}). None may be loaded yet.
+     * Makes this JVM's libraries unpack native code into the cache directory, unless the user has configured another
+     * location. Their default, the temporary directory, is writable by others and may be mounted {@code noexec}. Must
+     * be called before the libraries are loaded.
      */
-    public static void takeNativeLibraries() {
+    public static void redirectNativeLibraries() {
         try {
-            String folder = nativeLibrariesIn(find()).toString();
+            String directory = nativeLibrariesIn(find()).toString();
             NATIVE_SETTINGS.stream()
                     .filter(setting -> System.getProperty(setting) == null)
-                    .forEach(setting -> System.setProperty(setting, folder));
+                    .forEach(setting -> System.setProperty(setting, directory));
         } catch (ClusterException e) {
-            // Without a folder of the user's own they do as they always do. Whatever needs the cache itself says why it
-            // has none.
+            // The libraries keep their defaults. Code that needs the cache directory reports the error.
             return;
         }
     }
 
     /**
-     * The folder for native code, free of what killed processes left: a library that has been loaded needs its file no more.
+     * Returns the directory for native code, after deleting old files that killed processes left. A loaded library no
+     * longer needs its file.
      *
-     * @throws ClusterException if it can't be written
+     * @throws ClusterException if the directory is not writable
      */
     public static Path nativeLibrariesIn(Path cacheDirectory) {
-        Path folder = cacheDirectory.resolve("native");
-        Instant old = Instant.now().minus(LONGEST_START);
+        Path directory = cacheDirectory.resolve("native");
+        Instant old = Instant.now().minus(MAX_STARTUP_TIME);
         try {
-            Files.createDirectories(folder);
-            try (DirectoryStream<Path> left = Files.newDirectoryStream(folder)) {
-                for (Path file : left) {
+            Files.createDirectories(directory);
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+                for (Path file : files) {
                     if (Files.isRegularFile(file)
                             && Files.getLastModifiedTime(file).toInstant().isBefore(old)) {
                         Files.deleteIfExists(file);
                     }
                 }
             }
-            return folder;
+            return directory;
         } catch (IOException e) {
-            throw new ClusterException(folder + " can't be written: " + IoReason.of(e), e);
+            throw new ClusterException(directory + " cannot be written: " + IoReason.of(e), e);
         }
     }
 }

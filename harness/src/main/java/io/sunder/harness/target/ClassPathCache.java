@@ -11,9 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers which files a release resolved to, so that a later start needs no resolver, which takes a second even when
- * nothing has to be fetched. A file of it holds a format line and then one absolute path a line. An entry whose files
- * aren't all there counts as absent.
+ * Caches the resolved jars of a release, because Maven's resolver takes a second even without downloads. A cache file
+ * has a format line followed by one absolute path per line. An entry with a missing jar counts as absent.
  */
 final class ClassPathCache {
     private static final Logger LOG = LoggerFactory.getLogger(ClassPathCache.class);
@@ -25,7 +24,7 @@ final class ClassPathCache {
         this.directory = cacheDirectory.resolve("classpath");
     }
 
-    /** The files that are remembered under a name, or else found now. */
+    /** Returns the cached jars, or resolves and caches them. */
     List<Path> get(String version, Supplier<List<Path>> resolver) {
         return read(version).orElseGet(() -> {
             List<Path> jars = resolver.get();
@@ -54,20 +53,20 @@ final class ClassPathCache {
             }
             return Optional.of(jars);
         } catch (IOException e) {
-            LOG.warn("{} can't be read and is resolved anew: {}", file, e.toString());
+            LOG.warn("cannot read {}; resolving the class path again: {}", file, e.toString());
             return Optional.empty();
         }
     }
 
-    /** Replaces the entry in one step. A failure costs only time at the next start, so it is a warning. */
+    /** Replaces an entry atomically. A failure only slows the next start, so it is logged as a warning. */
     void write(String version, List<Path> jars) {
         StringBuilder lines = new StringBuilder(FORMAT).append('\n');
         jars.forEach(jar -> lines.append(jar).append('\n'));
         try {
             Files.createDirectories(directory);
-            WholeFile.write(fileOf(version), lines);
+            AtomicFile.write(fileOf(version), lines);
         } catch (IOException e) {
-            LOG.warn("the class path of kafka:{} can't be remembered in {}: {}", version, directory, e.toString());
+            LOG.warn("cannot cache the class path of kafka:{} in {}: {}", version, directory, e.toString());
         }
     }
 

@@ -1,19 +1,19 @@
 package io.sunder.harness.target;
 
 /**
- * Hears in short lines what a slow step is doing ("downloading 12/47 kafka-raft-4.4.0.jar"), so that a person is never
- * left waiting without a word. May be called from several threads, but never by two at once.
+ * Receives progress messages from slow steps, such as "downloading 12/47 kafka-raft-4.4.0.jar". May be called from
+ * several threads, but never concurrently.
  */
 @FunctionalInterface
 public interface ClusterProgress {
     /**
-     * Takes note of one step.
+     * Reports one step.
      *
-     * @param line one line without a line break, in the present tense
+     * @param line a single line in the present tense
      */
     void step(String line);
 
-    /** Drops every line. */
+    /** Returns an instance that discards all messages. */
     static ClusterProgress silent() {
         return line -> {};
     }

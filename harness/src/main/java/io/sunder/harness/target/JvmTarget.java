@@ -10,15 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A target whose jars Sunder has: it starts their JVMs itself, configures them as Kafka, builds their images and measures their coverage. */
+/**
+ * A target whose jars are available to Sunder, which can therefore start its JVMs, configure it like Kafka, build its
+ * images and measure its coverage.
+ */
 public interface JvmTarget extends Target {
     /**
-     * The program in a node's JVM.
+     * The server program of a node.
      *
      * @param mainClass takes the path of {@code server.properties} as its argument
-     * @param options JVM options that it needs
-     * @param brokerHeapMb the heap of a broker, in MB
-     * @param controllerHeapMb the heap of a controller, in MB
+     * @param options the JVM options that the server needs
      */
     record Server(String mainClass, List<String> options, int brokerHeapMb, int controllerHeapMb) {
         private static final int INITIAL_HEAP_MB = 48;
@@ -27,10 +28,10 @@ public interface JvmTarget extends Target {
             return node.isBroker() ? brokerHeapMb : controllerHeapMb;
         }
 
-        /** What makes a small, quickly started JVM, and what the server needs. */
+        /** Returns the options for a small, fast-starting JVM, followed by the server's own options. */
         public List<String> jvmOptions(int heapMb) {
             List<String> all = new ArrayList<>(List.of(
-                    // Else it begins with a part of the machine's memory and touches all of it before the first
+                    // The default initial heap depends on the machine's memory, and is fully touched before the first
                     // collection.
                     "-Xms" + Math.min(heapMb, INITIAL_HEAP_MB) + "m",
                     "-Xmx" + heapMb + "m",
@@ -47,20 +48,20 @@ public interface JvmTarget extends Target {
     }
 
     /**
-     * The images that nodes in containers are made of.
+     * The container images of a target.
      *
-     * @param published the makers' own; empty if there is none
-     * @param local the one that {@code sunder images build} makes
-     * @param jars the folder in either that holds the {@link #jars}
+     * @param published the official image, if any
+     * @param local the image that {@code sunder setup images} builds
+     * @param jars the directory of the {@link #jars} in both images
      */
     record Image(Optional<String> published, String local, String jars) {}
 
     /**
-     * The program's files, all of them existing, in class path order.
+     * Returns the target's jars in class path order, downloading them if necessary.
      *
      * @param cacheDirectory see {@link CacheDirectory}
-     * @param progress hears what takes long
-     * @throws ClusterException if they can't be had; says why
+     * @param progress receives messages about slow steps
+     * @throws ClusterException if the jars are unavailable
      */
     List<Path> jars(Path cacheDirectory, ClusterProgress progress);
 
@@ -68,39 +69,44 @@ public interface JvmTarget extends Target {
 
     Image image();
 
-    /** The classes that replicate and coordinate, by name with {@code *} for anything; a hunt measures their coverage. */
+    /**
+     * Returns name patterns, with {@code *} as wildcard, of the replication and coordinator classes. A hunt measures
+     * their coverage.
+     */
     List<String> replicationClasses();
 
-    /** Folders and jars with the sources of those classes, as far as they can be had. */
+    /** Returns the available source directories and source jars of the replication classes. */
     default List<Path> sources(ClusterProgress progress) {
         return List.of();
     }
 
-    /** The arguments with which its server is a cluster by itself on port 9092 of a container; empty if it needs more for that. */
-    default List<String> aloneInContainer() {
+    /**
+     * Returns the arguments that run a single-node cluster on port 9092 of a container; empty if that is unsupported.
+     */
+    default List<String> standaloneArguments() {
         return List.of();
     }
 
     /**
-     * The files that configure a node, by name; {@code server.properties} is among them.
+     * Returns a node's configuration files by name, including {@code server.properties}.
      *
-     * @param overrides settings of the user's, which win
+     * @param overrides the user's settings, which take precedence
      */
-    Map<String, String> files(NodePlace place, Map<String, String> overrides);
+    Map<String, String> files(NodeLayout layout, Map<String, String> overrides);
 
     /**
-     * What {@code kafka-storage format} is told about a node; empty if the server formats its data directory itself.
+     * Returns the arguments of {@code kafka-storage format}; empty if the server formats its data directory itself.
      *
-     * @param cluster tells this cluster's ids apart from any other's
+     * @param cluster a string unique to this cluster, from which its ids are derived
      */
-    default List<String> formatArguments(NodePlace place, String cluster) {
+    default List<String> formatArguments(NodeLayout layout, String cluster) {
         return List.of();
     }
 
     /**
-     * As {@link Target#parse}.
+     * Like {@link Target#parse}.
      *
-     * @throws IllegalArgumentException also for a target of another kind
+     * @throws IllegalArgumentException also if the target is not a JVM target
      */
     static JvmTarget parse(String text) {
         return Target.parse(text)
@@ -120,7 +126,7 @@ public interface JvmTarget extends Target {
     }
 
     @Override
-    default Optional<NotReady> missing(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
-        return BrokerProbe.missing(nodes, listener);
+    default Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
+        return BrokerProbe.checkReady(nodes, listener);
     }
 }

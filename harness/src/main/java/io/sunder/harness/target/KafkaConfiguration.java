@@ -11,19 +11,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * How a server that takes Kafka's settings is configured: addressing, then what suits a small machine, then what the user
- * overrides; and what {@code kafka-storage format} is told.
+ * Generates the configuration and format arguments of a Kafka-compatible server: addresses, defaults for a small
+ * machine, and the user's overrides.
  */
 public final class KafkaConfiguration {
     private static final String PROPERTIES = "server.properties";
     private static final String LOGGING = "log4j2.properties";
 
     /**
-     * Everything goes to standard output and so, with what the JVM itself says, into one file that is appended to across
-     * restarts. The dump of a thousand settings at each start is left out; the file beside it says what was set. Logging goes on
-     * until the JVM is gone, for the end of an orderly shutdown is worth reading.
+     * Logs to standard output, which is appended to one file together with the JVM's own output. The configuration dump
+     * at startup is suppressed, since server.properties is next to the log. Log4j's shutdown hook is disabled so that a
+     * controlled shutdown is logged to the end.
      */
-    private static final String TO_OUTPUT = """
+    private static final String LOG4J_CONFIGURATION = """
             status = error
             shutdownHook = disable
             appender.out.type = Console
@@ -41,34 +41,34 @@ public final class KafkaConfiguration {
 
     private KafkaConfiguration() {}
 
-    /** A node's files by name. */
-    static Map<String, String> files(NodePlace place, Map<String, String> overrides) {
-        Map<String, String> properties = properties(place);
+    /** Returns a node's configuration files by name. */
+    static Map<String, String> files(NodeLayout layout, Map<String, String> overrides) {
+        Map<String, String> properties = properties(layout);
         properties.putAll(overrides);
-        return Map.of(PROPERTIES, text(properties), LOGGING, TO_OUTPUT);
+        return Map.of(PROPERTIES, text(properties), LOGGING, LOG4J_CONFIGURATION);
     }
 
-    static Map<String, String> properties(NodePlace place) {
-        Node node = place.node();
+    static Map<String, String> properties(NodeLayout layout) {
+        Node node = layout.node();
         Map<String, String> properties = new TreeMap<>();
         properties.put("node.id", Integer.toString(node.id()));
-        properties.put("process.roles", node.role().word());
-        properties.put("log.dirs", place.data());
+        properties.put("process.roles", node.role().label());
+        properties.put("log.dirs", layout.data());
         properties.put("controller.listener.names", "CONTROLLER");
-        properties.put("controller.quorum.bootstrap.servers", join(place.controllers(), Object::toString));
+        properties.put("controller.quorum.bootstrap.servers", join(layout.controllers(), Object::toString));
         properties.put(
                 "listener.security.protocol.map",
                 "CONTROLLER:PLAINTEXT,INTERNAL:PLAINTEXT,CLIENT:PLAINTEXT,DIRECT:PLAINTEXT");
         properties.put(
                 "listeners",
-                join(place.listeners(), each -> each.purpose() + "://" + place.address() + ":" + each.port()));
+                join(layout.listeners(), each -> each.purpose() + "://" + layout.address() + ":" + each.port()));
         properties.put(
-                "advertised.listeners", join(place.listeners(), each -> each.purpose() + "://" + each.advertised()));
+                "advertised.listeners", join(layout.listeners(), each -> each.purpose() + "://" + each.advertised()));
         if (node.isBroker()) {
             properties.put("inter.broker.listener.name", "INTERNAL");
         }
         properties.putAll(fastFailover());
-        properties.putAll(smallMachine(place.brokers()));
+        properties.putAll(smallMachine(layout.brokers()));
         return properties;
     }
 
@@ -77,8 +77,8 @@ public final class KafkaConfiguration {
     }
 
     /**
-     * Times that let a fault show its effect within a second or two. With Kafka's defaults the first acknowledged write
-     * after the loss of a leader takes ten seconds, and a run would mostly wait.
+     * Returns timeouts that let a fault take effect within a second or two. With Kafka's defaults, the first
+     * acknowledged write after the loss of a leader takes ten seconds.
      */
     private static Map<String, String> fastFailover() {
         return Map.ofEntries(
@@ -97,7 +97,9 @@ public final class KafkaConfiguration {
                 Map.entry("group.initial.rebalance.delay.ms", "0"));
     }
 
-    /** Few threads, small buffers and internal topics of one partition: three brokers must fit on two processors. */
+    /**
+     * Returns few threads, small buffers and single-partition internal topics, so that three brokers fit on two CPUs.
+     */
     private static Map<String, String> smallMachine(int brokers) {
         String replicas = Integer.toString(Math.min(3, brokers));
         String minimum = Integer.toString(Math.min(2, brokers));
@@ -119,7 +121,7 @@ public final class KafkaConfiguration {
                 Map.entry("share.coordinator.state.topic.min.isr", minimum));
     }
 
-    /** In the form that {@link java.util.Properties} reads. Its own writer adds the time of day as a comment. */
+    /** Formats properties for {@link java.util.Properties#load}. {@code Properties.store} would add a timestamp. */
     static String text(Map<String, String> properties) {
         StringBuilder lines = new StringBuilder();
         properties.forEach((key, value) -> lines.append(escaped(key, true))
@@ -146,31 +148,31 @@ public final class KafkaConfiguration {
         return out.toString();
     }
 
-    /** A single controller begins a quorum of its own; several must agree beforehand on who they are. */
-    static List<String> formatArguments(NodePlace place, String cluster) {
+    /** A single controller is formatted as standalone. Several controllers need the same list of initial voters. */
+    static List<String> formatArguments(NodeLayout layout, String cluster) {
         String clusterId = id(cluster);
-        if (place.node().isBroker()) {
+        if (layout.node().isBroker()) {
             return List.of("--cluster-id", clusterId, "--no-initial-controllers");
         }
-        if (place.controllers().size() == 1) {
+        if (layout.controllers().size() == 1) {
             return List.of("--cluster-id", clusterId, "--standalone");
         }
         String controllers = join(
-                place.controllers(),
+                layout.controllers(),
                 each -> each.node().id() + "@" + each + ":"
                         + id(cluster + "/" + each.node().name()));
         return List.of("--cluster-id", clusterId, "--initial-controllers", controllers);
     }
 
     /**
-     * An id in the form that Kafka's tools take: 16 bytes in URL-safe Base64 without padding. The same text gives the same
-     * id. It never begins with a dash, which a command line would take for an option.
+     * Derives a Kafka UUID from a string: 16 bytes in URL-safe Base64 without padding. The id never starts with a dash,
+     * which a command line would parse as an option.
      */
     public static String id(String text) {
         UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
         ByteBuffer bytes =
                 ByteBuffer.allocate(16).putLong(hash.getMostSignificantBits()).putLong(hash.getLeastSignificantBits());
-        // A first byte below 0x80 leaves the first of the 64 letters in the lower half; '-' is the last but one.
+        // Clearing the top bit keeps the first Base64 digit below 32; '-' is digit 62.
         bytes.put(0, (byte) (bytes.get(0) & 0x7f));
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
     }

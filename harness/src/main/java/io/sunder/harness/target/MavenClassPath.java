@@ -27,18 +27,18 @@ import org.eclipse.aether.util.graph.visitor.FilteringDependencyVisitor;
 import org.eclipse.aether.util.graph.visitor.PreorderNodeListGenerator;
 
 /**
- * Resolves a release of Kafka as Maven would: with the user's settings, mirrors, credentials, local repository and
- * offline switch.
+ * Resolves a Kafka release as Maven would, with the user's settings, mirrors, credentials, local repository and offline
+ * mode.
  */
 final class MavenClassPath {
-    /** Used only with a release that doesn't bring Log4j itself. */
+    /** Used only for releases that do not depend on Log4j 2. */
     private static final String FALLBACK_LOG4J = "2.25.4";
 
     private static final String SERVER = "org.apache.kafka:kafka_2.13:";
 
     private static final String TOOLS = "org.apache.kafka:kafka-tools:";
 
-    /** Of the tools, only those of Connect need it; it brings a web server. */
+    /** Only the Connect tools need this dependency, and it pulls in a web server. */
     private static final Exclusion NO_CONNECT = new Exclusion("org.apache.kafka", "connect-runtime", "*", "*");
 
     private final String version;
@@ -58,9 +58,9 @@ final class MavenClassPath {
     }
 
     /**
-     * The jars of the server, its runtime dependencies and a logging backend.
+     * Returns the jars of the server, its runtime dependencies and a logging backend.
      *
-     * @throws ClusterException if the version is unknown, or something can't be fetched
+     * @throws ClusterException if the version is unknown or a download fails
      */
     List<Path> resolve() {
         progress.step("resolving kafka:" + version);
@@ -75,9 +75,9 @@ final class MavenClassPath {
     }
 
     /**
-     * The jars of the command line tools with their runtime dependencies, but for those of Kafka Connect's.
+     * Returns the jars of the command line tools and their runtime dependencies, except Kafka Connect.
      *
-     * @throws ClusterException if something can't be fetched
+     * @throws ClusterException if a download fails
      */
     List<Path> resolveTools() {
         progress.step("resolving the tools of kafka:" + version);
@@ -87,9 +87,9 @@ final class MavenClassPath {
     }
 
     /**
-     * The jars of kafka-clients, with a logger that writes to standard error.
+     * Returns the jars of kafka-clients and of a logger that writes to standard error.
      *
-     * @throws ClusterException if something can't be fetched
+     * @throws ClusterException if a download fails
      */
     List<Path> resolveClients() {
         progress.step("resolving kafka-clients " + version);
@@ -102,13 +102,13 @@ final class MavenClassPath {
         } catch (ClusterException e) {
             throw new ClusterException(
                     "kafka-clients " + version
-                            + " can't be fetched; check the version, the network and Maven's settings.xml ("
+                            + " cannot be fetched; check the version, the network and Maven's settings.xml ("
                             + Objects.requireNonNullElse(e.getCause(), e).getMessage() + ")",
                     e);
         }
     }
 
-    /** The sources of broker, storage and controller; none, with a word about it, if they can't be fetched. */
+    /** Returns the source jars of the broker, storage and controller. Reports a failure and returns an empty list. */
     List<Path> resolveSources() {
         try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
             return fetch(
@@ -118,12 +118,12 @@ final class MavenClassPath {
                                     name -> new DefaultArtifact("org.apache.kafka", name, "sources", "jar", version))
                             .toList());
         } catch (ClusterException e) {
-            progress.step("the sources of kafka:" + version + " can't be fetched");
+            progress.step("the sources of kafka:" + version + " cannot be fetched");
             return List.of();
         }
     }
 
-    /** Asked for by itself first: only so is an unknown version told apart from a dependency that is missing. */
+    /** Resolves the server jar first, to distinguish an unknown version from a missing dependency. */
     private void requireRelease(Context maven) {
         ArtifactRequest request =
                 new ArtifactRequest(new DefaultArtifact(SERVER + version), maven.remoteRepositories(), "");
@@ -174,7 +174,7 @@ final class MavenClassPath {
         }
     }
 
-    /** Kafka's libraries log through SLF4J 1.7 and bring Log4j without the piece between the two. */
+    /** Returns the SLF4J binding for Log4j. Kafka depends on both, but not on the binding. */
     private static String loggingBinding(List<Artifact> artifacts) {
         String log4j = versionOf(artifacts, "log4j-core", FALLBACK_LOG4J);
         String slf4j = versionOf(artifacts, "slf4j-api", "1.7");
@@ -182,12 +182,12 @@ final class MavenClassPath {
         return "org.apache.logging.log4j:" + binding + ":" + log4j;
     }
 
-    private static String versionOf(List<Artifact> artifacts, String artifactId, String otherwise) {
+    private static String versionOf(List<Artifact> artifacts, String artifactId, String fallback) {
         return artifacts.stream()
                 .filter(a -> a.getArtifactId().equals(artifactId))
                 .map(Artifact::getVersion)
                 .findFirst()
-                .orElse(otherwise);
+                .orElse(fallback);
     }
 
     private List<Path> fetch(Context maven, List<Artifact> artifacts) {
@@ -218,7 +218,7 @@ final class MavenClassPath {
 
     private ClusterException unreachable(Context maven, Exception e) {
         return new ClusterException(
-                "the files of kafka:" + version + " can't be fetched from " + repositories(maven) + ": "
+                "the files of kafka:" + version + " cannot be fetched from " + repositories(maven) + ": "
                         + e.getMessage() + "; check the network and Maven's settings.xml, or name an unpacked build"
                         + " with --kafka-home",
                 e);
@@ -235,18 +235,18 @@ final class MavenClassPath {
         return maven.repositorySystemSession().getLocalRepository().getBasedir().toPath();
     }
 
-    /** Tells the user about each jar as it arrives. Descriptions (POM files) are counted, but only every tenth is told. */
+    /** Reports every downloaded jar and every tenth POM. */
     private static final class DownloadProgress extends AbstractTransferListener {
         private final ClusterProgress progress;
         private int expectedJars;
         private int jars;
-        private int descriptions;
+        private int poms;
 
         DownloadProgress(ClusterProgress progress) {
             this.progress = progress;
         }
 
-        /** Sets how many jars are still to come. */
+        /** Sets the number of jars that remain to be downloaded. */
         synchronized void expect(int count) {
             expectedJars = count;
             jars = 0;
@@ -260,9 +260,9 @@ final class MavenClassPath {
                 String of = expectedJars >= jars ? "/" + expectedJars : "";
                 progress.step("downloading " + jars + of + " " + name.substring(name.lastIndexOf('/') + 1));
             } else if (name.endsWith(".pom")) {
-                descriptions++;
-                if (descriptions % 10 == 1) {
-                    progress.step("looking up dependencies (" + descriptions + " descriptions read)");
+                poms++;
+                if (poms % 10 == 1) {
+                    progress.step("looking up dependencies (" + poms + " POMs read)");
                 }
             }
         }

@@ -3,10 +3,11 @@ package io.sunder.harness.target;
 import java.util.Locale;
 
 /**
- * One member of the cluster.
+ * A member of the cluster.
  *
- * @param id brokers are 1..N, controllers 101..100+M, services from 151. Scenarios and histories use it; a cluster may have other ids of its own
- * @param name its host name inside the cluster: {@code broker-2}, {@code controller-101}, {@code s3}
+ * @param id 1..N for brokers, 101..100+M for controllers, from 151 for services. Scenarios and histories use this id;
+ *     the cluster may use different ids internally
+ * @param name the host name inside the cluster, such as {@code broker-2}, {@code controller-101} or {@code s3}
  */
 public record Node(int id, Role role, String name) {
     /** The first controller's id. */
@@ -15,36 +16,36 @@ public record Node(int id, Role role, String name) {
     /** The first service's id. */
     public static final int FIRST_SERVICE = 151;
 
-    /** What a node does in the cluster. One node has one role: combined nodes would make controller faults ambiguous. */
+    /** A node's role. Each node has only one, because combined nodes would make controller faults ambiguous. */
     public enum Role {
         BROKER,
         CONTROLLER,
-        /** What brokers need besides each other, such as an object store. */
+        /** An external dependency of the brokers, such as an object store. */
         SERVICE;
 
-        /** That of the node with this id. */
+        /** Returns the role of the node with this id. */
         public static Role of(int id) {
             return id < FIRST_CONTROLLER ? BROKER : id < FIRST_SERVICE ? CONTROLLER : SERVICE;
         }
 
-        /** The lower-case word used in host names, paths and Kafka's {@code process.roles}. */
-        public String word() {
+        /** Returns the lower-case name used in host names, paths and Kafka's {@code process.roles}. */
+        public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
     public Node {
         if (id < 1 || id >= 200) {
-            throw new IllegalArgumentException("a node id lies between 1 and 199, not " + id);
+            throw new IllegalArgumentException("a node id must be between 1 and 199, not " + id);
         }
         if (role != Role.of(id)) {
             throw new IllegalArgumentException(
-                    "brokers have ids 1 to 100, controllers 101 to 150; " + id + " can't be a " + role.word());
+                    "brokers have ids 1 to 100, controllers 101 to 150; " + id + " cannot be a " + role.label());
         }
     }
 
     public Node(int id, Role role) {
-        this(id, role, role.word() + "-" + id);
+        this(id, role, role.label() + "-" + id);
     }
 
     public static Node broker(int id) {

@@ -17,12 +17,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * How one node of a target file is started, with all placeholders filled in.
+ * The instructions for starting one node of a target file, with all placeholders substituted.
  *
- * @param files by name, in the node's folder
- * @param command for a local process
- * @param image what its container is made of, if the file names one
- * @param commandInImage the same command with the program's name in that image
+ * @param files the contents of files in the node's directory, by name
+ * @param command the command for a local process
+ * @param image the container image, if the target file names one
+ * @param commandInImage the command for a container
  */
 public record NodeRecipe(
         Map<String, String> files,
@@ -30,37 +30,38 @@ public record NodeRecipe(
         Map<String, String> environment,
         Optional<String> image,
         List<String> commandInImage,
-        Sign ready) {
+        ReadyCondition ready) {
     static final Set<String> KEYS = Set.of("ports", "files", "command", "env", "image", "ready");
 
-    private static final int ANSWER_WITHIN_MS = 1000;
+    private static final int PROBE_TIMEOUT_MS = 1000;
 
-    /** What shows that a node is ready, besides that a broker answers. */
+    /** A readiness condition, checked in addition to a broker's response to Metadata. */
     @FunctionalInterface
-    public interface Sign {
+    public interface ReadyCondition {
         /**
-         * What is still missing, to follow the node's name; empty if nothing is.
+         * Describes the unmet condition as a phrase that follows the node's name; empty if the node is ready.
          *
-         * @param log what the node has printed in its present life
+         * @param log supplies the output of the node's current incarnation
          */
-        Optional<String> missing(Supplier<String> log);
+        Optional<String> unmet(Supplier<String> log);
     }
 
-    /** Reads the part of a file that describes such a node. */
-    static NodeRecipe read(Entries part, Placeholders placeholders, NodePlace place) {
-        List<String> command =
-                part.required("command").list().stream().map(placeholders::fill).toList();
+    /** Reads the section of a target file that describes the node. */
+    static NodeRecipe read(Entries section, Placeholders placeholders, NodeLayout layout) {
+        List<String> command = section.required("command").list().stream()
+                .map(placeholders::fill)
+                .toList();
         if (command.isEmpty()) {
-            throw part.required("command").error("a program was expected");
+            throw section.required("command").error("a program was expected");
         }
-        Optional<Entries> image = part.find("image").map(value -> value.entriesOr("name", "program"));
+        Optional<Entries> image = section.find("image").map(value -> value.entriesOr("name", "program"));
         List<String> inImage = new ArrayList<>(command);
         image.flatMap(entries -> entries.find("program")).ifPresent(program -> inImage.set(0, program.text()));
-        Map<String, String> files = filled(part.find("files"), placeholders);
+        Map<String, String> files = filled(section.find("files"), placeholders);
         for (String name : files.keySet()) {
             if (!name.matches("\\.?\\w[\\w.-]*")
                     || Set.of("data", "hosts", "server.log").contains(name)) {
-                throw part.required("files")
+                throw section.required("files")
                         .key(name)
                         .error("a plain name other than data, hosts and server.log was expected");
             }
@@ -68,10 +69,10 @@ public record NodeRecipe(
         return new NodeRecipe(
                 files,
                 command,
-                filled(part.find("env"), placeholders),
+                filled(section.find("env"), placeholders),
                 image.map(entries -> placeholders.fill(entries.required("name"))),
                 inImage,
-                sign(part.find("ready"), placeholders, place));
+                readyCondition(section.find("ready"), placeholders, layout));
     }
 
     private static Map<String, String> filled(Optional<YamlValue> mapping, Placeholders placeholders) {
@@ -80,18 +81,19 @@ public record NodeRecipe(
         return filled;
     }
 
-    private static Sign sign(Optional<YamlValue> told, Placeholders placeholders, NodePlace place) {
-        if (told.isEmpty() && place.node().role() == Node.Role.SERVICE) {
-            return log -> deaf(new InetSocketAddress(
-                    place.address(), place.listeners().get(0).port()));
+    private static ReadyCondition readyCondition(
+            Optional<YamlValue> setting, Placeholders placeholders, NodeLayout layout) {
+        if (setting.isEmpty() && layout.node().role() == Node.Role.SERVICE) {
+            return log -> checkListening(new InetSocketAddress(
+                    layout.address(), layout.listeners().get(0).port()));
         }
-        if (told.isEmpty() || (!told.get().isMap() && told.get().text().equals("kafka"))) {
+        if (setting.isEmpty() || (!setting.get().isMap() && setting.get().text().equals("kafka"))) {
             return log -> Optional.empty();
         }
-        if (!told.get().isMap() || told.get().map().size() != 1) {
-            throw told.get().error("kafka, {http: URL} or {log: TEXT} was expected");
+        if (!setting.get().isMap() || setting.get().map().size() != 1) {
+            throw setting.get().error("kafka, {http: URL} or {log: TEXT} was expected");
         }
-        Entries ready = told.get().entries("http", "log");
+        Entries ready = setting.get().entries("http", "log");
         if (ready.has("log")) {
             String text = placeholders.fill(ready.required("log"));
             return log -> log.get().contains(text) ? Optional.empty() : Optional.of("has not printed '" + text + "'");
@@ -100,28 +102,28 @@ public record NodeRecipe(
         if (!url.matches("https?://[\\w.:/?=&-]+")) {
             throw ready.required("http").error("a URL such as http://${address}:${admin}/ready was expected");
         }
-        return log -> unhealthy(URI.create(url));
+        return log -> checkHttp(URI.create(url));
     }
 
-    private static Optional<String> deaf(InetSocketAddress address) {
+    private static Optional<String> checkListening(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
-            socket.connect(address, ANSWER_WITHIN_MS);
+            socket.connect(address, PROBE_TIMEOUT_MS);
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("doesn't listen at " + BrokerEndpoint.plain(address) + ": " + e.getMessage());
+            return Optional.of("is not listening at " + BrokerEndpoint.plain(address) + ": " + e.getMessage());
         }
     }
 
-    private static Optional<String> unhealthy(URI url) {
+    private static Optional<String> checkHttp(URI url) {
         try {
             HttpURLConnection http = (HttpURLConnection) url.toURL().openConnection(java.net.Proxy.NO_PROXY);
-            http.setConnectTimeout(ANSWER_WITHIN_MS);
-            http.setReadTimeout(ANSWER_WITHIN_MS);
+            http.setConnectTimeout(PROBE_TIMEOUT_MS);
+            http.setReadTimeout(PROBE_TIMEOUT_MS);
             int status = http.getResponseCode();
             http.disconnect();
-            return status / 100 == 2 ? Optional.empty() : Optional.of("answers " + url + " with status " + status);
+            return status / 100 == 2 ? Optional.empty() : Optional.of("responds to " + url + " with status " + status);
         } catch (IOException e) {
-            return Optional.of("doesn't answer " + url + ": " + e.getMessage());
+            return Optional.of("does not respond to " + url + ": " + e.getMessage());
         }
     }
 }

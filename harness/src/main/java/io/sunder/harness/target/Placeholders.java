@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Fills in the placeholders of a target file for one node. {@code docs/reference/target-file.md} lists them. */
+/** Substitutes the placeholders of a target file for one node. See {@code docs/reference/target-file.md}. */
 final class Placeholders {
     private static final Pattern LIST = Pattern.compile("(peers|controllers): (.*)", Pattern.DOTALL);
     private static final Pattern IN_LIST = Pattern.compile("\\$([a-z][a-z0-9_]*(?:\\.host|\\.port)?)");
@@ -22,16 +22,16 @@ final class Placeholders {
     private final Map<String, String> values;
     private final Map<String, List<Map<String, String>>> lists;
 
-    /** @param lists by {@code peers} and {@code controllers}, the values of each such node */
+    /** Takes the node's own values, and the values of each node in the lists {@code peers} and {@code controllers}. */
     Placeholders(Map<String, String> values, Map<String, List<Map<String, String>>> lists) {
         this.values = values;
         this.lists = lists;
     }
 
     /**
-     * The text with all of them filled in.
+     * Returns the text with all placeholders substituted.
      *
-     * @throws ScenarioException at the text's place, if one is unknown or has no end
+     * @throws ScenarioException with the template's position, if a placeholder is unknown or unterminated
      */
     String fill(YamlValue template) {
         return fill(template.text(), template);
@@ -52,7 +52,7 @@ final class Placeholders {
         return filled.append(text, done, text.length()).toString();
     }
 
-    /** Braces may stand within it, as in a list of JSON objects. */
+    /** Returns the position after a placeholder, which may contain nested braces, as in a list of JSON objects. */
     private static int end(String text, int start, YamlValue at) {
         int depth = 0;
         for (int i = start + 1; i < text.length(); i++) {
@@ -70,26 +70,26 @@ final class Placeholders {
             return lists.get(list.group(1)).stream()
                     .map(node -> fill(
                             IN_LIST.matcher(list.group(2))
-                                    .replaceAll(name -> Matcher.quoteReplacement(known(name.group(1), node, at))),
+                                    .replaceAll(name -> Matcher.quoteReplacement(lookUp(name.group(1), node, at))),
                             at))
                     .collect(Collectors.joining(","));
         }
         String[] parts = expression.split(":-", 2);
         String name = parts[0];
         if (!name.startsWith(ENVIRONMENT) && !name.startsWith(PROPERTY)) {
-            return known(expression, values, at);
+            return lookUp(expression, values, at);
         }
         if (parts.length == 1) {
-            throw at.error("${" + name + "} needs a value for when it is not set: ${" + name + ":-VALUE}");
+            throw at.error("${" + name + "} needs a default value: ${" + name + ":-VALUE}");
         }
         return Objects.requireNonNullElse(
                 name.startsWith(PROPERTY) ? values.get(name) : System.getenv(name.substring(ENVIRONMENT.length())),
                 fill(parts[1], at));
     }
 
-    private static String known(String name, Map<String, String> values, YamlValue at) {
+    private static String lookUp(String name, Map<String, String> values, YamlValue at) {
         return Optional.ofNullable(values.get(name))
                 .orElseThrow(() -> at.error("unknown placeholder '" + name + "'; "
-                        + Suggestion.orAll(name, new TreeSet<>(values.keySet())) + " (for a plain ${ write $${)"));
+                        + Suggestion.orAll(name, new TreeSet<>(values.keySet())) + " (for a literal ${ write $${)"));
     }
 }

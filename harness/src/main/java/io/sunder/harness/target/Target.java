@@ -10,43 +10,43 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The broker under test: what a node runs, how it is configured, when it serves, and what it can't do. Each kind of broker
- * is one class; whoever has a target asks it, and never which one it is.
+ * The system under test: the program that nodes run, its configuration, its readiness check and its limitations. Each
+ * kind of target is one class, and callers use these methods instead of testing the type.
  *
- * <p>Targets are values: equal ones are the same program. {@code toString} gives what {@link #parse} reads.
+ * <p>Targets are values: equal targets are the same program. {@link #parse} accepts the result of {@code toString}.
  */
 public interface Target {
 
-    /** When a partition counts as recovered. */
-    enum Whole {
-        /** It has a leader, and every replica is in sync. */
+    /** The condition under which a partition counts as recovered. */
+    enum RecoveryCriterion {
+        /** The partition has a leader, and every replica is in sync. */
         ISR,
-        /** It has a leader. */
+        /** The partition has a leader. */
         LEADER,
-        /** A broker tells a client its end offset. */
+        /** A broker returns the partition's end offset to a client. */
         SERVES
     }
 
-    /** What a cluster still lacks before it serves, and the node to blame. */
-    record NotReady(Node node, String what) {}
+    /** An unmet readiness condition, and the node responsible for it. */
+    record NotReady(Node node, String reason) {}
 
     /**
-     * Reads {@code target-broker}, {@code kafka}, {@code kafka:VERSION}, {@code kafka-home:DIRECTORY}, {@code bootstrap:HOST:PORT}, the path
-     * of a target file or the name of a shipped one.
+     * Parses {@code target-broker}, {@code kafka}, {@code kafka:VERSION}, {@code kafka-home:DIRECTORY},
+     * {@code bootstrap:HOST:PORT}, the path of a target file, or the name of a bundled one.
      *
-     * @throws IllegalArgumentException with a message for a person if the text is none of these
-     * @throws ScenarioException if a target file has a mistake
+     * @throws IllegalArgumentException if the text is none of these
+     * @throws ScenarioException if a target file is invalid
      */
     static Target parse(String text) {
         return ApacheKafka.parse(text)
-                .or(() -> OwnBroker.parse(text))
+                .or(() -> BuiltInBroker.parse(text))
                 .or(() -> BootstrapTarget.parse(text))
                 .or(() -> TargetFile.parse(text))
                 .orElseThrow(() -> new IllegalArgumentException("unknown target '" + text + "'; "
                         + Suggestion.of(
                                 text.split(":", 2)[0],
                                 Stream.concat(
-                                                Stream.of("kafka", "kafka-home", OwnBroker.NAME, "bootstrap"),
+                                                Stream.of("kafka", "kafka-home", BuiltInBroker.NAME, "bootstrap"),
                                                 TargetFile.SHIPPED.stream())
                                         .toList())
                         + "expected kafka, kafka:VERSION, kafka-home:DIRECTORY, target-broker, bootstrap:HOST:PORT, FILE.yaml, "
@@ -54,83 +54,85 @@ public interface Target {
     }
 
     /**
-     * Such as {@code kafka} or {@code target-broker}. Targets of one family share their data and their controllers, so that a node
-     * can go from one to the other; by this word a user names the image of their nodes.
+     * Returns a name such as {@code kafka} or {@code target-broker}. Targets of one family have compatible data and
+     * controllers, so a node can switch between them. The name is also the key for the node image.
      */
     String family();
 
-    /** Itself, if Sunder starts its nodes from jars. */
+    /** Returns this target if Sunder starts its nodes from jars. */
     default Optional<JvmTarget> jvm() {
         return Optional.empty();
     }
 
-    /** Itself, if a file says how its nodes are started. */
+    /** Returns this target if it is defined by a target file. */
     default Optional<TargetFile> file() {
         return Optional.empty();
     }
 
-    /** Itself, if somebody else has started it. */
-    default Optional<BootstrapTarget> running() {
+    /** Returns this target if it is an existing cluster. */
+    default Optional<BootstrapTarget> existingCluster() {
         return Optional.empty();
     }
 
-    /** Its nodes when a scenario asks for so many; controllers only if it has such nodes. */
+    /**
+     * Returns the topology for the requested node counts. Targets without controller nodes ignore {@code controllers}.
+     */
     Topology topology(int brokers, int controllers);
 
-    default Whole whole() {
-        return Whole.ISR;
+    default RecoveryCriterion recoveryCriterion() {
+        return RecoveryCriterion.ISR;
     }
 
-    /** Whether its records are kept elsewhere, so that the loss of a broker's disk excuses nothing. */
+    /** Returns whether records are stored remotely, so that the loss of a broker's disk does not excuse lost data. */
     default boolean isDiskless() {
         return false;
     }
 
-    /** Whether it can be struck by a kind of fault; {@code links} stands for all on links. */
-    default boolean takesFault(String kind) {
+    /** Returns whether a kind of fault can be injected. {@code links} stands for all link faults. */
+    default boolean supportsFault(String kind) {
         return true;
     }
 
-    /** Whether a scenario's property, without {@code @ID}, reaches anybody. */
-    default boolean takesProperty(String name) {
+    /** Returns whether a scenario property, named without {@code @ID}, has any effect on this target. */
+    default boolean supportsProperty(String name) {
         return true;
     }
 
-    /** The version that its nodes tell at their start; empty if it can't be known before. */
+    /** Returns the version that nodes log at startup, if it is known in advance. */
     default Optional<String> expectedVersion() {
         return Optional.empty();
     }
 
-    /** What tells one build from the next under the same name; empty for a published version, which never changes. */
+    /** Returns a checksum that distinguishes builds with the same name; empty for a published version. */
     default Optional<String> build() {
         return Optional.empty();
     }
 
-    /** Which lines of its nodes' logs are evidence. */
+    /** Returns the patterns that select evidence from the nodes' logs. */
     LogPatterns logPatterns();
 
     /**
-     * Whether a cluster serves.
+     * Checks whether nodes are serving.
      *
-     * @param nodes all of a cluster, or a single broker that was started again
-     * @param listener where a broker answers the harness
-     * @return what is missing; empty if nothing is
+     * @param nodes all nodes of a cluster, or a single restarted broker
+     * @param listener returns the address at which to query a broker
+     * @return the unmet condition; empty if the nodes are ready
      */
-    Optional<NotReady> missing(Collection<Node> nodes, Function<Node, InetSocketAddress> listener);
+    Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, InetSocketAddress> listener);
 
     /**
-     * Refuses a cluster that can't be.
+     * Validates the number of controllers.
      *
-     * @throws ClusterException if it can't have so many controllers
+     * @throws ClusterException if the target does not support that many
      */
     default void requireControllers(int count) {}
 
-    /** What clients can't ask it for, of {@code transactions} and {@code share groups}. */
-    default Set<String> lacks() {
+    /** Returns the unsupported client features, out of {@code transactions} and {@code share groups}. */
+    default Set<String> unsupportedFeatures() {
         return Set.of();
     }
 
-    /** Whether it keeps eligible leaders although no feature of the cluster says so. */
+    /** Returns whether the target tracks eligible leader replicas (ELR) without advertising the feature. */
     default boolean alwaysKeepsEligibleLeaders() {
         return false;
     }

@@ -1,8 +1,8 @@
 package io.sunder.harness.target;
 
-import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.target.Target.NotReady;
-import io.sunder.harness.target.Target.Whole;
+import io.sunder.harness.target.Target.RecoveryCriterion;
 import io.sunder.harness.target.Topology.Port;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.Suggestion;
@@ -33,13 +33,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
-/** Any program or image that speaks Kafka's protocol, as a YAML file describes it: {@code docs/reference/target-file.md}. */
+/**
+ * Any program or image that implements the Kafka protocol, described by a YAML file. See
+ * {@code docs/reference/target-file.md}.
+ */
 public final class TargetFile implements Target {
-    /** The files that come with Sunder; each is a target by its name. */
+    /** The target files bundled with Sunder. Each name is a valid target. */
     public static final List<String> SHIPPED = List.of("kfake", "tansu", "tansu-s3", "redpanda", "automq");
 
-    /** What works without knowing a program, or is refused when the cluster is asked. */
-    private static final List<String> USUAL_FAULTS = List.of(
+    /** Faults that need no knowledge of the program, or that the cluster itself rejects if they are unsupported. */
+    private static final List<String> DEFAULT_FAULTS = List.of(
             "links",
             "kill",
             "stop",
@@ -52,12 +55,12 @@ public final class TargetFile implements Target {
             "config",
             "throttle-replication");
 
-    private static final List<String> NEED_KAFKAS_FILES = List.of("lose-unflushed", "corrupt");
+    private static final List<String> LOG_FORMAT_FAULTS = List.of("lose-unflushed", "corrupt");
     private static final Pattern NAME = Pattern.compile(
             "(?!(id|number|host|address|dir|data|here|brokers|cluster|properties|env|property)$)[a-z][a-z0-9_]*");
-    private static final int MOST_PORTS = 12;
-    public static final int MOST_SERVICES = 9;
-    private static final int ANSWER_WITHIN_MS = 1000;
+    private static final int MAX_PORTS = 12;
+    public static final int MAX_SERVICES = 9;
+    private static final int REQUEST_TIMEOUT_MS = 1000;
 
     private final String source;
     private final String text;
@@ -66,46 +69,46 @@ public final class TargetFile implements Target {
     private final Map<String, Entries> services = new LinkedHashMap<>();
     private final String name;
     private final OptionalInt firstId;
-    private final Whole whole;
-    private final int mostBrokers;
+    private final RecoveryCriterion recoveryCriterion;
+    private final int maxBrokers;
     private final boolean diskless;
     private final List<String> faults;
 
-    /** @throws ScenarioException with line and column, for any mistake that can be told without starting something */
+    /** Parses and validates a target file. Throws {@link ScenarioException} with line and column if it is invalid. */
     TargetFile(String source, String text) {
         this.source = source;
         this.text = text;
-        file = part(
+        file = section(
                 YamlValue.parse(source, "target", text),
                 "name",
                 "ids",
-                "whole",
+                "recovered-when",
                 "faults",
                 "services",
                 "controller",
-                "most-brokers",
+                "max-brokers",
                 "one-process",
                 "diskless");
         name = file.required("name").text();
-        controller = file.find("controller").map(value -> part(value));
+        controller = file.find("controller").map(value -> section(value));
         file.find("services")
-                .ifPresent(all -> named(all, MOST_SERVICES)
-                        .forEach((service, value) -> services.put(service, part(value, "port"))));
+                .ifPresent(all -> named(all, MAX_SERVICES)
+                        .forEach((service, value) -> services.put(service, section(value, "port"))));
         firstId = file.find("ids").filter(ids -> ids.isMap() || !ids.text().equals("discovered")).stream()
                 .mapToInt(ids -> ids.entries("from").required("from").integer(0, 1_000_000))
                 .findFirst();
-        whole = file.find("whole")
-                .map(word -> word.oneOf(List.of(Whole.values()), "is no sign of recovery"))
-                .orElse(Whole.SERVES);
-        diskless = file.find("diskless").map(YamlValue::truth).orElse(false);
-        mostBrokers = file.find("most-brokers").map(most -> most.integer(1, 99)).orElse(99);
+        recoveryCriterion = file.find("recovered-when")
+                .map(scalar -> scalar.oneOf(List.of(RecoveryCriterion.values()), "is not a recovery criterion"))
+                .orElse(RecoveryCriterion.SERVES);
+        diskless = file.find("diskless").map(YamlValue::bool).orElse(false);
+        maxBrokers = file.find("max-brokers").map(max -> max.integer(1, 99)).orElse(99);
         faults = file.find("faults")
                 .map(all -> all.list().stream().map(TargetFile::fault).toList())
-                .orElse(USUAL_FAULTS);
+                .orElse(DEFAULT_FAULTS);
         samples();
     }
 
-    /** Reads the name of a shipped file, or a path that ends in {@code .yaml}; empty if it is neither. */
+    /** Loads a bundled file by name, or a path that ends in {@code .yaml}; empty for anything else. */
     static Optional<Target> parse(String named) {
         try {
             if (SHIPPED.contains(named)) {
@@ -118,42 +121,43 @@ public final class TargetFile implements Target {
                             Path.of(named).toAbsolutePath().normalize().toString(), Files.readString(Path.of(named))))
                     : Optional.empty();
         } catch (IOException e) {
-            throw new ScenarioException(named, 0, 0, "the target file can't be read: " + IoReason.of(e));
+            throw new ScenarioException(named, 0, 0, "cannot read the target file: " + IoReason.of(e));
         }
     }
 
-    private static Entries part(YamlValue value, String... moreKeys) {
+    private static Entries section(YamlValue value, String... moreKeys) {
         return value.entries(
                 Stream.concat(NodeRecipe.KEYS.stream(), Stream.of(moreKeys)).toArray(String[]::new));
     }
 
-    /** Entries whose keys become placeholders. */
-    private static Map<String, YamlValue> named(YamlValue mapping, int most) {
+    /** Returns the entries of a mapping whose keys become placeholders. */
+    private static Map<String, YamlValue> named(YamlValue mapping, int max) {
         Map<String, YamlValue> entries = mapping.map();
         entries.keySet().stream()
                 .filter(NAME.asMatchPredicate().negate())
                 .findFirst()
                 .ifPresent(key -> {
                     throw mapping.key(key)
-                            .error("a name of small letters, digits and '_' that no placeholder has was expected");
+                            .error(
+                                    "a name of lower-case letters, digits and '_' that is not already a placeholder was expected");
                 });
-        if (entries.isEmpty() || entries.size() > most) {
-            throw mapping.error("1 to " + most + " entries were expected");
+        if (entries.isEmpty() || entries.size() > max) {
+            throw mapping.error("1 to " + max + " entries were expected");
         }
         return entries;
     }
 
-    private static String fault(YamlValue word) {
-        List<String> known =
-                Stream.concat(USUAL_FAULTS.stream(), NEED_KAFKAS_FILES.stream()).toList();
-        if (!known.contains(word.text())) {
-            throw word.error(
-                    "'" + word.text() + "' is no fault of a target file; " + Suggestion.orAll(word.text(), known));
+    private static String fault(YamlValue scalar) {
+        List<String> known = Stream.concat(DEFAULT_FAULTS.stream(), LOG_FORMAT_FAULTS.stream())
+                .toList();
+        if (!known.contains(scalar.text())) {
+            throw scalar.error("'" + scalar.text() + "' is not a fault that a target file supports; "
+                    + Suggestion.orAll(scalar.text(), known));
         }
-        return word.text();
+        return scalar.text();
     }
 
-    private Entries partOf(Node node) {
+    private Entries sectionOf(Node node) {
         return switch (node.role()) {
             case BROKER -> file;
             case CONTROLLER -> controller.orElseThrow();
@@ -170,27 +174,26 @@ public final class TargetFile implements Target {
         }
         Map<Node, List<Port>> ports = new LinkedHashMap<>();
         nodes.forEach(node -> ports.put(node, ports(node)));
-        return new Topology(
-                ports, file.find("one-process").map(YamlValue::truth).orElse(false));
+        return new Topology(ports, file.find("one-process").map(YamlValue::bool).orElse(false));
     }
 
     private List<Port> ports(Node node) {
-        Entries part = partOf(node);
-        if (node.role() == Node.Role.SERVICE && !part.has("ports")) {
+        Entries section = sectionOf(node);
+        if (node.role() == Node.Role.SERVICE && !section.has("ports")) {
             return List.of(new Port(
                     "port",
                     Purpose.INTERNAL,
                     0,
-                    part.find("port").stream()
+                    section.find("port").stream()
                             .mapToInt(port -> port.integer(1, 65_535))
                             .findFirst()));
         }
         List<Port> ports = new ArrayList<>();
-        named(part.required("ports"), MOST_PORTS).forEach((port, word) -> {
-            Purpose purpose = purpose(node, word);
+        named(section.required("ports"), MAX_PORTS).forEach((port, scalar) -> {
+            Purpose purpose = purpose(node, scalar);
             boolean first = ports.stream().noneMatch(other -> other.purpose() == purpose);
             if (!first && (purpose == Purpose.CLIENT || purpose == Purpose.DIRECT)) {
-                throw word.error("a broker has one such port");
+                throw scalar.error("a broker can have only one such port");
             }
             ports.add(new Port(
                     port,
@@ -199,12 +202,12 @@ public final class TargetFile implements Target {
                     OptionalInt.empty()));
         });
         if (node.isBroker() && ports.stream().noneMatch(port -> port.purpose() == Purpose.CLIENT)) {
-            throw part.required("ports").error("a port for clients was expected, as in {kafka: client}");
+            throw section.required("ports").error("a port for clients was expected, as in {kafka: client}");
         }
         return ports;
     }
 
-    private static Purpose purpose(Node node, YamlValue word) {
+    private static Purpose purpose(Node node, YamlValue scalar) {
         Map<String, Purpose> known = new TreeMap<>(Map.of(
                 "own",
                 Purpose.OWN,
@@ -213,45 +216,50 @@ public final class TargetFile implements Target {
         if (node.isBroker()) {
             known.putAll(Map.of("client", Purpose.CLIENT, "direct", Purpose.DIRECT));
         }
-        return Optional.ofNullable(known.get(word.text()))
-                .orElseThrow(() -> word.error("'" + word.text() + "' is no kind of port of a "
-                        + node.role().word() + "; " + Suggestion.orAll(word.text(), known.keySet())));
+        return Optional.ofNullable(known.get(scalar.text()))
+                .orElseThrow(() -> scalar.error("'" + scalar.text() + "' is not a port kind of a "
+                        + node.role().label() + "; " + Suggestion.orAll(scalar.text(), known.keySet())));
     }
 
     /**
-     * How one node is started.
+     * Returns the launch recipe of one node.
      *
-     * @param all every node of its cluster
-     * @param properties those that the scenario gives this node
-     * @param cluster tells this cluster's id apart from any other's
+     * @param all every node of the cluster
+     * @param properties the scenario's properties for this node
+     * @param cluster a string unique to this cluster, from which its id is derived
      */
-    public NodeRecipe recipe(NodePlace place, List<NodePlace> all, Map<String, String> properties, String cluster) {
-        Map<String, String> values = new HashMap<>(values(place));
-        values.put("data", place.data());
-        values.put("dir", place.data().substring(0, place.data().lastIndexOf('/')));
+    public NodeRecipe recipe(NodeLayout layout, List<NodeLayout> all, Map<String, String> properties, String cluster) {
+        Map<String, String> values = new HashMap<>(values(layout));
+        values.put("data", layout.data());
+        values.put("dir", layout.data().substring(0, layout.data().lastIndexOf('/')));
         values.put("here", Path.of(source).toAbsolutePath().getParent().toString());
-        values.put("brokers", Integer.toString(place.brokers()));
+        values.put("brokers", Integer.toString(layout.brokers()));
         values.put("cluster", KafkaConfiguration.id(cluster));
         values.put("properties", KafkaConfiguration.text(properties));
         properties.forEach((key, value) -> values.put(Placeholders.PROPERTY + key, value));
-        Function<Node.Role, List<Map<String, String>>> of = role -> all.stream()
+        Function<Node.Role, List<Map<String, String>>> valuesByRole = role -> all.stream()
                 .filter(other -> other.node().role() == role)
                 .map(this::values)
                 .toList();
-        of.apply(Node.Role.SERVICE)
+        valuesByRole
+                .apply(Node.Role.SERVICE)
                 .forEach(
                         service -> service.forEach((key, value) -> values.put(service.get("host") + "." + key, value)));
         return NodeRecipe.read(
-                partOf(place.node()),
+                sectionOf(layout.node()),
                 new Placeholders(
                         values,
-                        Map.of("peers", of.apply(Node.Role.BROKER), "controllers", of.apply(Node.Role.CONTROLLER))),
-                place);
+                        Map.of(
+                                "peers",
+                                valuesByRole.apply(Node.Role.BROKER),
+                                "controllers",
+                                valuesByRole.apply(Node.Role.CONTROLLER))),
+                layout);
     }
 
-    /** What other nodes may be told of one, too. */
-    private Map<String, String> values(NodePlace place) {
-        Node node = place.node();
+    /** Returns the placeholder values of a node that other nodes can also refer to. */
+    private Map<String, String> values(NodeLayout layout) {
+        Node node = layout.node();
         Map<String, String> values = new HashMap<>(Map.of(
                 "id",
                 Integer.toString(id(node)),
@@ -260,14 +268,14 @@ public final class TargetFile implements Target {
                 "host",
                 node.name(),
                 "address",
-                place.address()));
+                layout.address()));
         Iterator<Port> ports = ports(node).iterator();
-        for (NodePlace.NodeListener listener : place.listeners()) {
+        for (NodeLayout.NodeListener listener : layout.listeners()) {
             values.put(ports.next().name(), Integer.toString(listener.port()));
             if (listener.purpose() == Purpose.CLIENT || listener.purpose() == Purpose.DIRECT) {
-                values.put(YamlValue.word(listener.purpose()) + ".host", Utils.getHost(listener.advertised()));
+                values.put(YamlValue.keyword(listener.purpose()) + ".host", Utils.getHost(listener.advertised()));
                 values.put(
-                        YamlValue.word(listener.purpose()) + ".port",
+                        YamlValue.keyword(listener.purpose()) + ".port",
                         String.valueOf(Utils.getPort(listener.advertised())));
             }
         }
@@ -278,44 +286,45 @@ public final class TargetFile implements Target {
         return node.isBroker() ? node.id() - 1 + firstId.orElse(1) : node.id();
     }
 
-    /** The recipe for a node of each kind, with addresses that are made up. */
+    /** Returns a recipe for one node of each kind, with dummy addresses. */
     public Map<Node, NodeRecipe> samples() {
-        List<NodePlace> places = new ArrayList<>();
+        List<NodeLayout> layouts = new ArrayList<>();
         topology(1, 1)
                 .ports()
-                .forEach((node, ports) -> places.add(new NodePlace(
+                .forEach((node, ports) -> layouts.add(new NodeLayout(
                         node,
                         "/node/data",
                         "127.0.0.1",
                         ports.stream()
-                                .map(port -> new NodePlace.NodeListener(port.purpose(), 1, "127.0.0.1:1"))
+                                .map(port -> new NodeLayout.NodeListener(port.purpose(), 1, "127.0.0.1:1"))
                                 .toList(),
                         List.of(),
                         1)));
         Map<Node, NodeRecipe> recipes = new LinkedHashMap<>();
-        places.forEach(place -> recipes.put(place.node(), recipe(place, places, Map.of(), "")));
+        layouts.forEach(layout -> recipes.put(layout.node(), recipe(layout, layouts, Map.of(), "")));
         return recipes;
     }
 
-    /** Brokers that share nothing but a service need not know of each other. */
+    /** Brokers that share only a service need not list each other. */
     @Override
-    public Optional<NotReady> missing(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
+    public Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
         List<Node> brokers = nodes.stream().filter(Node::isBroker).toList();
         int expected =
                 topology(brokers.size(), 1).hasLinksTo(Node.Role.BROKER, Node.Role.CONTROLLER) ? brokers.size() : 1;
         for (Node broker : brokers) {
             try {
-                Set<Integer> known = new BrokerProbe(listener.apply(broker), ANSWER_WITHIN_MS)
+                Set<Integer> known = new BrokerProbe(listener.apply(broker), REQUEST_TIMEOUT_MS)
                         .advertised()
                         .keySet();
                 if (known.size() < expected) {
                     return Optional.of(new NotReady(
-                            broker, broker + " knows the brokers " + known + ", and " + expected + " were expected"));
+                            broker, broker + " lists the brokers " + known + ", and " + expected + " were expected"));
                 }
             } catch (IOException e) {
                 return Optional.of(new NotReady(
                         broker,
-                        broker + " doesn't answer Metadata at " + BrokerEndpoint.plain(listener.apply(broker)) + " ("
+                        broker + " does not respond to Metadata at " + BrokerEndpoint.plain(listener.apply(broker))
+                                + " ("
                                 + e.getMessage() + "); does " + source
                                 + " make it listen on ${address} and its port?"));
             }
@@ -324,32 +333,33 @@ public final class TargetFile implements Target {
     }
 
     /**
-     * The id that each broker has in its own cluster. Proves on the way that clients are sent nowhere but into their links.
+     * Returns each broker's real id, and verifies that the brokers advertise only their client links.
      *
-     * @param entrances where clients' links begin, from broker 1 on
-     * @throws ClusterException if the cluster is not as the file says
+     * @param linkAddresses the addresses of the client links, from broker 1 on
+     * @throws ClusterException if the cluster does not match the file
      */
-    public List<Integer> identify(List<InetSocketAddress> entrances) {
-        List<String> links = entrances.stream().map(TargetFile::text).toList();
+    public List<Integer> identify(List<InetSocketAddress> linkAddresses) {
+        List<String> links = linkAddresses.stream().map(TargetFile::text).toList();
         List<Integer> ids = new ArrayList<>();
-        for (InetSocketAddress entrance : entrances) {
+        for (InetSocketAddress linkAddress : linkAddresses) {
             Node broker = Node.broker(ids.size() + 1);
-            Map<String, Integer> told = new TreeMap<>();
+            Map<String, Integer> advertised = new TreeMap<>();
             try {
-                new BrokerProbe(entrance, 10 * ANSWER_WITHIN_MS)
+                new BrokerProbe(linkAddress, 10 * REQUEST_TIMEOUT_MS)
                         .advertised()
-                        .forEach((id, address) -> told.put(text(address), id));
+                        .forEach((id, address) -> advertised.put(text(address), id));
             } catch (IOException e) {
                 throw new ClusterException(
-                        broker + " doesn't answer on its port for clients: " + e.getMessage() + "; check 'ports' in "
+                        broker + " does not respond on its client port: " + e.getMessage() + "; check 'ports' in "
                                 + source,
                         e);
             }
-            Integer id = told.get(text(entrance));
-            if (id == null || !links.containsAll(told.keySet())) {
-                throw new ClusterException(broker + " sends clients to " + told.keySet() + ", but their links begin at "
-                        + links + ", so faults would miss them; make " + source
-                        + " advertise ${client.host}:${client.port}");
+            Integer id = advertised.get(text(linkAddress));
+            if (id == null || !links.containsAll(advertised.keySet())) {
+                throw new ClusterException(
+                        broker + " advertises " + advertised.keySet() + ", but the client links are at "
+                                + links + ", so clients would bypass faults; make " + source
+                                + " advertise ${client.host}:${client.port}");
             }
             if (firstId.isPresent() && id != id(broker)) {
                 throw new ClusterException(broker + " has the id " + id + ", but " + source + " says " + id(broker)
@@ -364,9 +374,9 @@ public final class TargetFile implements Target {
         return BrokerEndpoint.plain(address).toString();
     }
 
-    /** How many brokers make one cluster at most. */
-    public int mostBrokers() {
-        return mostBrokers;
+    /** Returns the maximum number of brokers in a cluster. */
+    public int maxBrokers() {
+        return maxBrokers;
     }
 
     @Override
@@ -390,17 +400,17 @@ public final class TargetFile implements Target {
     }
 
     @Override
-    public Whole whole() {
-        return whole;
+    public RecoveryCriterion recoveryCriterion() {
+        return recoveryCriterion;
     }
 
     @Override
-    public boolean takesFault(String kind) {
+    public boolean supportsFault(String kind) {
         return kind.equals("run") || faults.contains(kind);
     }
 
     @Override
-    public boolean takesProperty(String property) {
+    public boolean supportsProperty(String property) {
         return text.contains("${properties}") || text.contains("${" + Placeholders.PROPERTY + property + ":-");
     }
 

@@ -1,6 +1,6 @@
 package io.sunder.harness.target;
 
-import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.yaml.YamlValue;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,31 +10,31 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The nodes of a cluster and their ports, before any has an address.
+ * The nodes of a cluster and their ports, before addresses are assigned.
  *
- * @param ports by node; brokers, then controllers, then services
- * @param oneProcess whether the process of broker 1 is all brokers
+ * @param ports the ports of each node: brokers first, then controllers, then services
+ * @param oneProcess whether all brokers run in the process of broker 1
  */
 public record Topology(Map<Node, List<Port>> ports, boolean oneProcess) {
     /**
-     * One port of a node.
+     * A port of a node.
      *
-     * @param slot tells it from the node's others. The first port of each purpose has the purpose's own
-     * @param fixed its number, if the program can't be told another
+     * @param slot unique within the node; the first port of each purpose has {@link Purpose#slot}
+     * @param fixed the port number, if the program cannot be configured to use another
      */
     public record Port(String name, Purpose purpose, int slot, OptionalInt fixed) {
-        /** The first one for a purpose. */
+        /** Returns the first port with a purpose. */
         public static Port of(Purpose purpose) {
-            return new Port(YamlValue.word(purpose), purpose, purpose.slot(), OptionalInt.empty());
+            return new Port(YamlValue.keyword(purpose), purpose, purpose.slot(), OptionalInt.empty());
         }
 
-        /** Whether other nodes connect to it. */
+        /** Returns whether other nodes connect to this port. */
         public boolean isForNodes() {
             return purpose == Purpose.INTERNAL || purpose == Purpose.CONTROLLER;
         }
     }
 
-    /** Brokers and controllers, in id order. */
+    /** Returns the brokers and controllers, in id order. */
     public static List<Node> members(int brokers, int controllers) {
         return Stream.concat(
                         IntStream.rangeClosed(1, brokers).mapToObj(Node::broker),
@@ -42,7 +42,7 @@ public record Topology(Map<Node, List<Port>> ports, boolean oneProcess) {
                 .toList();
     }
 
-    /** These nodes, with the listeners that Kafka gets. */
+    /** Returns a topology with Kafka's listeners on the given nodes. */
     public static Topology ofKafka(List<Node> nodes) {
         Map<Node, List<Port>> ports = new LinkedHashMap<>();
         for (Node node : nodes) {
@@ -61,12 +61,12 @@ public record Topology(Map<Node, List<Port>> ports, boolean oneProcess) {
         return List.copyOf(ports.keySet());
     }
 
-    /** The node whose process this one runs in. */
+    /** Returns the node in whose process the given node runs. */
     public Node host(Node node) {
         return oneProcess && node.isBroker() ? Node.broker(1) : node;
     }
 
-    /** The nodes that have a process. */
+    /** Returns the nodes that have their own process. */
     public List<Node> hosts() {
         return nodes().stream().map(this::host).distinct().toList();
     }
@@ -76,8 +76,8 @@ public record Topology(Map<Node, List<Port>> ports, boolean oneProcess) {
     }
 
     /**
-     * The ports of one node that another connects to. Controllers never open connections to brokers: brokers fetch the metadata
-     * log, and they send the heartbeats. Services open none at all.
+     * Returns the ports of {@code to} that {@code from} connects to. Controllers never connect to brokers, because
+     * brokers fetch the metadata log and send the heartbeats. Services open no connections.
      */
     public List<Port> between(Node from, Node to) {
         boolean connects = from.role() != Node.Role.SERVICE
@@ -87,7 +87,7 @@ public record Topology(Map<Node, List<Port>> ports, boolean oneProcess) {
         return connects ? ports.get(to).stream().filter(Port::isForNodes).toList() : List.of();
     }
 
-    /** Whether brokers connect to nodes in one of these roles. */
+    /** Returns whether brokers connect to nodes with one of these roles. */
     public boolean hasLinksTo(Node.Role... roles) {
         return nodes().stream()
                 .anyMatch(to -> List.of(roles).contains(to.role())

@@ -1,6 +1,6 @@
 /**
- * The broker under test. A {@link io.sunder.harness.target.Target} says what its nodes run, how they are configured and when
- * they serve; its jars come from the user's Maven repositories, or from a build on this machine.
+ * The system under test. A {@link io.sunder.harness.target.Target} defines the program that nodes run, its
+ * configuration and its readiness check. Its jars come from the user's Maven repositories or a local build.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.harness.target;

@@ -1,6 +1,6 @@
 package io.sunder.harness.toxiproxy;
 
-import io.sunder.harness.toxiproxy.Conversation.RequestHead;
+import io.sunder.harness.toxiproxy.ProtocolState.RequestHead;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,23 +21,26 @@ import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Rewrites the brokers' addresses in responses, so that clients of a cluster that advertises its own stay on proxies. Since KIP-951
- * errors of Produce and Fetch name the new leader's address, too. It must be there before a connection is opened.
+ * Rewrites broker addresses in responses, so that clients keep using proxies although the cluster advertises its real
+ * addresses. Since KIP-951, Produce and Fetch errors also contain the new leader's address. The toxic must be added
+ * before a connection is opened.
  *
- * @param addresses {@code host:port=host:port,...}; others stay as they are
+ * @param addresses {@code host:port=host:port,...}; other addresses are unchanged
  */
 record AddressToxic(String addresses) implements Toxic.Attributes {
     @Override
     public FlowStage stage(Flow flow, ToxicMeter meter) {
-        Map<Integer, RequestHead> answered = new HashMap<>();
-        flow.conversation().onAnswer(request -> answered.put(request.correlationId(), request));
-        return new RewritingStage(flow.conversation(), frame -> {
-            RequestHead request = answered.remove(frame.getInt(Integer.BYTES));
+        Map<Integer, RequestHead> requests = new HashMap<>();
+        flow.protocolState().setResponseListener(request -> requests.put(request.correlationId(), request));
+        return new RewritingStage(flow.protocolState(), frame -> {
+            RequestHead request = requests.remove(frame.getInt(Integer.BYTES));
             return request == null ? frame : rewritten(request, frame);
         });
     }
 
-    /** A response with its length; the same one if it has no address to rewrite, or kafka-clients can't read it. */
+    /**
+     * Rewrites a size-prefixed response. Returns it unchanged if no address matches or kafka-clients cannot parse it.
+     */
     ByteBuffer rewritten(RequestHead request, ByteBuffer frame) {
         try {
             RequestHeader header = new RequestHeader(
@@ -50,7 +53,7 @@ record AddressToxic(String addresses) implements Toxic.Attributes {
                 changed |= rewrite(field);
             }
             return changed
-                    ? ErrorAnswer.framed(RequestUtils.serialize(
+                    ? InjectedError.withSizePrefix(RequestUtils.serialize(
                             header.toResponseHeader().data(),
                             header.toResponseHeader().headerVersion(),
                             body,
@@ -67,26 +70,34 @@ record AddressToxic(String addresses) implements Toxic.Attributes {
         return switch (api) {
             case METADATA ->
                 ((MetadataResponseData) body)
-                        .brokers().stream().map(at -> new AddressField(at.host(), at.port(), at::setHost, at::setPort));
+                        .brokers().stream()
+                                .map(endpoint -> new AddressField(
+                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
             case DESCRIBE_CLUSTER ->
                 ((DescribeClusterResponseData) body)
-                        .brokers().stream().map(at -> new AddressField(at.host(), at.port(), at::setHost, at::setPort));
+                        .brokers().stream()
+                                .map(endpoint -> new AddressField(
+                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
             case PRODUCE ->
                 ((ProduceResponseData) body)
                         .nodeEndpoints().stream()
-                                .map(at -> new AddressField(at.host(), at.port(), at::setHost, at::setPort));
+                                .map(endpoint -> new AddressField(
+                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
             case FETCH ->
                 ((FetchResponseData) body)
                         .nodeEndpoints().stream()
-                                .map(at -> new AddressField(at.host(), at.port(), at::setHost, at::setPort));
+                                .map(endpoint -> new AddressField(
+                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
             case SHARE_FETCH ->
                 ((ShareFetchResponseData) body)
                         .nodeEndpoints().stream()
-                                .map(at -> new AddressField(at.host(), at.port(), at::setHost, at::setPort));
+                                .map(endpoint -> new AddressField(
+                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
             case SHARE_ACKNOWLEDGE ->
                 ((ShareAcknowledgeResponseData) body)
                         .nodeEndpoints().stream()
-                                .map(at -> new AddressField(at.host(), at.port(), at::setHost, at::setPort));
+                                .map(endpoint -> new AddressField(
+                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
 
             case FIND_COORDINATOR -> {
                 var found = (FindCoordinatorResponseData) body;
@@ -94,18 +105,19 @@ record AddressToxic(String addresses) implements Toxic.Attributes {
                         ? java.util.stream.Stream.of(
                                 new AddressField(found.host(), found.port(), found::setHost, found::setPort))
                         : found.coordinators().stream()
-                                .map(at -> new AddressField(at.host(), at.port(), at::setHost, at::setPort));
+                                .map(endpoint -> new AddressField(
+                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
             }
             default -> java.util.stream.Stream.empty();
         };
     }
 
     private boolean rewrite(AddressField field) {
-        String told = Utils.formatAddress(field.host, field.port) + "=";
+        String prefix = Utils.formatAddress(field.host, field.port) + "=";
         for (String pair : addresses.split(",", -1)) {
-            if (pair.startsWith(told)) {
-                field.setHost.accept(Utils.getHost(pair.substring(told.length())));
-                field.setPort.accept(Utils.getPort(pair.substring(told.length())));
+            if (pair.startsWith(prefix)) {
+                field.setHost.accept(Utils.getHost(pair.substring(prefix.length())));
+                field.setPort.accept(Utils.getPort(pair.substring(prefix.length())));
                 return true;
             }
         }

@@ -17,24 +17,23 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Takes requests off the wire, has them answered on the control thread, and writes the answers. */
+/** Decodes HTTP requests, handles them on the control thread, and writes the responses. */
 final class ApiEndpoint extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final ApiGuard guard;
     private final ToxiproxyApi api;
     private final Executor control;
 
     /**
-     * A request that the guard let pass.
+     * A request that the guard has accepted.
      *
-     * @param path without token and query
-     * @param userAgent empty if the client did not say
+     * @param path the path without token and query
+     * @param userAgent empty if the header is absent
      */
     record Request(String method, String path, String userAgent, String body) {}
 
     /**
-     * What a request is answered with.
+     * An HTTP response.
      *
-     * @param status the HTTP status
      * @param contentType empty for a response without a body
      */
     record Response(int status, String contentType, String body) {
@@ -44,7 +43,7 @@ final class ApiEndpoint extends SimpleChannelInboundHandler<FullHttpRequest> {
             return new Response(status, "application/json", ApiJson.write(value));
         }
 
-        /** An error as JSON; its content type is plain text, as clients of this API are used to. */
+        /** Returns a JSON error with the content type text/plain, as Toxiproxy does. */
         static Response error(int status, Object value) {
             return plain(status, ApiJson.write(value));
         }
@@ -76,24 +75,24 @@ final class ApiEndpoint extends SimpleChannelInboundHandler<FullHttpRequest> {
                         message.content().toString(StandardCharsets.UTF_8)));
         try {
             control.execute(
-                    () -> respond(context, request.map(api::answer).orElseGet(ToxiproxyApi::refusal), keepAlive));
+                    () -> respond(context, request.map(api::handle).orElseGet(ToxiproxyApi::refusal), keepAlive));
         } catch (RejectedExecutionException shuttingDown) {
             ProxiedConnection.close(context);
         }
     }
 
-    private static void respond(ChannelHandlerContext context, Response answer, boolean keepAlive) {
+    private static void respond(ChannelHandlerContext context, Response result, boolean keepAlive) {
         FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
-                HttpResponseStatus.valueOf(answer.status()),
-                Unpooled.copiedBuffer(answer.body(), StandardCharsets.UTF_8));
-        if (!answer.contentType().isEmpty()) {
-            response.headers().set(HttpHeaderNames.CONTENT_TYPE, answer.contentType());
+                HttpResponseStatus.valueOf(result.status()),
+                Unpooled.copiedBuffer(result.body(), StandardCharsets.UTF_8));
+        if (!result.contentType().isEmpty()) {
+            response.headers().set(HttpHeaderNames.CONTENT_TYPE, result.contentType());
         }
-        if (answer.contentType().equals(Response.TEXT)) {
+        if (result.contentType().equals(Response.TEXT)) {
             response.headers().set("x-content-type-options", "nosniff");
         }
-        if (answer.status() != HttpResponseStatus.NO_CONTENT.code()) {
+        if (result.status() != HttpResponseStatus.NO_CONTENT.code()) {
             HttpUtil.setContentLength(response, response.content().readableBytes());
         }
         HttpUtil.setKeepAlive(response, keepAlive);

@@ -1,15 +1,12 @@
 package io.sunder.harness.toxiproxy;
 
-/** A request that is refused or fails, with what the client is told. */
+/** A rejected or failed API request. */
 final class ApiException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final int status;
 
-    /**
-     * @param status the HTTP status
-     * @param message what the body says under {@code error}
-     */
+    /** Takes the HTTP status, and the text of the response's {@code error} field. */
     ApiException(int status, String message) {
         super(message);
         this.status = status;

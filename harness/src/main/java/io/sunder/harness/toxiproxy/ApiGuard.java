@@ -3,7 +3,7 @@ package io.sunder.harness.toxiproxy;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
-import io.sunder.harness.toxiproxy.ToxiproxyServer.Reach;
+import io.sunder.harness.toxiproxy.ToxiproxyServer.BindScope;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -13,41 +13,41 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Tells those who may command an engine from the machine's other users and from web pages that its user visits. A page can have
- * its own name lead to 127.0.0.1, and is then allowed to send whatever it likes; but its requests still name that host.
+ * Rejects API requests from other local users and from web pages. A web page can use DNS rebinding to send arbitrary
+ * requests to 127.0.0.1, but their Host header still names the page's host.
  */
 final class ApiGuard {
     private static final Pattern PATH = Pattern.compile("/([^/?:]*)(?::\\d+)?(/[^?]*)?(?:\\?.*)?");
 
     private final byte[] token;
-    private final Reach reach;
+    private final BindScope reach;
 
     /**
-     * @param token the first part of every path that is answered
-     * @param reach an engine that is reached from elsewhere doesn't know by which names and ports
+     * Takes the token that must start every path. Only a loopback engine checks the Host header, because the external
+     * names and ports of other engines are unknown.
      */
-    ApiGuard(String token, Reach reach) {
+    ApiGuard(String token, BindScope reach) {
         if (token.isEmpty()) {
-            throw new IllegalArgumentException("the token is empty; everybody would know it");
+            throw new IllegalArgumentException("the token must not be empty");
         }
         this.token = token.getBytes(StandardCharsets.UTF_8);
         this.reach = reach;
     }
 
     /**
-     * The path behind the token; empty if the request must have no effect and no answer but {@link ToxiproxyApi#refusal}.
+     * Returns the path after the token; empty if the request must be rejected with {@link ToxiproxyApi#refusal}.
      *
-     * @param own the address that the request came in at
+     * @param localAddress the address on which the request was received
      */
-    Optional<String> path(HttpRequest request, InetSocketAddress own) {
+    Optional<String> path(HttpRequest request, InetSocketAddress localAddress) {
         HttpHeaders headers = request.headers();
-        boolean page = headers.contains(HttpHeaderNames.ORIGIN) || headers.contains("sec-fetch-site");
-        boolean named = reach == Reach.ANYWHERE
-                || headers.getAll(HttpHeaderNames.HOST).equals(List.of(EngineAddress.hostAndPort(own)));
+        boolean fromBrowser = headers.contains(HttpHeaderNames.ORIGIN) || headers.contains("sec-fetch-site");
+        boolean validHost = reach == BindScope.ANYWHERE
+                || headers.getAll(HttpHeaderNames.HOST).equals(List.of(EngineAddress.hostAndPort(localAddress)));
         Matcher path = PATH.matcher(request.uri());
-        boolean known =
+        boolean validToken =
                 path.matches() && MessageDigest.isEqual(token, path.group(1).getBytes(StandardCharsets.UTF_8));
-        return known && named && !page
+        return validToken && validHost && !fromBrowser
                 ? Optional.of(Optional.ofNullable(path.group(2)).orElse("/"))
                 : Optional.empty();
     }

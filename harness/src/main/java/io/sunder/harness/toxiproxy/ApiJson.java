@@ -20,7 +20,7 @@ final class ApiJson {
 
     private ApiJson() {}
 
-    /** The first value of a body; whatever follows it is not looked at. */
+    /** Parses the first JSON value of a body, ignoring any trailing content. */
     static JsonNode read(String body) throws ApiException {
         try {
             JsonNode node = MAPPER.readTree(body);
@@ -33,7 +33,7 @@ final class ApiJson {
         }
     }
 
-    /** The value of a field, in whatever case its name is; null if there is none. */
+    /** Returns a field by case-insensitive name, or a null node if it is absent. */
     static JsonNode field(JsonNode object, String name) {
         return object.properties().stream()
                 .filter(field -> field.getKey().equalsIgnoreCase(name))
@@ -42,12 +42,12 @@ final class ApiJson {
     }
 
     /**
-     * The record with those components changed that a JSON object gives. The case of a field's name does not matter, unknown fields
-     * are ignored, and null counts as absent.
+     * Returns a copy of a record with the components that a JSON object sets. Field names are case-insensitive. Unknown
+     * fields and null values are ignored.
      *
-     * @param path of the object in the body, for messages
+     * @param path the path of the object in the body, for messages
      */
-    static <T> T change(T before, JsonNode object, String path) throws ApiException {
+    static <T> T merge(T before, JsonNode object, String path) throws ApiException {
         if (!object.isObject() && !object.isNull()) {
             throw ApiException.badBody("expected an object, not " + describe(object));
         }
@@ -65,19 +65,19 @@ final class ApiJson {
     }
 
     private static void requireSameType(String name, JsonNode before, JsonNode given) throws ApiException {
-        boolean whole = given.isIntegralNumber() && given.canConvertToLong();
-        String missed = "";
+        boolean integral = given.isIntegralNumber() && given.canConvertToLong();
+        String expected = "";
         if (before.isString() && !given.isString()) {
-            missed = "a string";
+            expected = "a string";
         } else if (before.isBoolean() && !given.isBoolean()) {
-            missed = "true or false";
-        } else if (before.isIntegralNumber() && !whole) {
-            missed = "a whole number";
+            expected = "true or false";
+        } else if (before.isIntegralNumber() && !integral) {
+            expected = "a whole number";
         } else if (before.isNumber() && !given.isNumber()) {
-            missed = "a number";
+            expected = "a number";
         }
-        if (!missed.isEmpty()) {
-            throw ApiException.badBody(name + " must be " + missed + ", not " + describe(given));
+        if (!expected.isEmpty()) {
+            throw ApiException.badBody(name + " must be " + expected + ", not " + describe(given));
         }
     }
 
@@ -85,7 +85,7 @@ final class ApiJson {
         return node.isArray() ? "a list" : node.isObject() ? "an object" : node.toString();
     }
 
-    /** The text of a value; the characters that HTML gives a meaning to are escaped, inside strings as they are. */
+    /** Serializes a value, escaping the HTML characters {@code &}, {@code <} and {@code >} as Toxiproxy does. */
     static String write(Object value) {
         return MAPPER.writeValueAsString(value)
                 .replace("&", "\\u0026")

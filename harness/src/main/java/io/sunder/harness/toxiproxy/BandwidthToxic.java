@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 /**
  * Limits the bandwidth.
  *
- * @param rate kilobytes (1000 bytes) a second; at 0 or less no byte passes
+ * @param rate kilobytes (1000 bytes) per second; at 0 or less, no bytes pass
  */
 record BandwidthToxic(long rate) implements Toxic.Attributes {
     private static final long CAPACITY_BYTES = 64L << 10;
@@ -30,7 +30,7 @@ record BandwidthToxic(long rate) implements Toxic.Attributes {
         @Override
         long dueNanos(long arrivedNanos) {
             if (isEmpty()) {
-                // Idle time earns no credit; being late with a timer does, or the rate would come out too low.
+                // Idle time earns no credit. A late timer does, or the actual rate would be too low.
                 paidUntilNanos = Math.max(paidUntilNanos, arrivedNanos);
             }
             return arrivedNanos;
@@ -43,12 +43,12 @@ record BandwidthToxic(long rate) implements Toxic.Attributes {
 
         @Override
         int pieceBytes(ByteBuf oldest) {
-            long most = bytesPerMs > Integer.MAX_VALUE / PIECE_MS ? Integer.MAX_VALUE : bytesPerMs * PIECE_MS;
-            return (int) Math.min(oldest.readableBytes(), Math.max(1, most));
+            long maxBytes = bytesPerMs > Integer.MAX_VALUE / PIECE_MS ? Integer.MAX_VALUE : bytesPerMs * PIECE_MS;
+            return (int) Math.min(oldest.readableBytes(), Math.max(1, maxBytes));
         }
 
         @Override
-        void handedOn(int bytes, long nowNanos) {
+        void onForwarded(int bytes, long nowNanos) {
             paidUntilNanos += costNanos(bytes);
         }
 

@@ -1,7 +1,7 @@
 package io.sunder.harness.toxiproxy;
 
 import io.netty.channel.EventLoopGroup;
-import io.sunder.harness.toxiproxy.ToxiproxyServer.Reach;
+import io.sunder.harness.toxiproxy.ToxiproxyServer.BindScope;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,40 +12,36 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The proxies of a server by name, and what they share: event loops, traffic counters, chance. Methods about proxies run on the
- * control thread, the others on any.
+ * The proxies of a server, and their shared event loops, traffic counters and random seeds. Methods that access proxies
+ * must run on the control thread; the others are thread-safe.
  */
 final class Engine {
     private final EventLoopGroup loops;
     private final SplittableRandom seeds;
-    private final Reach reach;
+    private final BindScope bindScope;
     private final SortedMap<String, Proxy> proxies = new TreeMap<>();
-    /** By their labels; they outlive the proxy. */
+    /** Keyed by labels. Counters outlive their proxy. */
     private final Map<Map<String, String>, TrafficCounters> counters = new ConcurrentHashMap<>();
 
-    /**
-     * A proxy as a request describes it.
-     *
-     * @param enabled whether it is to listen
-     */
-    record Wanted(String name, String listen, String upstream, boolean enabled) {}
+    /** The definition of a proxy in an API request. */
+    record ProxySpec(String name, String listen, String upstream, boolean enabled) {}
 
-    Engine(EventLoopGroup loops, long seed, Reach reach) {
+    Engine(EventLoopGroup loops, long seed, BindScope bindScope) {
         this.loops = loops;
         this.seeds = new SplittableRandom(seed);
-        this.reach = reach;
+        this.bindScope = bindScope;
     }
 
     EventLoopGroup loops() {
         return loops;
     }
 
-    /** Where proxies may listen. */
-    Reach reach() {
-        return reach;
+    /** Returns the addresses that proxies may bind. */
+    BindScope bindScope() {
+        return bindScope;
     }
 
-    /** A source of chance for one connection. */
+    /** Returns a random generator for one connection. */
     synchronized SplittableRandom newRandom() {
         return seeds.split();
     }
@@ -61,7 +57,7 @@ final class Engine {
         for (Proxy proxy : proxies.values()) {
             for (Toxic toxic : proxy.toxics()) {
                 Map<String, String> labels = Map.of("proxy", proxy.name(), "toxic", toxic.name());
-                samples.addAll(toxic.meter().samples(labels, toxic.isOnFrames()));
+                samples.addAll(toxic.meter().samples(labels, toxic.actsOnFrames()));
             }
         }
         return new EngineMetrics(samples);
@@ -79,32 +75,32 @@ final class Engine {
         return proxy;
     }
 
-    Proxy add(Wanted wanted) throws ApiException {
-        if (proxies.containsKey(wanted.name())) {
+    Proxy add(ProxySpec spec) throws ApiException {
+        if (proxies.containsKey(spec.name())) {
             throw new ApiException(409, "proxy already exists");
         }
-        return put(wanted);
+        return put(spec);
     }
 
-    private Proxy put(Wanted wanted) throws ApiException {
-        Proxy proxy = new Proxy(this, wanted.name(), wanted.listen(), wanted.upstream());
-        if (wanted.enabled()) {
+    private Proxy put(ProxySpec spec) throws ApiException {
+        Proxy proxy = new Proxy(this, spec.name(), spec.listen(), spec.upstream());
+        if (spec.enabled()) {
             proxy.start();
         }
-        proxies.put(wanted.name(), proxy);
+        proxies.put(spec.name(), proxy);
         return proxy;
     }
 
-    /** Leaves a proxy of that name alone if its addresses are the same, else puts a new one in its place. */
-    Proxy addOrReplace(Wanted wanted) throws ApiException {
-        Proxy existing = proxies.get(wanted.name());
+    /** Keeps an existing proxy with the same name and addresses, and otherwise creates or replaces it. */
+    Proxy addOrReplace(ProxySpec spec) throws ApiException {
+        Proxy existing = proxies.get(spec.name());
         if (existing != null) {
-            if (!existing.differs(wanted.listen(), wanted.upstream())) {
+            if (!existing.differs(spec.listen(), spec.upstream())) {
                 return existing;
             }
             existing.stop();
         }
-        return put(wanted);
+        return put(spec);
     }
 
     void remove(String name) throws ApiException {
@@ -112,13 +108,13 @@ final class Engine {
         proxies.remove(name);
     }
 
-    /** Removes every proxy, even if closing one fails. */
+    /** Removes every proxy, continuing after failures. */
     void removeAll() {
         for (Proxy proxy : proxies.values()) {
             try {
                 proxy.stop();
-            } catch (ApiException unheeded) {
-                // Its sockets go with the event loops, which are shut down next.
+            } catch (ApiException ignored) {
+                // Its sockets are closed when the event loops shut down next.
             }
         }
         proxies.clear();

@@ -7,42 +7,41 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * Where an engine takes orders, and the secret by which it does. As a string it is the address alone, so that messages and logs
- * don't give the secret away.
+ * The address and secret token of an engine's API. {@code toString} omits the token, to keep it out of logs.
  *
- * @param socket where its API is served
- * @param token the first part of every path; empty for a {@code toxiproxy-server}, which obeys whoever reaches it
+ * @param token the first segment of every path; empty for a {@code toxiproxy-server}, which has no authentication
  */
 public record EngineAddress(InetSocketAddress socket, String token) {
     private static final int TOKEN_BYTES = 16;
 
-    /** That of a {@code toxiproxy-server}. */
+    /** Returns the address of a {@code toxiproxy-server}. */
     public static EngineAddress withoutToken(InetSocketAddress socket) {
         return new EngineAddress(socket, "");
     }
 
-    /** A secret that nobody can guess, not even who knows the run's seed. */
+    /** Returns a secure random token that is independent of the run's seed. */
     public static String newToken() {
         byte[] bytes = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** What the API's paths are relative to; whoever knows it commands the engine. */
+    /** Returns the base URL of the API. It contains the token, and so grants control of the engine. */
     public URI root() {
         return URI.create("http://" + hostAndPort(socket) + "/" + (token.isEmpty() ? "" : token + "/"));
     }
 
     /**
-     * A client of the engine. It takes no path to begin with, but writes {@code HOST:PORT} before each: told that the host is
-     * {@code 127.0.0.1:8474/TOKEN}, it asks for {@code /TOKEN:8474/proxies}. {@link ApiGuard} lets that port pass.
+     * Returns a client of the engine. The client does not support a path prefix, so the token is passed as part of the
+     * host: with host {@code 127.0.0.1:8474/TOKEN}, it requests {@code /TOKEN:8474/proxies}. {@link ApiGuard} ignores
+     * that port.
      */
     public ToxiproxyClient client() {
         return new ToxiproxyClient(
                 token.isEmpty() ? socket.getHostString() : hostAndPort(socket) + "/" + token, socket.getPort());
     }
 
-    /** As URLs and the requests that they lead to have it. */
+    /** Formats an address as in a URL or Host header. */
     static String hostAndPort(InetSocketAddress socket) {
         String host = socket.getHostString();
         return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + socket.getPort();

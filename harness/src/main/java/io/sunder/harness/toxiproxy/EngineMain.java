@@ -1,6 +1,6 @@
 package io.sunder.harness.toxiproxy;
 
-import io.sunder.harness.toxiproxy.ToxiproxyServer.Reach;
+import io.sunder.harness.toxiproxy.ToxiproxyServer.BindScope;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -8,15 +8,14 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Main class of an engine that runs by itself, as in a container: {@code EngineMain HOST PORT SEED REACH}, with the
- * reach {@code loopback} or {@code anywhere}. Its token stands in the environment variable {@value #TOKEN}, for others see a
- * process's arguments. Serves until the process is told to end.
+ * The main class of a standalone engine, as used in containers: {@code EngineMain HOST PORT SEED loopback|anywhere}.
+ * The token is passed in the environment variable {@value #TOKEN}, because other users can see process arguments.
  */
 public final class EngineMain {
-    /** Names the token in the environment. */
+    /** The environment variable that holds the token. */
     public static final String TOKEN = "SUNDER_LINKS_TOKEN";
 
-    /** As the only argument: makes one link and ends, which shows the classes that an engine needs. */
+    /** As the only argument, creates one proxy and exits, to record the classes that an engine loads. */
     public static final String WARM_UP = "--warm-up";
 
     private static final int USAGE = 254;
@@ -24,7 +23,7 @@ public final class EngineMain {
 
     private EngineMain() {}
 
-    /** Serves, or says why not and exits with 254 (arguments) or 255. */
+    /** Serves until the process is terminated. Exits with 254 for invalid arguments, and 255 for other errors. */
     public static void main(String[] arguments) throws InterruptedException, IOException {
         if (List.of(arguments).equals(List.of(WARM_UP))) {
             warmUp();
@@ -40,13 +39,13 @@ public final class EngineMain {
             ToxiproxyServer server = ToxiproxyServer.start(
                     new InetSocketAddress(InetAddress.getByName(arguments[0]), Integer.parseInt(arguments[1])),
                     Long.parseLong(arguments[2]),
-                    reach(arguments[3]),
+                    bindScope(arguments[3]),
                     token);
             Runtime.getRuntime().addShutdownHook(new Thread(server::close, "sunder-engine-end"));
             System.out.println("the link engine serves its API on " + server.address());
             new CountDownLatch(1).await();
         } catch (IllegalArgumentException e) {
-            System.err.println("not understood: " + e.getMessage());
+            System.err.println("invalid argument: " + e.getMessage());
             System.exit(USAGE);
         } catch (IOException e) {
             System.err.println(e.getMessage());
@@ -57,16 +56,16 @@ public final class EngineMain {
     private static void warmUp() throws IOException {
         String token = EngineAddress.newToken();
         try (ToxiproxyServer server = ToxiproxyServer.start(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, Reach.LOOPBACK, token)) {
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, BindScope.LOOPBACK, token)) {
             server.address().client().createProxy("link", "127.0.0.1:0", "127.0.0.1:1");
         }
     }
 
-    private static Reach reach(String text) {
+    private static BindScope bindScope(String text) {
         return switch (text) {
-            case "loopback" -> Reach.LOOPBACK;
-            case "anywhere" -> Reach.ANYWHERE;
-            default -> throw new IllegalArgumentException("reach " + text + "; loopback or anywhere was expected");
+            case "loopback" -> BindScope.LOOPBACK;
+            case "anywhere" -> BindScope.ANYWHERE;
+            default -> throw new IllegalArgumentException("bind scope " + text + "; loopback or anywhere was expected");
         };
     }
 }

@@ -8,24 +8,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The counters of an engine at one moment: those that every Toxiproxy has, and those of the embedded engine, whose names start with
- * {@code sunder_}. The mesh gets them from an engine in its own process as they are, from any other as a page in Prometheus' text
- * format.
+ * A snapshot of an engine's metrics: the standard Toxiproxy counters, and the embedded engine's {@code sunder_}
+ * metrics. The mesh reads them directly from an in-process engine, and in Prometheus text format from any other.
  */
 public record EngineMetrics(List<Sample> samples) {
     private static final Pattern LINE = Pattern.compile("([A-Za-z_:][A-Za-z0-9_:]*)\\{(.*)\\} (\\S+)");
     private static final Pattern LABEL = Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)=\"((?:[^\"\\\\]|\\\\.)*)\"");
 
-    /** No counters at all. */
+    /** An empty snapshot. */
     public static final EngineMetrics NONE = new EngineMetrics(List.of());
 
-    /** One counter, or what is there now; the name of a counter ends with {@code _total}. */
+    /** A counter, whose name ends in {@code _total}, or a gauge. */
     public record Sample(String name, Map<String, String> labels, long value) {
-        boolean has(String label, String wanted) {
-            return wanted.equals(labels.get(label));
+        boolean has(String label, String value) {
+            return value.equals(labels.get(label));
         }
 
-        /** The line of a page. */
+        /** Returns the sample as a line in Prometheus text format. */
         @Override
         public String toString() {
             return new TreeMap<>(labels)
@@ -43,9 +42,9 @@ public record EngineMetrics(List<Sample> samples) {
         samples = List.copyOf(samples);
     }
 
-    /** Reads a page; lines without labels are passed over. */
-    public static EngineMetrics parse(String page) {
-        return new EngineMetrics(page.lines()
+    /** Parses Prometheus text format, skipping lines without labels. */
+    public static EngineMetrics parse(String text) {
+        return new EngineMetrics(text.lines()
                 .map(LINE::matcher)
                 .filter(Matcher::matches)
                 .map(line -> new Sample(line.group(1), labels(line.group(2)), (long) Double.parseDouble(line.group(3))))
@@ -59,26 +58,26 @@ public record EngineMetrics(List<Sample> samples) {
                         label -> label.group(1), label -> label.group(2).replaceAll("\\\\(.)", "$1")));
     }
 
-    /** The page. */
-    String page() {
-        StringBuilder page = new StringBuilder();
+    /** Returns all samples in Prometheus text format. */
+    String toPrometheusText() {
+        StringBuilder text = new StringBuilder();
         samples.stream()
                 .collect(Collectors.groupingBy(Sample::name, TreeMap::new, Collectors.toList()))
                 .forEach((name, all) -> {
-                    page.append("# TYPE ").append(name).append(name.endsWith("_total") ? " counter\n" : " gauge\n");
+                    text.append("# TYPE ").append(name).append(name.endsWith("_total") ? " counter\n" : " gauge\n");
                     all.stream()
                             .map(Sample::toString)
                             .sorted()
-                            .forEach(line -> page.append(line).append('\n'));
+                            .forEach(line -> text.append(line).append('\n'));
                 });
-        return page.toString();
+        return text.toString();
     }
 
     public boolean isEmpty() {
         return samples.isEmpty();
     }
 
-    /** Whether the counters move while connections are open; a Toxiproxy server counts when they end. */
+    /** Returns whether counters are updated while connections are open. Toxiproxy updates them only on close. */
     public boolean countsLive(String proxy) {
         return samples.stream()
                 .anyMatch(
@@ -86,32 +85,32 @@ public record EngineMetrics(List<Sample> samples) {
     }
 
     /**
-     * Bytes that came in.
+     * Returns the bytes received.
      *
-     * @param direction a stream's name in the API
+     * @param direction {@code upstream} or {@code downstream}
      */
     public long received(String proxy, String direction) {
         return sum("toxiproxy_proxy_received_bytes_total", proxy, "direction", direction);
     }
 
-    /** Bytes that were handed on; see {@link #received}. */
+    /** Returns the bytes forwarded; see {@link #received}. */
     public long sent(String proxy, String direction) {
         return sum("toxiproxy_proxy_sent_bytes_total", proxy, "direction", direction);
     }
 
-    /** A counter of the proxy's connections, by the end of its name; see {@link TrafficCounters}. */
-    public long connections(String proxy, String what) {
-        return sum("sunder_proxy_connections_" + what, proxy, "proxy", proxy);
+    /** Returns a connection counter of a proxy by its name suffix; see {@link TrafficCounters}. */
+    public long connections(String proxy, String suffix) {
+        return sum("sunder_proxy_connections_" + suffix, proxy, "proxy", proxy);
     }
 
-    /** A counter of one toxic, by the end of its name; see {@link ToxicMeter}. */
-    public long toxic(String proxy, String toxic, String what) {
-        return sum("sunder_toxic_" + what, proxy, "toxic", toxic);
+    /** Returns a counter of a toxic by its name suffix; see {@link ToxicMeter}. */
+    public long toxic(String proxy, String toxic, String suffix) {
+        return sum("sunder_toxic_" + suffix, proxy, "toxic", toxic);
     }
 
-    private long sum(String name, String proxy, String label, String wanted) {
+    private long sum(String name, String proxy, String label, String value) {
         return samples.stream()
-                .filter(sample -> sample.name().equals(name) && sample.has("proxy", proxy) && sample.has(label, wanted))
+                .filter(sample -> sample.name().equals(name) && sample.has("proxy", proxy) && sample.has(label, value))
                 .mapToLong(Sample::value)
                 .sum();
     }

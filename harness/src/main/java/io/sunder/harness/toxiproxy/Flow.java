@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * One direction of a connection: from the source socket through a stage for each toxic to the sink. Reading
- * from the source stops while the first stage has no room, and goes on when it has. All methods run on the
- * connection's event loop.
+ * One direction of a connection: from the source socket, through one stage per toxic, to the sink. Reading from the
+ * source is suspended while the first stage is full. All methods run on the connection's event loop.
  */
 final class Flow {
     private final ProxiedConnection connection;
@@ -23,25 +22,21 @@ final class Flow {
     private final Sink sink;
     private final FrameQueue frameQueue;
     private final FrameStage frames;
-    private final Conversation conversation;
-    private final List<Placed> placed = new ArrayList<>();
-    private final FlowStage head;
+    private final ProtocolState protocolState;
+    private final List<ToxicStage> stages = new ArrayList<>();
     private boolean ended;
     private boolean terminated;
     private boolean finished;
-    private boolean progressing;
+    private boolean advancing;
 
     /**
-     * A toxic and the stage that stands for it.
+     * A toxic and its stage in this flow.
      *
-     * @param acts whether its toxicity lets it act on this connection
+     * @param acts whether the toxicity draw selected this connection
      */
-    private record Placed(Toxic toxic, boolean acts, FlowStage stage) {}
+    private record ToxicStage(Toxic toxic, boolean acts, FlowStage stage) {}
 
-    /**
-     * @param requests whether this is the way to the server
-     * @param conversation what both flows of the connection know of the Kafka frames on it
-     */
+    /** Creates the client-to-server flow if {@code requests} is true. Both flows share the protocol state. */
     Flow(
             ProxiedConnection connection,
             Channel source,
@@ -49,25 +44,24 @@ final class Flow {
             TrafficCounters.Bytes counters,
             RandomGenerator random,
             boolean requests,
-            Conversation conversation) {
+            ProtocolState protocolState) {
         this.connection = connection;
         this.source = source;
         this.counters = counters;
         this.random = random;
-        this.conversation = conversation;
+        this.protocolState = protocolState;
         this.sink = new Sink(target);
         this.frameQueue = new FrameQueue(this);
-        this.frames = new FrameStage(this, conversation, requests, frameQueue);
-        this.head = frames;
-        frameQueue.leadTo(sink);
+        this.frames = new FrameStage(this, protocolState, requests, frameQueue);
+        frameQueue.setNext(sink);
     }
 
     ProxiedConnection connection() {
         return connection;
     }
 
-    Conversation conversation() {
-        return conversation;
+    ProtocolState protocolState() {
+        return protocolState;
     }
 
     EventLoop loop() {
@@ -82,94 +76,94 @@ final class Flow {
         return loop().ticker().nanoTime();
     }
 
-    /** Bytes came in from the source. */
+    /** Handles bytes from the source. */
     void receive(ByteBuf chunk) {
         counters.received.add(chunk.readableBytes());
-        head.data(chunk);
+        frames.data(chunk);
         updateReading();
     }
 
-    /** The source has no more bytes for now. */
-    void receivedAll() {
-        head.flush();
+    /** Called when the source has no more bytes for now. */
+    void readComplete() {
+        frames.flush();
     }
 
-    /** The source will send no more. */
+    /** Called at the end of the source's stream. */
     void sourceEnded() {
         if (!ended) {
             ended = true;
-            head.end();
+            frames.end();
         }
     }
 
-    /** The sink's socket is closed: nothing that is under way can arrive any more. */
-    void sinkLost() {
+    /** Discards all buffered bytes, because the sink's socket is closed. */
+    void sinkClosed() {
         frames.discard();
         frameQueue.discard();
-        for (Placed each : placed) {
+        for (ToxicStage each : stages) {
             each.stage().discard();
         }
         updateReading();
     }
 
-    /** Something has gone on or has become ready: moves on whatever can go now, last stage first. */
-    void progressed() {
-        if (progressing) {
+    /** Forwards all bytes that are ready, last stage first. Called when a timer fires or the sink becomes writable. */
+    void advance() {
+        if (advancing) {
             return;
         }
-        progressing = true;
+        advancing = true;
         try {
-            for (int i = placed.size() - 1; i >= 0; i--) {
-                placed.get(i).stage().pump();
+            for (int i = stages.size() - 1; i >= 0; i--) {
+                stages.get(i).stage().pump();
             }
             frameQueue.pump();
         } finally {
-            progressing = false;
+            advancing = false;
         }
         updateReading();
     }
 
     private void updateReading() {
-        boolean wanted = connection.isEstablished() && head.accepting();
-        if (source.config().isAutoRead() != wanted) {
-            source.config().setAutoRead(wanted);
+        boolean shouldRead = connection.isEstablished() && frames.accepting();
+        if (source.config().isAutoRead() != shouldRead) {
+            source.config().setAutoRead(shouldRead);
         }
     }
 
-    /** Makes the stages agree with the proxy's toxics of this stream. */
+    /** Updates the stages to match the proxy's toxics for this direction. */
     void reconcile(List<Toxic> toxics) {
         removeStagesOfOtherThan(toxics);
         for (int i = 0; i < toxics.size(); i++) {
             Toxic toxic = toxics.get(i);
-            if (i == placed.size()) {
-                placed.add(place(toxic));
+            if (i == stages.size()) {
+                stages.add(createStage(toxic));
                 link();
-            } else if (placed.get(i).toxic().version() != toxic.version()) {
-                FlowStage former = placed.get(i).stage();
-                placed.set(i, place(toxic));
+            } else if (stages.get(i).toxic().version() != toxic.version()) {
+                FlowStage previous = stages.get(i).stage();
+                stages.set(i, createStage(toxic));
                 link();
-                placed.get(i).stage().replace(former);
+                stages.get(i).stage().replace(previous);
             }
         }
-        frames.reconcile(placed.stream()
-                .filter(each -> each.acts() && each.toxic().isOnFrames())
+        frames.reconcile(stages.stream()
+                .filter(each -> each.acts() && each.toxic().actsOnFrames())
                 .map(each -> FrameRule.of(each.toxic()))
                 .toList());
-        progressed();
+        advance();
     }
 
-    private Placed place(Toxic toxic) {
+    private ToxicStage createStage(Toxic toxic) {
         boolean acts = random.nextFloat() < toxic.toxicity();
-        return new Placed(toxic, acts, acts ? toxic.attributes().stage(this, toxic.meter()) : new FlowStage());
+        return new ToxicStage(toxic, acts, acts ? toxic.attributes().stage(this, toxic.meter()) : new FlowStage());
     }
 
     private void removeStagesOfOtherThan(List<Toxic> toxics) {
-        for (int i = placed.size() - 1; i >= 0; i--) {
-            Placed old = placed.get(i);
+        for (int i = stages.size() - 1; i >= 0; i--) {
+            ToxicStage old = stages.get(i);
             if (toxics.stream().noneMatch(toxic -> toxic.id() == old.toxic().id())) {
-                // It hands on what it holds to the stage after it, before what comes later can pass it.
+                // The stage forwards its held bytes before later bytes can overtake them.
                 old.stage().removed();
-                placed.remove(i);
+                stages.remove(i);
                 link();
             }
         }
@@ -177,15 +171,15 @@ final class Flow {
 
     private void link() {
         FlowStage following = sink;
-        for (int i = placed.size() - 1; i >= 0; i--) {
-            FlowStage stage = placed.get(i).stage();
-            stage.leadTo(following);
+        for (int i = stages.size() - 1; i >= 0; i--) {
+            FlowStage stage = stages.get(i).stage();
+            stage.setNext(following);
             following = stage;
         }
-        frameQueue.leadTo(following);
+        frameQueue.setNext(following);
     }
 
-    /** A toxic ends the stream: when its end reaches the sink, the connection is closed, not only this half. */
+    /** Closes the entire connection, instead of half-closing it, when the end of the stream reaches the sink. */
     void terminate() {
         terminated = true;
     }
@@ -194,7 +188,7 @@ final class Flow {
         return finished;
     }
 
-    /** The bytes in a buffer of their own; the given one is released. */
+    /** Copies a chunk to a new buffer and releases the original. */
     ByteBuf copyOf(ByteBuf chunk) {
         ByteBuf copy = source.alloc().buffer(Math.max(1, chunk.readableBytes()));
         copy.writeBytes(chunk);
@@ -202,7 +196,7 @@ final class Flow {
         return copy;
     }
 
-    /** The same bytes in a buffer that does not waste much: few bytes in a large buffer are copied. */
+    /** Copies a chunk to a smaller buffer if it uses less than half of its capacity. */
     ByteBuf compact(ByteBuf chunk) {
         int bytes = chunk.readableBytes();
         if (bytes * 2 >= chunk.capacity()) {
@@ -214,7 +208,7 @@ final class Flow {
         return copy;
     }
 
-    /** Writes to the socket, and passes the end of the stream on when all is written. */
+    /** Writes to the socket, and propagates the end of the stream once all writes are complete. */
     private final class Sink extends FlowStage {
         private final DuplexChannel channel;
         private int pendingWrites;

@@ -5,52 +5,52 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step that the bytes of a flow pass on their way from one socket to the other. Unless a toxic
- * overrides it, a stage hands everything on at once. All methods run on the connection's event loop.
+ * A step in a flow's pipeline. The default implementation forwards everything immediately. All methods run on the
+ * connection's event loop.
  */
 class FlowStage {
     private @Nullable FlowStage next;
 
-    /** Says which stage comes after this one. */
-    final void leadTo(FlowStage following) {
+    /** Sets the next stage. */
+    final void setNext(FlowStage following) {
         next = following;
     }
 
     final FlowStage next() {
-        return Objects.requireNonNull(next, "a stage was used before it was put into a flow");
+        return Objects.requireNonNull(next, "a stage was used before it was added to a flow");
     }
 
-    /** Takes bytes, and the duty to release them. */
+    /** Handles a chunk, and takes ownership of the buffer. */
     void data(ByteBuf chunk) {
         next().data(chunk);
     }
 
-    /** Says that no more bytes are to be expected for now: what was handed on may be sent off. */
+    /** Signals that no more bytes are available for now, so that forwarded bytes can be sent. */
     void flush() {
         next().flush();
     }
 
-    /** The stream has ended; nothing comes after this. */
+    /** Signals the end of the stream. */
     void end() {
         next().end();
     }
 
-    /** Whether more bytes are welcome; while they are not, the flow reads nothing from its source. */
+    /** Returns whether the stage can accept more bytes. If not, the flow stops reading from its source. */
     boolean accepting() {
         return next().accepting();
     }
 
-    /** Moves on what is held and may go now. */
+    /** Forwards the held bytes that are due. */
     void pump() {}
 
-    /** The toxic was removed: hands on whatever is held, and whatever was put off. */
+    /** Called when the toxic is removed. Forwards all held bytes and delayed events. */
     void removed() {}
 
-    /** Takes the place of a stage of the same toxic whose settings were changed. */
-    void replace(FlowStage former) {
-        former.removed();
+    /** Takes over from the previous stage of a toxic whose settings have changed. */
+    void replace(FlowStage previous) {
+        previous.removed();
     }
 
-    /** The receiver is gone: lets go of whatever is held. */
+    /** Releases all held bytes, because the receiver has disconnected. */
     void discard() {}
 }

@@ -1,6 +1,6 @@
 package io.sunder.harness.toxiproxy;
 
-import io.sunder.harness.toxiproxy.Conversation.RequestHead;
+import io.sunder.harness.toxiproxy.ProtocolState.RequestHead;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,17 +20,16 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what a whole frame is about, by kafka-clients' own protocol classes. */
+/** Extracts partitions and transactional ids from complete frames, using the kafka-clients protocol classes. */
 final class FrameContents {
     /**
-     * A partition as frames name it: newer versions give a topic's id, older ones its name.
+     * A partition in a frame. Newer API versions identify the topic by id, and older ones by name.
      *
-     * @param topic the topic's name, empty where only the id is known
-     * @param topicId the topic's id, {@link Uuid#ZERO_UUID} where only the name is known
-     * @param partition the partition's number
+     * @param topic empty if only the id is known
+     * @param topicId {@link Uuid#ZERO_UUID} if only the name is known
      */
     record Partition(String topic, Uuid topicId, int partition) {
-        /** Whether both mean the same partition, by whichever name both have. */
+        /** Returns whether both refer to the same partition, by topic id or by name. */
         boolean matches(Partition other) {
             if (partition != other.partition) {
                 return false;
@@ -40,34 +39,33 @@ final class FrameContents {
         }
 
         /**
-         * Reads {@code orders-0}.
+         * Parses a name such as {@code orders-0}.
          *
-         * @throws IllegalArgumentException with a message for a person if it is not of that form
+         * @throws IllegalArgumentException if the name is malformed
          */
-        static Partition parse(String key, String id) {
+        static Partition parse(String name, String id) {
             Uuid topicId = id.isEmpty() ? Uuid.ZERO_UUID : Uuid.fromString(id);
-            int dash = key.lastIndexOf('-');
+            int dash = name.lastIndexOf('-');
             try {
-                int number = Integer.parseInt(key.substring(dash + 1));
+                int number = Integer.parseInt(name.substring(dash + 1));
                 if (dash > 0 && number >= 0) {
-                    return new Partition(key.substring(0, dash), topicId, number);
+                    return new Partition(name.substring(0, dash), topicId, number);
                 }
             } catch (NumberFormatException e) {
-                throw new IllegalArgumentException("'" + key + "' is no partition such as orders-0", e);
+                throw new IllegalArgumentException("'" + name + "' is not a partition such as orders-0", e);
             }
-            throw new IllegalArgumentException("'" + key + "' is no partition such as orders-0");
+            throw new IllegalArgumentException("'" + name + "' is not a partition such as orders-0");
         }
     }
 
     private FrameContents() {}
 
     /**
-     * The partitions that a frame of Fetch or Produce names; none for other APIs.
+     * Returns the partitions in a Fetch or Produce frame; empty for other APIs.
      *
-     * @param request the frame's head, or that of the request that it answers
-     * @param isRequest whether it is the request itself
-     * @param frame the frame without its length field
-     * @throws RuntimeException whatever kafka-clients throws of bytes that are not what their head says
+     * @param request the header of this request, or of the request that this response belongs to
+     * @param frame the frame without its size prefix
+     * @throws RuntimeException if kafka-clients cannot parse the frame
      */
     static List<Partition> partitions(RequestHead request, boolean isRequest, ByteBuffer frame) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
@@ -92,9 +90,9 @@ final class FrameContents {
     }
 
     /**
-     * The transactional ids that a request names; a broker's AddPartitionsToTxn may have several.
+     * Returns the transactional ids in a request. A broker's AddPartitionsToTxn may contain several.
      *
-     * @param frame the request without its length field
+     * @param frame the request without its size prefix
      */
     static List<String> transactionalIds(ByteBuffer frame) {
         RequestHeader header = RequestHeader.parse(frame);

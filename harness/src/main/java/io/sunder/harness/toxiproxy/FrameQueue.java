@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Keeps frames whose gate is shut, and whatever comes after them, in order. What it keeps is bounded as in a
- * {@link HoldingStage}: beyond it the flow stops reading.
+ * Queues frames whose gate is closed, and all bytes behind them, in order. As in {@link HoldingStage}, the flow stops
+ * reading when the queue is full.
  */
 final class FrameQueue extends QueueingStage {
     private static final long CAPACITY_BYTES = 4L << 20;
@@ -17,8 +17,8 @@ final class FrameQueue extends QueueingStage {
     private long cost;
 
     /**
-     * What a chosen frame waits for: a moment, or the removal of the toxic that chose it. All its bytes share one
-     * gate, also those that are still to come.
+     * The release condition of a selected frame: a delay, or the removal of the toxic. All bytes of the frame share one
+     * gate, including those not yet received.
      */
     static final class Gate {
         static final long NEVER = Long.MAX_VALUE;
@@ -34,20 +34,19 @@ final class FrameQueue extends QueueingStage {
             this.rule = rule;
             this.sinceNanos = flow.nowNanos();
             this.waitNanos = waitNanos;
-            rule.meter().waits(this);
+            rule.meter().startWait(this);
         }
 
         FrameRule rule() {
             return rule;
         }
 
-        /** How long the frame has waited. */
         long waitedNanos() {
             return flow.nowNanos() - sinceNanos;
         }
 
-        /** How long it has still to wait; 0 or less if not at all. */
-        long leftNanos() {
+        /** Returns the remaining wait; 0 or less if the gate is open. */
+        long remainingNanos() {
             return open ? 0 : waitNanos == NEVER ? NEVER : waitNanos - waitedNanos();
         }
 
@@ -55,19 +54,19 @@ final class FrameQueue extends QueueingStage {
             open = true;
         }
 
-        /** Some of the frame's bytes go on their way. */
+        /** Called when bytes of the frame are forwarded. */
         void passed() {
             open = true;
-            rule.meter().waitsNoMore(this, true);
+            rule.meter().endWait(this, true);
         }
 
-        /** Nobody is left to receive the frame. */
+        /** Called when the receiver disconnects before delivery. */
         void abandoned() {
-            rule.meter().waitsNoMore(this, false);
+            rule.meter().endWait(this, false);
         }
     }
 
-    /** Bytes in line, and the gate of their frame if it has one. */
+    /** Queued bytes, and their frame's gate if it has one. */
     private record Waiting(ByteBuf bytes, Optional<Gate> gate) {
         long cost() {
             return Math.max(MIN_COST, bytes.capacity());
@@ -88,16 +87,16 @@ final class FrameQueue extends QueueingStage {
         add(chunk, Optional.empty());
     }
 
-    /** Takes bytes of a frame; they go on at once if nothing is in line and no gate keeps them. */
+    /** Adds bytes of a frame. Forwards them immediately if the queue is empty and no gate is closed. */
     void add(ByteBuf chunk, Optional<Gate> gate) {
-        if (queue.isEmpty() && (gate.isEmpty() || gate.get().leftNanos() <= 0)) {
+        if (queue.isEmpty() && (gate.isEmpty() || gate.get().remainingNanos() <= 0)) {
             gate.ifPresent(Gate::passed);
             next().data(chunk);
             return;
         }
-        gate.ifPresent(shut -> {
-            shut.rule().meter().entered(chunk.readableBytes());
-            shut.rule().meter().held(chunk.readableBytes());
+        gate.ifPresent(closed -> {
+            closed.rule().meter().entered(chunk.readableBytes());
+            closed.rule().meter().held(chunk.readableBytes());
         });
         Waiting last = new Waiting(flow.copyOf(chunk), gate);
         queue.add(last);
@@ -105,7 +104,7 @@ final class FrameQueue extends QueueingStage {
         pump();
     }
 
-    /** Also while something is in line: what came before it has to leave. */
+    /** Flushes even if the queue is not empty, because earlier bytes must still be sent. */
     @Override
     void flush() {
         next().flush();
@@ -117,13 +116,13 @@ final class FrameQueue extends QueueingStage {
     }
 
     @Override
-    boolean handOnWhatIsReady() {
+    boolean forwardReady() {
         boolean any = false;
         while (!queue.isEmpty() && next().accepting()) {
             Waiting oldest = queue.element();
-            long left = oldest.gate().map(Gate::leftNanos).orElse(0L);
-            if (left > 0) {
-                wakeAfter(left);
+            long remainingNanos = oldest.gate().map(Gate::remainingNanos).orElse(0L);
+            if (remainingNanos > 0) {
+                wakeAfter(remainingNanos);
                 break;
             }
             oldest.gate().ifPresent(Gate::passed);
@@ -140,10 +139,10 @@ final class FrameQueue extends QueueingStage {
         return oldest;
     }
 
-    /** Opens the gates of those rules. What becomes free goes with the next {@link #pump}. */
-    void open(Predicate<FrameRule> gone) {
+    /** Opens the gates of the matching rules. The next {@link #pump} forwards the released bytes. */
+    void open(Predicate<FrameRule> removed) {
         for (Waiting each : queue) {
-            each.gate().filter(gate -> gone.test(gate.rule())).ifPresent(Gate::open);
+            each.gate().filter(gate -> removed.test(gate.rule())).ifPresent(Gate::open);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.sunder.harness.toxiproxy;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.sunder.harness.toxiproxy.Conversation.RequestHead;
 import io.sunder.harness.toxiproxy.FrameContents.Partition;
+import io.sunder.harness.toxiproxy.ProtocolState.RequestHead;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -13,11 +13,11 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Kafka-aware toxic as a flow applies it.
+ * The parsed form of a Kafka-aware toxic.
  *
- * @param api frames of this API, requests or responses to them
- * @param partition only those that name this partition; empty for all
- * @param answer what requests are answered with; there for {@link Action#ERROR} only
+ * @param api the API whose requests or responses are selected
+ * @param partition a partition that the frame must contain; empty for any
+ * @param injectedError present only for {@link Action#ERROR}
  */
 record FrameRule(
         Toxic toxic,
@@ -25,34 +25,34 @@ record FrameRule(
         Action action,
         ApiKeys api,
         Optional<Partition> partition,
-        Optional<ErrorAnswer> answer) {
+        Optional<InjectedError> injectedError) {
 
-    /** What a toxic does with the frames that it chooses; its type is called after it, as in {@code kafka_hold}. */
+    /** The action on a selected frame. The toxic type is derived from it, as in {@code kafka_hold}. */
     enum Action {
-        /** Keeps the frame, and with it all that comes after it, until the toxic is removed. */
+        /** Holds the frame and all later bytes until the toxic is removed. */
         HOLD,
-        /** Swallows the frame and all that comes after it; the connection is closed when the toxic is removed. */
+        /** Drops the frame and all later bytes, and closes the connection when the toxic is removed. */
         DROP,
-        /** Hands the frame on late; what comes after it waits. */
+        /** Delays the frame. Later bytes wait behind it. */
         DELAY,
-        /** Swallows the frame and closes the connection. */
+        /** Drops the frame and closes the connection. */
         CLOSE,
-        /** Answers the request with an error instead of handing it on; nothing else on the connection is touched. */
+        /** Responds to the request with an error instead of forwarding it. Other frames are unaffected. */
         ERROR
     }
 
     /**
      * The settings of a Kafka-aware toxic.
      *
-     * @param clientId only frames of the client with this name, and the responses to it; empty for all
-     * @param transactionalId only requests that name it; empty for all
-     * @param topicId the id of the partition's topic, by which newer frames name it
-     * @param error a name such as {@code NOT_LEADER_OR_FOLLOWER}; there for {@link Action#ERROR} only
-     * @param latency milliseconds; there for {@link Action#DELAY} only
-     * @param jitter the latency varies by up to this many milliseconds in either direction; there for {@link Action#DELAY} only
-     * @param percent the chance that a frame counts at all
-     * @param nth the number of the first frame that it acts on; 0 is 1
-     * @param count how many in a row it acts on; 0 for all that follow
+     * @param clientId selects this client's requests and their responses; empty for any
+     * @param transactionalId selects requests that contain this id; empty for any
+     * @param topicId the id of the partition's topic, which newer frames use instead of the name
+     * @param error a name such as {@code NOT_LEADER_OR_FOLLOWER}; only for {@link Action#ERROR}
+     * @param latency in milliseconds; only for {@link Action#DELAY}
+     * @param jitter the maximum deviation from the latency, in milliseconds; only for {@link Action#DELAY}
+     * @param percent the probability that a matching frame is counted
+     * @param nth the number of the first frame to act on; 0 means 1
+     * @param count the number of consecutive frames to act on; 0 for unlimited
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Attributes(
@@ -74,7 +74,7 @@ record FrameRule(
             return new Attributes("", "", "", "", "", error, latency, latency, 100, 0, 0);
         }
 
-        /** It acts before all other toxics, in the flow's {@link FrameStage}. */
+        /** Returns a pass-through stage. The flow's {@link FrameStage} applies the rule, before all other toxics. */
         @Override
         public FlowStage stage(Flow flow, ToxicMeter meter) {
             return new FlowStage();
@@ -82,10 +82,9 @@ record FrameRule(
     }
 
     /**
-     * The rule that a toxic stands for.
+     * Parses the rule of a toxic.
      *
-     * @throws IllegalArgumentException with a message for a person if the attributes name no API, partition
-     *     or error, or one that such frames don't have
+     * @throws IllegalArgumentException if the API, partition or error is invalid, or does not apply to such frames
      */
     static FrameRule of(Toxic toxic) {
         Attributes attributes = (Attributes) toxic.attributes();
@@ -95,16 +94,17 @@ record FrameRule(
                         attributes.api().isEmpty()
                                 ? "the field 'api' is missing"
                                 : "Kafka has no API '" + attributes.api() + "'"));
-        if (!attributes.partition().isEmpty() && !ApiNames.tellsPartitions(api)) {
-            throw new IllegalArgumentException("only frames of Fetch and Produce tell their partitions");
+        if (!attributes.partition().isEmpty() && !ApiNames.supportsPartitionFilter(api)) {
+            throw new IllegalArgumentException("only Fetch and Produce frames can be selected by partition");
         }
         if (!attributes.transactionalId().isEmpty()
                 && (toxic.direction() != Stream.UPSTREAM || !ApiNames.TRANSACTIONAL.contains(api.name))) {
             throw new IllegalArgumentException(
-                    "only requests of " + ApiNames.TRANSACTIONAL + " tell a transactional id");
+                    "only requests of " + ApiNames.TRANSACTIONAL + " contain a transactional id");
         }
         if (action == Action.ERROR && toxic.direction() != Stream.UPSTREAM) {
-            throw new IllegalArgumentException("requests are answered with an error, so the stream must be upstream");
+            throw new IllegalArgumentException(
+                    "an error is injected in response to a request, so the stream must be upstream");
         }
         return new FrameRule(
                 toxic,
@@ -114,39 +114,39 @@ record FrameRule(
                 attributes.partition().isEmpty()
                         ? Optional.empty()
                         : Optional.of(Partition.parse(attributes.partition(), attributes.topicId())),
-                Optional.ofNullable(attributes.error()).map(error -> ErrorAnswer.parse(api, error)));
+                Optional.ofNullable(attributes.error()).map(error -> InjectedError.parse(api, error)));
     }
 
     ToxicMeter meter() {
         return toxic.meter();
     }
 
-    /** Whether a frame with this head, or an answer to it, is meant as far as the head can tell. */
+    /** Returns whether a request header matches the rule's API and client id. */
     boolean matches(RequestHead request) {
         return request.apiKey() == api.id
                 && request.api().isPresent()
                 && (attributes.clientId().isEmpty() || attributes.clientId().equals(request.clientId()));
     }
 
-    /** Whether a frame that names these partitions is meant. */
-    boolean matches(List<Partition> named) {
-        return partition.isEmpty() || named.stream().anyMatch(partition.get()::matches);
+    /** Returns whether a frame with these partitions matches the rule. */
+    boolean matches(List<Partition> inFrame) {
+        return partition.isEmpty() || inFrame.stream().anyMatch(partition.get()::matches);
     }
 
-    /** Whether a request that names these transactional ids is meant; they are read only if that matters. */
-    boolean matchesTransaction(Supplier<List<String>> named) {
-        return attributes.transactionalId().isEmpty() || named.get().contains(attributes.transactionalId());
+    /** Returns whether a request's transactional ids match the rule. Reads them only if the rule needs them. */
+    boolean matchesTransaction(Supplier<List<String>> inFrame) {
+        return attributes.transactionalId().isEmpty() || inFrame.get().contains(attributes.transactionalId());
     }
 
-    /** Whether a frame's head is not enough to choose it and to act on it. */
-    boolean needsWholeFrame() {
+    /** Returns whether the rule needs the frame's body as well as its header. */
+    boolean needsBody() {
         return partition.isPresent()
-                || answer.isPresent()
+                || injectedError.isPresent()
                 || !attributes.transactionalId().isEmpty();
     }
 
-    /** Counts one more of the frames that it is about; says whether it acts on this one. */
-    boolean takesNext(RandomGenerator random) {
+    /** Counts a matching frame, and returns whether to act on it. */
+    boolean selectsNext(RandomGenerator random) {
         if (random.nextInt(100) >= attributes.percent()) {
             return false;
         }

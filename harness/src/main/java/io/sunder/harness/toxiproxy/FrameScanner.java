@@ -1,8 +1,8 @@
 package io.sunder.harness.toxiproxy;
 
 import io.netty.buffer.ByteBuf;
-import io.sunder.harness.toxiproxy.Conversation.Protocol;
-import io.sunder.harness.toxiproxy.Conversation.RequestHead;
+import io.sunder.harness.toxiproxy.ProtocolState.Protocol;
+import io.sunder.harness.toxiproxy.ProtocolState.RequestHead;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -10,104 +10,104 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Follows one direction of a connection, from its first byte on, and tells frames apart. A frame is a length
- * (4 bytes, not counting themselves), and then for a request: API key (2), version (2), correlation id (4),
- * client id (length in 2, -1 for none); for a response: correlation id (4). What comes after that head is only
- * counted. Not thread-safe.
+ * Finds the frame boundaries in one direction of a connection, starting at its first byte. A frame starts with a 4-byte
+ * size that excludes itself. A request continues with API key (2 bytes), version (2), correlation id (4) and client id
+ * (2-byte length, -1 for null); a response with the correlation id (4). The body is skipped. Not thread-safe.
  */
 final class FrameScanner {
     private static final int LENGTH_BYTES = 4;
     private static final int REQUEST_FIXED_BYTES = 10;
     private static final int RESPONSE_FIXED_BYTES = 4;
-    /** Requests of 256 MiB and more are none: Kafka's own limit is 100 MiB unless told otherwise. */
-    private static final int LARGEST_FIRST_BYTE = 0x0f;
+    /** A size of 256 MiB or more is not a Kafka request. Kafka's default limit is 100 MiB. */
+    private static final int MAX_FIRST_BYTE = 0x0f;
 
     private static final int TLS_HANDSHAKE = 0x16;
-    private static final int LARGEST_VERSION = 100;
-    private static final int LONGEST_CLIENT_ID = 4096;
+    private static final int MAX_VERSION = 100;
+    private static final int MAX_CLIENT_ID_BYTES = 4096;
 
-    private final Conversation conversation;
+    private final ProtocolState protocolState;
     private final boolean requests;
     private byte[] head = new byte[128];
     private int headBytes;
     private int headNeeded = LENGTH_BYTES;
     private boolean headComplete;
     private int length;
-    private long bodyLeft;
-    private boolean givenUp;
+    private long bodyRemaining;
+    private boolean stopped;
     private boolean sawRawHandshake;
     private Optional<RequestHead> current = Optional.empty();
     private String clientId = "";
     private byte[] clientIdBytes = new byte[0];
 
-    private FrameScanner(Conversation conversation, boolean requests) {
-        this.conversation = conversation;
+    private FrameScanner(ProtocolState protocolState, boolean requests) {
+        this.protocolState = protocolState;
         this.requests = requests;
     }
 
-    /** Follows what the client sends. */
-    static FrameScanner ofRequests(Conversation conversation) {
-        return new FrameScanner(conversation, true);
+    static FrameScanner ofRequests(ProtocolState protocolState) {
+        return new FrameScanner(protocolState, true);
     }
 
-    /** Follows what the server sends. */
-    static FrameScanner ofResponses(Conversation conversation) {
-        return new FrameScanner(conversation, false);
+    static FrameScanner ofResponses(ProtocolState protocolState) {
+        return new FrameScanner(protocolState, false);
     }
 
-    /** Whether the bytes are not looked at any more. */
+    /** Returns whether parsing has stopped. */
     boolean isOpaque() {
-        return givenUp || conversation.isOpaque();
+        return stopped || protocolState.isOpaque();
     }
 
-    /** Whether the connection has shown that it carries Kafka. */
+    /** Returns whether a valid Kafka request has been seen on the connection. */
     boolean isProvenKafka() {
-        return conversation.protocol() == Protocol.KAFKA;
+        return protocolState.protocol() == Protocol.KAFKA;
     }
 
-    /** Whether the bytes so far end with the end of a frame. */
+    /** Returns whether the bytes scanned so far end at a frame boundary. */
     boolean isAtBoundary() {
-        return headComplete ? bodyLeft == 0 : headBytes == 0;
+        return headComplete ? bodyRemaining == 0 : headBytes == 0;
     }
 
-    /** Whether enough of the current frame was seen to know {@link #request}. */
+    /** Returns whether the current frame's header has been read, so that {@link #request} is valid. */
     boolean isHeadComplete() {
         return headComplete;
     }
 
-    /** All bytes of the current frame, its length field included; known once its head is complete. */
+    /** Returns the size of the current frame including its size prefix. Valid once the header is complete. */
     long frameBytes() {
         return (long) LENGTH_BYTES + length;
     }
 
-    /** The current frame's head, or, of a response, that of its request; empty for an unexpected response. */
+    /**
+     * Returns the header of the current request, or of the current response's request; empty for an unexpected
+     * response.
+     */
     Optional<RequestHead> request() {
         return current;
     }
 
     /**
-     * Goes on to the end of the current frame's head, or of the frame, or of the bytes, whichever comes first.
+     * Advances to the end of the current header, frame or buffer, whichever comes first.
      *
-     * @param from where to begin; the buffer's own reader index is left alone
-     * @return how many bytes it went on; all there are once nothing is looked at any more
+     * @param from the start index; the buffer's reader index is not changed
+     * @return the number of bytes consumed; all available bytes once parsing has stopped
      */
     int scan(ByteBuf bytes, int from) {
         int available = bytes.writerIndex() - from;
-        if (headComplete && bodyLeft == 0) {
+        if (headComplete && bodyRemaining == 0) {
             beginFrame();
-            leaveRawTokensAlone();
+            stopAtRawSaslTokens();
         }
         if (isOpaque()) {
             return available;
         }
         if (headComplete) {
-            int step = (int) Math.min(bodyLeft, available);
-            bodyLeft -= step;
+            int step = (int) Math.min(bodyRemaining, available);
+            bodyRemaining -= step;
             return step;
         }
-        if (!requests && conversation.protocol() == Protocol.UNKNOWN && available > 0) {
-            // A server that speaks first is not Kafka.
-            conversation.giveUp(Protocol.OTHER);
+        if (!requests && protocolState.protocol() == Protocol.UNKNOWN && available > 0) {
+            // In the Kafka protocol the client always sends first.
+            protocolState.stopParsing(Protocol.OTHER);
         }
         int taken = 0;
         while (taken < available && !headComplete && !isOpaque()) {
@@ -130,23 +130,23 @@ final class FrameScanner {
         current = Optional.empty();
     }
 
-    /** After version 0 of SaslHandshake come tokens without a head, whose meaning is the mechanism's alone. */
-    private void leaveRawTokensAlone() {
+    /** SaslHandshake v0 is followed by raw tokens without Kafka headers, which cannot be parsed. */
+    private void stopAtRawSaslTokens() {
         if (sawRawHandshake) {
-            conversation.giveUp(Protocol.OTHER);
+            protocolState.stopParsing(Protocol.OTHER);
         }
     }
 
     private void readHead() {
-        if (head[0] < 0 || (requests && head[0] > LARGEST_FIRST_BYTE)) {
-            giveUp();
+        if (head[0] < 0 || (requests && head[0] > MAX_FIRST_BYTE)) {
+            stopParsing();
         } else if (headBytes == headNeeded) {
             if (headNeeded == LENGTH_BYTES) {
                 readLength();
             } else if (requests) {
                 readRequest();
             } else {
-                current = conversation.answered(ByteBuffer.wrap(head).getInt(LENGTH_BYTES));
+                current = protocolState.onResponse(ByteBuffer.wrap(head).getInt(LENGTH_BYTES));
                 completeHead();
             }
         }
@@ -156,7 +156,7 @@ final class FrameScanner {
         length = ByteBuffer.wrap(head).getInt(0);
         int fixed = requests ? REQUEST_FIXED_BYTES : RESPONSE_FIXED_BYTES;
         if (length < fixed) {
-            giveUp();
+            stopParsing();
         } else {
             headNeeded = LENGTH_BYTES + fixed;
         }
@@ -165,34 +165,34 @@ final class FrameScanner {
     private void readRequest() {
         ByteBuffer fields = ByteBuffer.wrap(head);
         int nameBytes = Math.max(0, fields.getShort(LENGTH_BYTES + 8));
-        int wanted = LENGTH_BYTES + REQUEST_FIXED_BYTES + Math.min(nameBytes, LONGEST_CLIENT_ID);
+        int headerSize = LENGTH_BYTES + REQUEST_FIXED_BYTES + Math.min(nameBytes, MAX_CLIENT_ID_BYTES);
         if (REQUEST_FIXED_BYTES + nameBytes > length) {
-            giveUp();
+            stopParsing();
             return;
         }
-        if (headNeeded < wanted) {
-            head = wanted > head.length ? Arrays.copyOf(head, wanted) : head;
-            headNeeded = wanted;
+        if (headNeeded < headerSize) {
+            head = headerSize > head.length ? Arrays.copyOf(head, headerSize) : head;
+            headNeeded = headerSize;
             return;
         }
         short api = fields.getShort(LENGTH_BYTES);
         short version = fields.getShort(LENGTH_BYTES + 2);
-        if (conversation.protocol() == Protocol.UNKNOWN && !isPlausible(api, version)) {
-            giveUp();
+        if (protocolState.protocol() == Protocol.UNKNOWN && !isPlausible(api, version)) {
+            stopParsing();
             return;
         }
-        RequestHead request = new RequestHead(api, version, fields.getInt(LENGTH_BYTES + 4), name(wanted));
-        conversation.asked(request);
+        RequestHead request = new RequestHead(api, version, fields.getInt(LENGTH_BYTES + 4), readClientId(headerSize));
+        protocolState.onRequest(request);
         current = Optional.of(request);
         completeHead();
     }
 
     private static boolean isPlausible(short api, short version) {
-        return ApiKeys.hasId(api) && version >= 0 && version <= LARGEST_VERSION;
+        return ApiKeys.hasId(api) && version >= 0 && version <= MAX_VERSION;
     }
 
-    /** A connection's client id hardly ever changes: the same text is given for the same bytes. */
-    private String name(int end) {
+    /** Decodes the client id, reusing the previous string because the id rarely changes. */
+    private String readClientId(int end) {
         int start = LENGTH_BYTES + REQUEST_FIXED_BYTES;
         if (!Arrays.equals(head, start, end, clientIdBytes, 0, clientIdBytes.length)) {
             clientIdBytes = Arrays.copyOfRange(head, start, end);
@@ -203,13 +203,13 @@ final class FrameScanner {
 
     private void completeHead() {
         headComplete = true;
-        bodyLeft = frameBytes() - headBytes;
+        bodyRemaining = frameBytes() - headBytes;
     }
 
-    private void giveUp() {
-        givenUp = true;
+    private void stopParsing() {
+        stopped = true;
         if (requests) {
-            conversation.giveUp(head[0] == TLS_HANDSHAKE ? Protocol.TLS : Protocol.OTHER);
+            protocolState.stopParsing(head[0] == TLS_HANDSHAKE ? Protocol.TLS : Protocol.OTHER);
         }
     }
 }

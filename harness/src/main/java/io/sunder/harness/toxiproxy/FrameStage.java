@@ -3,9 +3,9 @@ package io.sunder.harness.toxiproxy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.util.concurrent.ScheduledFuture;
-import io.sunder.harness.toxiproxy.Conversation.RequestHead;
 import io.sunder.harness.toxiproxy.FrameContents.Partition;
 import io.sunder.harness.toxiproxy.FrameQueue.Gate;
+import io.sunder.harness.toxiproxy.ProtocolState.RequestHead;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,59 +17,58 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first stage of every flow: follows the Kafka frames, if it is Kafka that passes, and does with them what
- * the Kafka-aware toxics want. It comes before all other toxics because only there is it known where a frame
- * begins, also on a connection that is older than the toxic. Without such toxics bytes pass as they come; with
- * them a frame's first bytes wait until it is clear whose it is. A frame that was under way already when its
- * toxic came passes.
+ * The first stage of every flow: tracks Kafka frames and applies the Kafka-aware toxics. It precedes all other toxics
+ * and always runs, so that frame boundaries are known on connections that are older than a toxic. Without rules, bytes
+ * pass unbuffered. With rules, the start of a frame is buffered until the rules can be evaluated. A frame that is
+ * partly forwarded when a toxic is added is not affected.
  */
 final class FrameStage extends FlowStage {
-    /** Larger frames are not read as a whole, so that nothing is known of their partitions. */
-    private static final long LARGEST_WHOLE_BYTES = 16L << 20;
-    /** How long bytes may wait that could be the beginning of the first frame of all, but also no Kafka. */
-    private static final long PATIENCE_MS = 300;
+    /** Larger frames are not buffered, so their partitions are unknown. */
+    private static final long MAX_BUFFERED_FRAME_BYTES = 16L << 20;
+    /** Maximum time to buffer an incomplete first header, in case the protocol is not Kafka. */
+    private static final long HEADER_TIMEOUT_MS = 300;
 
     private final Flow flow;
     private final FrameScanner scanner;
     private final boolean requests;
-    private final Conversation conversation;
+    private final ProtocolState protocolState;
     private final FrameQueue queue;
     private final List<ByteBuf> undecided = new ArrayList<>();
     private final Set<Long> unreadableFor = new HashSet<>();
     private List<FrameRule> rules = List.of();
     private boolean decided;
     private Optional<Gate> gate = Optional.empty();
-    private Optional<FrameRule> swallowing = Optional.empty();
+    private Optional<FrameRule> droppingRule = Optional.empty();
     private boolean ended;
-    private @Nullable ScheduledFuture<?> patience;
+    private @Nullable ScheduledFuture<?> headerTimer;
 
-    FrameStage(Flow flow, Conversation conversation, boolean requests, FrameQueue queue) {
+    FrameStage(Flow flow, ProtocolState protocolState, boolean requests, FrameQueue queue) {
         this.flow = flow;
-        this.conversation = conversation;
-        this.scanner = requests ? FrameScanner.ofRequests(conversation) : FrameScanner.ofResponses(conversation);
+        this.protocolState = protocolState;
+        this.scanner = requests ? FrameScanner.ofRequests(protocolState) : FrameScanner.ofResponses(protocolState);
         this.requests = requests;
         this.queue = queue;
-        leadTo(queue);
+        setNext(queue);
     }
 
-    /** The rules from now on, in the order in which they choose. Undoes what those did that are gone. */
-    void reconcile(List<FrameRule> wanted) {
-        rules = List.copyOf(wanted);
-        queue.open(this::isGone);
-        gate.filter(one -> isGone(one.rule())).ifPresent(Gate::open);
-        if (swallowing.filter(this::isGone).isPresent()) {
-            // Bytes are missing from the stream: it must not go on as if nothing had happened.
-            swallowing = Optional.empty();
+    /** Sets the rules, in evaluation order, and undoes the effects of removed rules. */
+    void reconcile(List<FrameRule> newRules) {
+        rules = List.copyOf(newRules);
+        queue.open(this::isRemoved);
+        gate.filter(one -> isRemoved(one.rule())).ifPresent(Gate::open);
+        if (droppingRule.filter(this::isRemoved).isPresent()) {
+            // Bytes were dropped, so the stream cannot continue.
+            droppingRule = Optional.empty();
             close();
         }
-        // What may be the response to a placeholder has to stay until it is whole.
-        if (rules.isEmpty() && !decided && !awaitsAnswers()) {
+        // A possible response to a placeholder must stay buffered until it is complete.
+        if (rules.isEmpty() && !decided && !awaitsReplacement()) {
             pass();
         }
         noteUnreadable();
     }
 
-    private boolean isGone(FrameRule rule) {
+    private boolean isRemoved(FrameRule rule) {
         return rules.stream().noneMatch(one -> one.toxic().id() == rule.toxic().id());
     }
 
@@ -85,42 +84,42 @@ final class FrameStage extends FlowStage {
 
     @Override
     void data(ByteBuf chunk) {
-        if (ended || swallowing.isPresent()) {
-            swallowing.ifPresent(rule -> rule.meter().entered(chunk.readableBytes()));
+        if (ended || droppingRule.isPresent()) {
+            droppingRule.ifPresent(rule -> rule.meter().entered(chunk.readableBytes()));
             chunk.release();
-        } else if (rules.isEmpty() && undecided.isEmpty() && gate.isEmpty() && !awaitsAnswers()) {
-            follow(chunk);
+        } else if (rules.isEmpty() && undecided.isEmpty() && gate.isEmpty() && !awaitsReplacement()) {
+            track(chunk);
             next().data(chunk);
         } else {
             split(chunk);
         }
     }
 
-    /** Whether some response is to be replaced by another. */
-    private boolean awaitsAnswers() {
-        return !requests && conversation.hasAnswers();
+    /** Returns whether a response is waiting to be replaced. */
+    private boolean awaitsReplacement() {
+        return !requests && protocolState.hasReplacements();
     }
 
-    private void follow(ByteBuf chunk) {
+    private void track(ByteBuf chunk) {
         int at = chunk.readerIndex();
         while (at < chunk.writerIndex() && !scanner.isOpaque()) {
             at += scanner.scan(chunk, at);
         }
-        // What has begun to pass goes on passing, whatever toxic comes meanwhile.
+        // A partly forwarded frame continues to be forwarded, even if a toxic is added.
         decided = !scanner.isAtBoundary();
     }
 
     private void split(ByteBuf chunk) {
-        while (chunk.isReadable() && !ended && swallowing.isEmpty()) {
+        while (chunk.isReadable() && !ended && droppingRule.isEmpty()) {
             int step = scanner.isOpaque() ? chunk.readableBytes() : scanner.scan(chunk, chunk.readerIndex());
             take(chunk.readRetainedSlice(step));
         }
-        swallowing.ifPresent(rule -> rule.meter().entered(chunk.readableBytes()));
+        droppingRule.ifPresent(rule -> rule.meter().entered(chunk.readableBytes()));
         chunk.release();
         if (undecided.isEmpty() || scanner.isHeadComplete()) {
-            cancelPatience();
-        } else if (patience == null) {
-            patience = flow.loop().schedule(this::losePatience, PATIENCE_MS, TimeUnit.MILLISECONDS);
+            cancelHeaderTimer();
+        } else if (headerTimer == null) {
+            headerTimer = flow.loop().schedule(this::onHeaderTimeout, HEADER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -144,61 +143,63 @@ final class FrameStage extends FlowStage {
         if (!scanner.isHeadComplete() || scanner.isOpaque()) {
             return;
         }
-        if (!requests && scanner.request().filter(conversation::hasAnswerTo).isPresent()) {
+        if (!requests
+                && scanner.request().filter(protocolState::hasReplacementFor).isPresent()) {
             if (!scanner.isAtBoundary()) {
                 return;
             }
-            replace(conversation.takeAnswerTo(scanner.request().get()));
+            replace(protocolState.takeReplacementFor(scanner.request().get()));
         }
-        List<FrameRule> concerned = scanner.request()
+        List<FrameRule> matching = scanner.request()
                 .map(request ->
                         rules.stream().filter(rule -> rule.matches(request)).toList())
                 .orElse(List.of());
         List<Partition> partitions = List.of();
-        boolean whole =
-                concerned.stream().anyMatch(FrameRule::needsWholeFrame) && scanner.frameBytes() <= LARGEST_WHOLE_BYTES;
-        if (whole) {
+        boolean readBody =
+                matching.stream().anyMatch(FrameRule::needsBody) && scanner.frameBytes() <= MAX_BUFFERED_FRAME_BYTES;
+        if (readBody) {
             if (!scanner.isAtBoundary()) {
                 return;
             }
             partitions = read(
                     frame -> FrameContents.partitions(scanner.request().orElseThrow(), requests, frame), List.of());
         }
-        for (FrameRule rule : concerned) {
+        for (FrameRule rule : matching) {
             if (!rule.matches(partitions)
                     || !rule.matchesTransaction(
-                            () -> whole ? read(FrameContents::transactionalIds, List.of()) : List.of())) {
+                            () -> readBody ? read(FrameContents::transactionalIds, List.of()) : List.of())) {
                 continue;
             }
-            Optional<ByteBuffer> answer =
-                    rule.answer().filter(error -> whole).flatMap(error -> read(error::to, Optional.empty()));
-            // A request that wants no answer, or none that could carry the error, passes.
-            if (rule.answer().isPresent() == answer.isPresent() && rule.takesNext(flow.random())) {
-                answer.ifPresent(frame -> answer(rule, frame));
-                strike(rule);
+            Optional<ByteBuffer> errorResponse = rule.injectedError()
+                    .filter(error -> readBody)
+                    .flatMap(error -> read(error::responseTo, Optional.empty()));
+            // Forward a request that expects no response, or whose response cannot carry the error.
+            if (rule.injectedError().isPresent() == errorResponse.isPresent() && rule.selectsNext(flow.random())) {
+                errorResponse.ifPresent(frame -> injectError(rule, frame));
+                applyRule(rule);
                 return;
             }
         }
         pass();
     }
 
-    /** What a whole frame is found to be; a frame that kafka-clients cannot read is nothing. */
-    private <T> T read(Function<ByteBuffer, T> reader, T nothing) {
-        ByteBuf whole = Unpooled.wrappedBuffer(
+    /** Parses the buffered frame, or returns the fallback if kafka-clients cannot parse it. */
+    private <T> T read(Function<ByteBuffer, T> reader, T fallback) {
+        ByteBuf frame = Unpooled.wrappedBuffer(
                 undecided.stream().map(ByteBuf::duplicate).toArray(ByteBuf[]::new));
         try {
-            return reader.apply(whole.skipBytes(Integer.BYTES).nioBuffer());
+            return reader.apply(frame.skipBytes(Integer.BYTES).nioBuffer());
         } catch (RuntimeException malformed) {
-            return nothing;
+            return fallback;
         }
     }
 
-    /** Sees to it that the request gets this answer. */
-    private void answer(FrameRule rule, ByteBuffer frame) {
+    /** Replaces the request with a placeholder, and registers the frame as its response. */
+    private void injectError(FrameRule rule, ByteBuffer frame) {
         RequestHead request = scanner.request().orElseThrow();
         rule.meter().entered((int) scanner.frameBytes());
-        conversation.answer(request.correlationId(), frame);
-        replace(ErrorAnswer.placeholder(request));
+        protocolState.replaceResponse(request.correlationId(), frame);
+        replace(InjectedError.placeholder(request));
     }
 
     private void replace(ByteBuffer frame) {
@@ -207,30 +208,30 @@ final class FrameStage extends FlowStage {
         undecided.add(Unpooled.wrappedBuffer(frame));
     }
 
-    private void strike(FrameRule rule) {
-        rule.meter().struckFrame();
+    private void applyRule(FrameRule rule) {
+        rule.meter().frameAffected();
         switch (rule.action()) {
             case HOLD -> gate = Optional.of(new Gate(flow, rule, Gate.NEVER));
             case DELAY -> gate = Optional.of(new Gate(flow, rule, rule.latencyNanos(flow.random())));
             case DROP -> {
-                swallow(rule);
-                swallowing = Optional.of(rule);
+                drop(rule);
+                droppingRule = Optional.of(rule);
                 return;
             }
             case CLOSE -> {
-                swallow(rule);
-                rule.meter().struck();
+                drop(rule);
+                rule.meter().connectionAffected();
                 close();
                 return;
             }
             case ERROR -> {
-                // What passes now is the placeholder.
+                // The placeholder is forwarded below.
             }
         }
         pass();
     }
 
-    private void swallow(FrameRule rule) {
+    private void drop(FrameRule rule) {
         for (ByteBuf piece : undecided) {
             rule.meter().entered(piece.readableBytes());
             piece.release();
@@ -238,7 +239,7 @@ final class FrameStage extends FlowStage {
         undecided.clear();
     }
 
-    /** Hands on what waited for a decision, through the gate if there is one. */
+    /** Forwards the buffered bytes, through the gate if there is one. */
     private void pass() {
         decided = true;
         List<ByteBuf> pieces = List.copyOf(undecided);
@@ -258,16 +259,16 @@ final class FrameStage extends FlowStage {
         queue.end();
     }
 
-    private void losePatience() {
-        patience = null;
+    private void onHeaderTimeout() {
+        headerTimer = null;
         if (!scanner.isHeadComplete() && !scanner.isProvenKafka()) {
             pass();
         }
     }
 
-    private void cancelPatience() {
-        ScheduledFuture<?> pending = patience;
-        patience = null;
+    private void cancelHeaderTimer() {
+        ScheduledFuture<?> pending = headerTimer;
+        headerTimer = null;
         if (pending != null) {
             pending.cancel(false);
         }
@@ -277,7 +278,7 @@ final class FrameStage extends FlowStage {
     void end() {
         if (!ended) {
             ended = true;
-            cancelPatience();
+            cancelHeaderTimer();
             pass();
             queue.end();
         }
@@ -285,12 +286,12 @@ final class FrameStage extends FlowStage {
 
     @Override
     boolean accepting() {
-        return ended || swallowing.isPresent() || queue.accepting();
+        return ended || droppingRule.isPresent() || queue.accepting();
     }
 
     @Override
     void discard() {
-        cancelPatience();
+        cancelHeaderTimer();
         undecided.forEach(ByteBuf::release);
         undecided.clear();
     }

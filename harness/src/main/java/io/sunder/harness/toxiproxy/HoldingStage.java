@@ -4,11 +4,11 @@ import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 
 /**
- * A stage that keeps bytes for a while and hands them on in order. What it keeps is bounded: beyond
- * {@code capacityBytes} the flow stops reading, so that the sender sees what it would see of a slow network.
+ * A stage that holds bytes temporarily and forwards them in order. Beyond {@code capacityBytes} the flow stops reading,
+ * so the sender experiences backpressure as on a slow network.
  */
 abstract class HoldingStage extends QueueingStage {
-    /** What a held chunk costs at least, however few bytes it has: its buffer and its place in the queue. */
+    /** The minimum memory charged for a chunk, to account for its buffer and queue entry. */
     private static final int MIN_CHUNK_COST = 256;
 
     private final ToxicMeter meter;
@@ -16,7 +16,7 @@ abstract class HoldingStage extends QueueingStage {
     private final ArrayDeque<Held> queue = new ArrayDeque<>();
     private long cost;
 
-    /** Bytes that wait, when they came, and when they may go at the earliest. */
+    /** A queued chunk, with its arrival time and earliest departure time. */
     record Held(ByteBuf bytes, long arrivedNanos, long dueNanos) {
         long cost() {
             return Math.max(MIN_CHUNK_COST, bytes.capacity());
@@ -29,25 +29,21 @@ abstract class HoldingStage extends QueueingStage {
         this.capacityBytes = capacityBytes;
     }
 
-    /** When a chunk that arrived then may go at the earliest. */
+    /** Returns the earliest departure time of a chunk that arrived at the given time. */
     abstract long dueNanos(long arrivedNanos);
 
-    /** When the first piece of the oldest chunk may go; at most {@code nowNanos} means at once. */
+    /** Returns when the next piece of the oldest chunk may be forwarded; at most {@code nowNanos} means immediately. */
     abstract long readyNanos(Held oldest, long nowNanos);
 
-    /** How many bytes of the oldest chunk go in one piece; at least 1. */
+    /** Returns the size of the next piece of the oldest chunk; at least 1. */
     abstract int pieceBytes(ByteBuf oldest);
 
-    /** A piece of this size was handed on. */
-    void handedOn(int bytes, long nowNanos) {}
+    /** Called after a piece has been forwarded. */
+    void onForwarded(int bytes, long nowNanos) {}
 
-    /** Whether every piece is to leave as a segment of its own. */
+    /** Returns whether each piece is sent as a separate segment. */
     boolean flushesEachPiece() {
         return false;
-    }
-
-    final Flow flow() {
-        return flow;
     }
 
     @Override
@@ -77,11 +73,11 @@ abstract class HoldingStage extends QueueingStage {
 
     @Override
     void flush() {
-        // Whatever this stage hands on, it flushes itself.
+        // This stage flushes when it forwards bytes.
     }
 
     @Override
-    boolean handOnWhatIsReady() {
+    boolean forwardReady() {
         boolean any = false;
         while (!queue.isEmpty() && next().accepting()) {
             long now = flow.nowNanos();
@@ -95,7 +91,7 @@ abstract class HoldingStage extends QueueingStage {
             ByteBuf piece = take(oldest, bytes);
             meter.held(-bytes);
             next().data(piece);
-            handedOn(bytes, now);
+            onForwarded(bytes, now);
             if (flushesEachPiece()) {
                 next().flush();
             }
@@ -129,22 +125,22 @@ abstract class HoldingStage extends QueueingStage {
     }
 
     @Override
-    void replace(FlowStage former) {
-        if (former instanceof HoldingStage holding) {
+    void replace(FlowStage previous) {
+        if (previous instanceof HoldingStage holding) {
             takeOver(holding);
         } else {
-            former.removed();
+            previous.removed();
         }
     }
 
-    private void takeOver(HoldingStage former) {
-        former.cancelTimer();
-        for (Held held = former.queue.poll(); held != null; held = former.queue.poll()) {
+    private void takeOver(HoldingStage previous) {
+        previous.cancelTimer();
+        for (Held held = previous.queue.poll(); held != null; held = previous.queue.poll()) {
             enqueue(new Held(held.bytes(), held.arrivedNanos(), dueNanos(held.arrivedNanos())));
         }
-        former.cost = 0;
-        ended = former.ended;
-        former.ended = false;
+        previous.cost = 0;
+        ended = previous.ended;
+        previous.ended = false;
         pump();
     }
 

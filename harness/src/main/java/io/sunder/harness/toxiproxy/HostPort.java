@@ -1,12 +1,12 @@
 package io.sunder.harness.toxiproxy;
 
-import io.sunder.harness.toxiproxy.ToxiproxyServer.Reach;
+import io.sunder.harness.toxiproxy.ToxiproxyServer.BindScope;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 
 /**
- * An address as the API writes it: {@code HOST:PORT}, with an IPv6 address in brackets.
+ * An address in the API's {@code HOST:PORT} format, with an IPv6 address in brackets.
  *
  * @param host a name or an address without brackets; may be empty
  * @param port from 0 to 65535
@@ -16,7 +16,7 @@ record HostPort(String host, int port) {
     private static final int SERVER_ERROR = 500;
     private static final int BAD_REQUEST = 400;
 
-    /** Reads an address; throws {@link ApiException} where it is malformed. */
+    /** Parses an address; throws {@link ApiException} if it is malformed. */
     static HostPort parse(String text) throws ApiException {
         int colon = text.lastIndexOf(':');
         if (colon < 0 || text.endsWith("]")) {
@@ -43,15 +43,15 @@ record HostPort(String host, int port) {
         return new HostPort(address.getAddress().getHostAddress(), address.getPort());
     }
 
-    /** The address to listen on; throws {@link ApiException} unless it lies within the engine's reach. */
-    InetSocketAddress listenable(Reach reach) throws ApiException {
-        return switch (reach) {
+    /** Returns the address to bind; throws {@link ApiException} if it is outside the engine's bind scope. */
+    InetSocketAddress bindAddress(BindScope bindScope) throws ApiException {
+        return switch (bindScope) {
             case LOOPBACK -> loopback();
             case ANYWHERE -> host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(resolve(), port);
         };
     }
 
-    /** The address to listen on; throws {@link ApiException} unless it is a loopback address. */
+    /** Returns the address to bind; throws {@link ApiException} unless it is a loopback address. */
     InetSocketAddress loopback() throws ApiException {
         InetAddress address = resolve();
         if (host.isEmpty() || !address.isLoopbackAddress()) {
@@ -62,7 +62,7 @@ record HostPort(String host, int port) {
         return new InetSocketAddress(address, port);
     }
 
-    /** The same with the host as a numeric address. */
+    /** Returns a copy with the host resolved to a numeric address. */
     HostPort resolved() throws ApiException {
         return new HostPort(resolve().getHostAddress(), port);
     }
@@ -75,7 +75,7 @@ record HostPort(String host, int port) {
         }
     }
 
-    /** The address to connect to; a name is looked up at each connection. */
+    /** Returns the address to connect to. A host name is resolved for each connection. */
     InetSocketAddress unresolved() {
         return InetSocketAddress.createUnresolved(host.isEmpty() ? "127.0.0.1" : host, port);
     }

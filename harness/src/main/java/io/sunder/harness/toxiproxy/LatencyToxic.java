@@ -5,26 +5,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Hands each chunk of bytes on late, in order.
+ * Delays each chunk, preserving order.
  *
- * @param latency milliseconds
- * @param jitter the latency varies by up to this many milliseconds in either direction
+ * @param latency in milliseconds
+ * @param jitter the maximum deviation from the latency, in milliseconds
  */
 record LatencyToxic(long latency, long jitter) implements Toxic.Attributes {
-    /** What one direction of one connection may have under way; about what a TCP window would let through. */
+    /** The maximum bytes in flight per direction and connection, roughly a TCP window. */
     static final long CAPACITY_BYTES = 4L << 20;
 
-    private static final long LONGEST_MS = TimeUnit.DAYS.toMillis(365);
+    private static final long MAX_DELAY_MS = TimeUnit.DAYS.toMillis(365);
 
     @Override
     public FlowStage stage(Flow flow, ToxicMeter meter) {
         return new Delaying(flow, meter);
     }
 
-    /** One delay; never negative. */
+    /** Draws a random delay, which is never negative. */
     long drawNanos(RandomGenerator random) {
-        long spread = Math.min(jitter, LONGEST_MS);
-        long delayMs = Math.min(latency, LONGEST_MS) + (spread > 0 ? random.nextLong(-spread, spread) : 0);
+        long spread = Math.min(jitter, MAX_DELAY_MS);
+        long delayMs = Math.min(latency, MAX_DELAY_MS) + (spread > 0 ? random.nextLong(-spread, spread) : 0);
         return TimeUnit.MILLISECONDS.toNanos(Math.max(0, delayMs));
     }
 
@@ -33,13 +33,13 @@ record LatencyToxic(long latency, long jitter) implements Toxic.Attributes {
 
         Delaying(Flow flow, ToxicMeter meter) {
             super(flow, meter, CAPACITY_BYTES);
-            this.lastDueNanos = flow.nowNanos() - TimeUnit.MILLISECONDS.toNanos(LONGEST_MS);
+            this.lastDueNanos = flow.nowNanos() - TimeUnit.MILLISECONDS.toNanos(MAX_DELAY_MS);
         }
 
         @Override
         long dueNanos(long arrivedNanos) {
-            // A chunk never overtakes the one before it, whatever the jitter.
-            lastDueNanos = Math.max(lastDueNanos, arrivedNanos + drawNanos(flow().random()));
+            // Jitter must not reorder chunks.
+            lastDueNanos = Math.max(lastDueNanos, arrivedNanos + drawNanos(flow.random()));
             return lastDueNanos;
         }
 

@@ -2,11 +2,7 @@ package io.sunder.harness.toxiproxy;
 
 import io.netty.buffer.ByteBuf;
 
-/**
- * Hands on the first bytes, counted from when the toxic was added, then closes the connection.
- *
- * @param bytes how many
- */
+/** Closes the connection after forwarding a number of bytes, counted from when the toxic was added. */
 record LimitDataToxic(long bytes) implements Toxic.Attributes {
     @Override
     public FlowStage stage(Flow flow, ToxicMeter meter) {
@@ -28,15 +24,15 @@ record LimitDataToxic(long bytes) implements Toxic.Attributes {
         void data(ByteBuf chunk) {
             int size = chunk.readableBytes();
             meter.entered(size);
-            long left = closed ? 0 : Math.max(0, bytes - passedBytes);
-            if (size < left) {
+            long remaining = closed ? 0 : Math.max(0, bytes - passedBytes);
+            if (size < remaining) {
                 passedBytes += size;
                 next().data(chunk);
                 return;
             }
-            if (left > 0) {
-                passedBytes += left;
-                next().data(chunk.readRetainedSlice((int) left));
+            if (remaining > 0) {
+                passedBytes += remaining;
+                next().data(chunk.readRetainedSlice((int) remaining));
             }
             chunk.release();
             close();
@@ -45,7 +41,7 @@ record LimitDataToxic(long bytes) implements Toxic.Attributes {
         private void close() {
             if (!closed) {
                 closed = true;
-                meter.struck();
+                meter.connectionAffected();
                 next().flush();
                 flow.terminate();
                 next().end();
@@ -66,12 +62,12 @@ record LimitDataToxic(long bytes) implements Toxic.Attributes {
         }
 
         @Override
-        void replace(FlowStage former) {
-            if (former instanceof Limiting limit) {
+        void replace(FlowStage previous) {
+            if (previous instanceof Limiting limit) {
                 passedBytes = limit.passedBytes;
                 closed = limit.closed;
             } else {
-                former.removed();
+                previous.removed();
             }
         }
     }

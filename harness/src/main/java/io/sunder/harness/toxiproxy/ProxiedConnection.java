@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's connection and the one opened to the upstream server for it. Lives on one event loop; only
- * {@link #onLoop} may be called from elsewhere.
+ * A client connection and its upstream connection. Confined to one event loop; only {@link #onLoop} may be called from
+ * other threads.
  */
 final class ProxiedConnection {
     private static final int NO_LINGER = -1;
@@ -54,12 +54,12 @@ final class ProxiedConnection {
         this.random = random;
     }
 
-    /** Has something done on this connection's event loop; may be called from any other thread. */
+    /** Runs an action on this connection's event loop. */
     Future<?> onLoop(Consumer<ProxiedConnection> action) {
         return client.eventLoop().submit(() -> action.accept(this));
     }
 
-    /** Connects to the upstream server; on failure the client's connection is closed. */
+    /** Connects to the upstream server, and closes the client connection if that fails. */
     void open(String upstream) {
         client.closeFuture().addListener(closed -> clientClosed());
         InetSocketAddress address;
@@ -69,7 +69,7 @@ final class ProxiedConnection {
             refuse();
             return;
         }
-        Bootstrap dial = new Bootstrap()
+        Bootstrap bootstrap = new Bootstrap()
                 .group(client.eventLoop())
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.AUTO_READ, false)
@@ -78,21 +78,21 @@ final class ProxiedConnection {
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        // The handler that relays is added once the connection stands.
+                        // The relay handler is added once the connection is established.
                     }
                 });
-        ChannelFuture dialled = dial.connect(address);
-        server = dialled.channel();
-        dialled.addListener(done -> {
+        ChannelFuture connecting = bootstrap.connect(address);
+        server = connecting.channel();
+        connecting.addListener(done -> {
             if (done.isSuccess()) {
-                establish((DuplexChannel) dialled.channel());
+                establish((DuplexChannel) connecting.channel());
             } else {
                 refuse();
             }
         });
     }
 
-    /** A client whose connection is closed while the upstream server is still being dialled ends that, too. */
+    /** Aborts a pending upstream connection attempt when the client disconnects. */
     private void clientClosed() {
         if (!isEstablished()) {
             closeNow();
@@ -113,9 +113,11 @@ final class ProxiedConnection {
             return;
         }
         established = true;
-        Conversation frames = new Conversation();
-        Flow toServer = new Flow(this, client, upstream, counters.of(Stream.UPSTREAM), random.split(), true, frames);
-        Flow toClient = new Flow(this, upstream, client, counters.of(Stream.DOWNSTREAM), random.split(), false, frames);
+        ProtocolState protocolState = new ProtocolState();
+        Flow toServer =
+                new Flow(this, client, upstream, counters.of(Stream.UPSTREAM), random.split(), true, protocolState);
+        Flow toClient =
+                new Flow(this, upstream, client, counters.of(Stream.DOWNSTREAM), random.split(), false, protocolState);
         request = toServer;
         response = toClient;
         counted = true;
@@ -129,7 +131,7 @@ final class ProxiedConnection {
         return established;
     }
 
-    /** Makes the flows agree with the proxy's toxics as they are now. */
+    /** Updates both flows to match the proxy's current toxics. */
     void reconcile() {
         Flow toServer = request;
         Flow toClient = response;
@@ -144,7 +146,7 @@ final class ProxiedConnection {
         return toxics.stream().filter(toxic -> toxic.direction() == stream).toList();
     }
 
-    /** Whether closing is to send a reset from now on, rather than an orderly end. */
+    /** Sets whether closing sends a TCP RST instead of a FIN. */
     void armReset(boolean armed) {
         for (Channel channel : channels()) {
             setLinger(channel, armed ? 0 : NO_LINGER);
@@ -161,12 +163,12 @@ final class ProxiedConnection {
         }
     }
 
-    /** Whether it is being closed: whatever its flows see from now on is only the consequence. */
+    /** Returns whether the engine is closing the connection, so that stages can ignore the resulting end of stream. */
     boolean isClosing() {
         return closing;
     }
 
-    /** Whether the toxic that asks is the first to see to it that this connection gets reset. */
+    /** Returns whether the calling toxic is the first to reset this connection. */
     boolean claimReset() {
         boolean first = !resetPending && !closing;
         resetPending = true;
@@ -182,7 +184,7 @@ final class ProxiedConnection {
         closeNow();
     }
 
-    /** The proxy was disabled or removed. */
+    /** Closes the connection because the proxy was disabled or removed. */
     void cut() {
         if (counted && client.isActive()) {
             counters.cut.increment();
@@ -198,7 +200,7 @@ final class ProxiedConnection {
     }
 
     private List<Channel> channels() {
-        // The upstream side counts from the moment it is dialled: closing must not miss it.
+        // Include an upstream channel that is still connecting, so that it is closed too.
         List<Channel> channels = new ArrayList<>(2);
         channels.add(client);
         if (server != null) {
@@ -207,7 +209,7 @@ final class ProxiedConnection {
         return channels;
     }
 
-    /** One of the flows has come to its end; when both have, so has the connection. */
+    /** Called when a flow finishes. Closes the connection once both have. */
     void flowFinished() {
         Flow toServer = request;
         Flow toClient = response;
@@ -216,7 +218,7 @@ final class ProxiedConnection {
         }
     }
 
-    /** One of the two sockets was closed; when both are, nothing of the connection is left. */
+    /** Called when a socket closes. Releases the connection once both have. */
     void channelClosed() {
         if (channels().stream().anyMatch(Channel::isOpen)) {
             return;
@@ -226,7 +228,7 @@ final class ProxiedConnection {
             counters.closed.increment();
         }
         for (Flow flow : flows()) {
-            flow.sinkLost();
+            flow.sinkClosed();
         }
         listener.forget(this);
     }
@@ -235,12 +237,12 @@ final class ProxiedConnection {
         return request != null && response != null ? List.of(request, response) : List.of();
     }
 
-    /** Closes a socket whose closing nobody waits for: what follows from it comes as an event of the channel. */
+    /** Closes a channel without waiting. Channel events trigger the cleanup. */
     static void close(ChannelOutboundInvoker channel) {
         ChannelFuture unused = channel.close();
     }
 
-    /** Brings what happens on one socket to the flow that comes from it and the one that goes to it. */
+    /** Dispatches the events of one socket to the flows that read from it and write to it. */
     private final class Relay extends ChannelInboundHandlerAdapter {
         private final Flow from;
         private final Flow to;
@@ -257,12 +259,12 @@ final class ProxiedConnection {
 
         @Override
         public void channelReadComplete(ChannelHandlerContext context) {
-            from.receivedAll();
+            from.readComplete();
         }
 
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext context) {
-            to.progressed();
+            to.advance();
         }
 
         @Override
@@ -275,11 +277,11 @@ final class ProxiedConnection {
         @Override
         public void channelInactive(ChannelHandlerContext context) {
             from.sourceEnded();
-            to.sinkLost();
+            to.sinkClosed();
             ProxiedConnection.this.channelClosed();
         }
 
-        /** Such as a reset by the peer: this side is gone, and the other learns it as the end of the stream. */
+        /** Closes this socket, for example after a reset by the peer. The other side sees the end of the stream. */
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             ProxiedConnection.close(context);

@@ -5,17 +5,14 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A named proxy: where it listens, where it leads, whether it is enabled, and its toxics. All methods but
- * {@link #toxics} run on the control thread.
- */
+/** A named proxy with its addresses and toxics. All methods except {@link #toxics} run on the control thread. */
 final class Proxy {
     private final Engine engine;
     private final String name;
     private String listen;
     private String upstream;
     private @Nullable ProxyListener listener;
-    private long toxicsMade;
+    private long toxicCount;
     private volatile List<Toxic> toxics = List.of();
 
     Proxy(Engine engine, String name, String listen, String upstream) {
@@ -29,7 +26,7 @@ final class Proxy {
         return name;
     }
 
-    /** The address as it was given, or as it was really taken once the proxy has been enabled. */
+    /** Returns the configured listen address, or the bound address once the proxy has been enabled. */
     String listen() {
         return listen;
     }
@@ -42,18 +39,18 @@ final class Proxy {
         return listener != null;
     }
 
-    /** The toxics in force, those of the upstream direction first, each in the order of their creation. */
+    /** Returns the active toxics: upstream before downstream, each in creation order. */
     List<Toxic> toxics() {
         return toxics;
     }
 
-    /** Whether the proxy listens or leads elsewhere than it would with these addresses. */
+    /** Returns whether the proxy's addresses differ from the given ones. */
     boolean differs(String otherListen, String otherUpstream) throws ApiException {
         HostPort other = HostPort.parse(otherListen);
         return !listen.equals(other.resolved().toString()) || !upstream.equals(otherUpstream);
     }
 
-    /** Enables the proxy: it listens when this returns. Does nothing if it is enabled already. */
+    /** Enables the proxy, which is listening when this method returns. Idempotent. */
     void start() throws ApiException {
         if (listener == null) {
             ProxyListener opened = ProxyListener.open(engine, this, listen, upstream);
@@ -62,7 +59,7 @@ final class Proxy {
         }
     }
 
-    /** Disables the proxy: nothing listens and all its connections are closed when this returns. */
+    /** Disables the proxy. The listener and all connections are closed when this method returns. */
     void stop() throws ApiException {
         ProxyListener open = listener;
         if (open != null) {
@@ -71,7 +68,7 @@ final class Proxy {
         }
     }
 
-    /** Changes addresses, closing all connections if they differ, and then enables or disables the proxy. */
+    /** Updates the addresses, closing all connections if they change, and then enables or disables the proxy. */
     void update(String newListen, String newUpstream, boolean enable) throws ApiException {
         if (differs(newListen, newUpstream)) {
             stop();
@@ -92,12 +89,12 @@ final class Proxy {
                 .orElseThrow(() -> new ApiException(404, "toxic not found"));
     }
 
-    /** An identity for a toxic that is about to be added. */
+    /** Returns a unique id for a new toxic. */
     long nextToxicId() {
-        return toxicsMade++;
+        return toxicCount++;
     }
 
-    /** Adds a toxic; it acts on all connections when this returns. */
+    /** Adds a toxic, which applies to all connections when this method returns. */
     void add(Toxic toxic) throws ApiException {
         if (toxics.stream().anyMatch(other -> other.name().equals(toxic.name()))) {
             throw new ApiException(409, "toxic already exists");
@@ -109,16 +106,16 @@ final class Proxy {
         });
     }
 
-    /** Puts another version of a toxic in its place. */
+    /** Replaces a toxic with a new version. */
     void replace(Toxic changed) throws ApiException {
         change(before -> before.stream()
                 .map(toxic -> toxic.id() == changed.id() ? changed : toxic)
                 .toList());
     }
 
-    void remove(Toxic gone) throws ApiException {
+    void remove(Toxic removed) throws ApiException {
         change(before ->
-                before.stream().filter(toxic -> toxic.id() != gone.id()).toList());
+                before.stream().filter(toxic -> toxic.id() != removed.id()).toList());
     }
 
     /** Enables the proxy and removes all its toxics. */
@@ -130,7 +127,7 @@ final class Proxy {
     private void change(UnaryOperator<List<Toxic>> edit) throws ApiException {
         List<Toxic> edited = new ArrayList<>(edit.apply(toxics));
         edited.sort((a, b) -> a.direction().compareTo(b.direction()));
-        // Published first: a connection that is being opened meanwhile sees it without being told.
+        // Publish first, so that a connection opened concurrently also sees the change.
         toxics = List.copyOf(edited);
         ProxyListener open = listener;
         if (open != null) {

@@ -24,12 +24,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** An enabled proxy's listening socket and the connections that came in through it. */
+/** The listening socket of an enabled proxy, and its accepted connections. */
 final class ProxyListener {
     private static final int SERVER_ERROR = 500;
     private static final int BACKLOG = 1024;
-    private static final long LOOP_DEADLINE_SECONDS = 10;
-    private static final long RELEASE_DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LOOP_TIMEOUT_SECONDS = 10;
+    private static final long RELEASE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long RELEASE_POLL_NANOS = 200_000;
 
     private final Set<ProxiedConnection> connections = ConcurrentHashMap.newKeySet();
@@ -40,9 +40,9 @@ final class ProxyListener {
 
     private ProxyListener() {}
 
-    /** Listens; throws {@link ApiException} if the address is out of reach or not free. */
+    /** Binds the address; throws {@link ApiException} if it is in use or outside the engine's bind scope. */
     static ProxyListener open(Engine engine, Proxy proxy, String listen, String upstream) throws ApiException {
-        InetSocketAddress wanted = parse(listen).listenable(engine.reach());
+        InetSocketAddress bindAddress = parse(listen).bindAddress(engine.bindScope());
         ProxyListener listener = new ProxyListener();
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(engine.loops())
@@ -59,15 +59,16 @@ final class ProxyListener {
                         listener.accept(engine, proxy, upstream, (DuplexChannel) client);
                     }
                 });
-        ChannelFuture bound = bootstrap.bind(wanted).awaitUninterruptibly();
+        ChannelFuture bound = bootstrap.bind(bindAddress).awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new ApiException(SERVER_ERROR, "listen tcp " + HostPort.of(wanted) + ": " + reason(bound.cause()));
+            throw new ApiException(
+                    SERVER_ERROR, "listen tcp " + HostPort.of(bindAddress) + ": " + reason(bound.cause()));
         }
         listener.address =
                 HostPort.of((InetSocketAddress) bound.channel().localAddress()).toString();
         listener.channel = bound.channel();
         listener.counters = engine.counters(proxy.name(), listener.address, upstream);
-        // Connections are counted under the address that is known only now.
+        // Accept connections only now, because their counters are labelled with the bound address.
         bound.channel().config().setAutoRead(true);
         return listener;
     }
@@ -94,7 +95,7 @@ final class ProxyListener {
                 new ProxiedConnection(this, proxy, Objects.requireNonNull(counters), client, engine.newRandom());
         connections.add(connection);
         if (closed) {
-            // It came in while the proxy was being disabled, too late to be among those that were closed.
+            // Accepted while the proxy was being disabled, too late to be closed with the others.
             connections.remove(connection);
             ProxiedConnection.close(client);
             return;
@@ -106,7 +107,7 @@ final class ProxyListener {
         connections.remove(connection);
     }
 
-    /** Has something done to every connection, and waits until it is done. */
+    /** Runs an action on every connection and waits for completion. */
     void onEachConnection(Consumer<ProxiedConnection> action) throws ApiException {
         List<Future<?>> actions = new ArrayList<>();
         for (ProxiedConnection connection : connections) {
@@ -119,7 +120,7 @@ final class ProxyListener {
 
     private static void await(Future<?> action) throws ApiException {
         try {
-            action.get(LOOP_DEADLINE_SECONDS, TimeUnit.SECONDS);
+            action.get(LOOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ApiException(SERVER_ERROR, "interrupted while a connection was being changed");
@@ -127,17 +128,17 @@ final class ProxyListener {
             throw new ApiException(SERVER_ERROR, "a connection could not be changed: " + e.getCause());
         } catch (TimeoutException e) {
             throw new ApiException(
-                    SERVER_ERROR, "a connection was not changed within " + LOOP_DEADLINE_SECONDS + " seconds");
+                    SERVER_ERROR, "a connection was not changed within " + LOOP_TIMEOUT_SECONDS + " seconds");
         }
     }
 
     /**
-     * Waits until the operating system listens no more. Java closes a socket only when the selector has let go of it, a
-     * moment after the channel says that it is closed: until then clients could connect, and nobody else could listen.
-     * Not for long, because another program may have taken the address by then.
+     * Waits until the operating system has released the address. Java closes a socket only after the selector
+     * deregisters it, shortly after the channel reports that it is closed. Until then clients can connect and the
+     * address cannot be rebound. The wait is short, because another program may have bound the address.
      */
     private static void awaitReleased(SocketAddress address) {
-        long deadline = System.nanoTime() + RELEASE_DEADLINE_NANOS;
+        long deadline = System.nanoTime() + RELEASE_TIMEOUT_NANOS;
         while (System.nanoTime() < deadline) {
             try (Socket probe = new Socket()) {
                 probe.setReuseAddress(true);

@@ -4,11 +4,11 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A stage with a queue: it hands on what may go, wakes up when more may, and lets the stream's end follow the last byte. */
+/** A stage with a queue. It forwards bytes when they are due, and the end of the stream after the last byte. */
 abstract class QueueingStage extends FlowStage {
     final Flow flow;
 
-    /** Whether the end of the stream waits behind what is in line. */
+    /** Whether the end of the stream is pending behind the queued bytes. */
     boolean ended;
 
     private boolean pumping;
@@ -20,8 +20,8 @@ abstract class QueueingStage extends FlowStage {
 
     abstract boolean isEmpty();
 
-    /** Hands on what may go now; says whether that has to be flushed. */
-    abstract boolean handOnWhatIsReady();
+    /** Forwards the bytes that are due, and returns whether a flush is needed. */
+    abstract boolean forwardReady();
 
     @Override
     void end() {
@@ -36,8 +36,8 @@ abstract class QueueingStage extends FlowStage {
         }
         pumping = true;
         try {
-            // Again after a flush: that may make room, and who is told so meanwhile finds the pump at work.
-            while (handOnWhatIsReady()) {
+            // Repeat after a flush: it may free capacity, and the resulting reentrant call returns early.
+            while (forwardReady()) {
                 next().flush();
             }
         } finally {
@@ -53,11 +53,11 @@ abstract class QueueingStage extends FlowStage {
         }
     }
 
-    /** Has the flow look again, instead of when it was to; never, for the largest wait that there is. */
+    /** Schedules the next pump, replacing any earlier timer. {@code Long.MAX_VALUE} means never. */
     final void wakeAfter(long waitNanos) {
         cancelTimer();
         if (waitNanos != Long.MAX_VALUE) {
-            timer = flow.loop().schedule(flow::progressed, waitNanos, TimeUnit.NANOSECONDS);
+            timer = flow.loop().schedule(flow::advance, waitNanos, TimeUnit.NANOSECONDS);
         }
     }
 

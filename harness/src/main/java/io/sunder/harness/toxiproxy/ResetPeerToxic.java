@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resets the connection (TCP RST to both ends) some time after bytes, or the end of the stream, arrive; they are dropped. While it
- * is in force, closing the connection for any other reason resets it too.
+ * Drops incoming bytes, and resets both sides (TCP RST) a fixed time after the first bytes or the end of the stream.
+ * While the toxic is active, any other close also sends a reset.
  *
- * @param timeout milliseconds
+ * @param timeout in milliseconds
  */
 record ResetPeerToxic(long timeout) implements Toxic.Attributes {
     @Override
@@ -32,18 +32,18 @@ record ResetPeerToxic(long timeout) implements Toxic.Attributes {
         void data(ByteBuf chunk) {
             meter.entered(chunk.readableBytes());
             chunk.release();
-            strike();
+            scheduleReset();
         }
 
         @Override
         void end() {
-            strike();
+            scheduleReset();
         }
 
-        private void strike() {
+        private void scheduleReset() {
             if (pending == null) {
                 if (flow.connection().claimReset()) {
-                    meter.struck();
+                    meter.connectionAffected();
                 }
                 if (timeout <= 0) {
                     flow.connection().abort();
@@ -64,19 +64,19 @@ record ResetPeerToxic(long timeout) implements Toxic.Attributes {
             if (reset == null) {
                 flow.connection().armReset(false);
             } else {
-                // Bytes were dropped already, so the reset is only brought forward.
+                // Bytes were already dropped, so reset immediately.
                 reset.cancel(false);
                 flow.connection().abort();
             }
         }
 
         @Override
-        void replace(FlowStage former) {
-            if (former instanceof Resetting reset) {
-                // A reset that is under way stays under way, with the delay it started with.
+        void replace(FlowStage previous) {
+            if (previous instanceof Resetting reset) {
+                // A scheduled reset keeps its original delay.
                 pending = reset.pending;
             } else {
-                former.removed();
+                previous.removed();
             }
         }
 

@@ -5,59 +5,62 @@ import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.function.UnaryOperator;
 
-/** Hands on each Kafka frame as a function makes it anew, with its length. It must be there from the first byte; what is no Kafka passes. */
+/**
+ * Passes each size-prefixed Kafka frame through a function. Must be present from a connection's first byte. Other
+ * protocols pass unchanged.
+ */
 final class RewritingStage extends FlowStage {
-    private final Conversation conversation;
-    private final UnaryOperator<ByteBuffer> change;
-    private final ByteBuf begun = Unpooled.buffer();
+    private final ProtocolState protocolState;
+    private final UnaryOperator<ByteBuffer> rewrite;
+    private final ByteBuf buffer = Unpooled.buffer();
 
-    RewritingStage(Conversation conversation, UnaryOperator<ByteBuffer> change) {
-        this.conversation = conversation;
-        this.change = change;
+    RewritingStage(ProtocolState protocolState, UnaryOperator<ByteBuffer> rewrite) {
+        this.protocolState = protocolState;
+        this.rewrite = rewrite;
     }
 
     @Override
     void data(ByteBuf chunk) {
-        begun.writeBytes(chunk);
+        buffer.writeBytes(chunk);
         chunk.release();
-        while (!conversation.isOpaque() && begun.readableBytes() >= 2 * Integer.BYTES) {
-            int length = begun.getInt(begun.readerIndex());
+        while (!protocolState.isOpaque() && buffer.readableBytes() >= 2 * Integer.BYTES) {
+            int length = buffer.getInt(buffer.readerIndex());
             if (length < Integer.BYTES) {
-                conversation.giveUp(Conversation.Protocol.OTHER);
+                protocolState.stopParsing(ProtocolState.Protocol.OTHER);
                 break;
             }
-            if (length > begun.readableBytes() - Integer.BYTES) {
+            if (length > buffer.readableBytes() - Integer.BYTES) {
                 break;
             }
-            next().data(Unpooled.wrappedBuffer(change.apply(take(Integer.BYTES + length))));
+            next().data(Unpooled.wrappedBuffer(rewrite.apply(take(Integer.BYTES + length))));
         }
-        if (conversation.isOpaque()) {
-            handOnTheRest();
+        if (protocolState.isOpaque()) {
+            forwardRemaining();
         }
-        begun.discardReadBytes();
+        buffer.discardReadBytes();
     }
 
     private ByteBuffer take(int count) {
         byte[] bytes = new byte[count];
-        begun.readBytes(bytes);
+        buffer.readBytes(bytes);
         return ByteBuffer.wrap(bytes);
     }
 
-    private void handOnTheRest() {
-        if (begun.isReadable()) {
-            next().data(Unpooled.wrappedBuffer(take(begun.readableBytes())));
+    private void forwardRemaining() {
+        if (buffer.isReadable()) {
+            next().data(Unpooled.wrappedBuffer(take(buffer.readableBytes())));
         }
     }
 
     @Override
     void end() {
-        handOnTheRest();
+        forwardRemaining();
         next().end();
     }
 
     @Override
     void removed() {
 
-        handOnTheRest();
+        forwardRemaining();
     }
 }

@@ -4,10 +4,10 @@ import io.netty.buffer.ByteBuf;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Hands bytes on in small segments with a pause after each.
+ * Forwards bytes in small segments, with a pause after each.
  *
- * @param averageSize bytes in a segment
- * @param sizeVariation sizes vary by up to this many bytes in either direction
+ * @param averageSize the average segment size in bytes
+ * @param sizeVariation the maximum deviation from the average, in bytes
  * @param delay the pause in microseconds
  */
 record SlicerToxic(long averageSize, long sizeVariation, long delay) implements Toxic.Attributes {
@@ -18,8 +18,8 @@ record SlicerToxic(long averageSize, long sizeVariation, long delay) implements 
         return new Slicing(flow, meter);
     }
 
-    private static int clamp(long value, int least) {
-        return (int) Math.max(least, Math.min(value, 1 << 30));
+    private static int clamp(long value, int min) {
+        return (int) Math.max(min, Math.min(value, 1 << 30));
     }
 
     private final class Slicing extends HoldingStage {
@@ -48,11 +48,11 @@ record SlicerToxic(long averageSize, long sizeVariation, long delay) implements 
             if (variationBytes == 0) {
                 return averageBytes;
             }
-            return Math.max(1, averageBytes + flow().random().nextInt(-variationBytes, variationBytes + 1));
+            return Math.max(1, averageBytes + flow.random().nextInt(-variationBytes, variationBytes + 1));
         }
 
         @Override
-        void handedOn(int bytes, long nowNanos) {
+        void onForwarded(int bytes, long nowNanos) {
             readyNanos = nowNanos + pauseNanos;
         }
 

@@ -5,9 +5,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the end of the stream on late.
+ * Delays the end of the stream.
  *
- * @param delay milliseconds
+ * @param delay in milliseconds
  */
 record SlowCloseToxic(long delay) implements Toxic.Attributes {
     @Override
@@ -31,7 +31,7 @@ record SlowCloseToxic(long delay) implements Toxic.Attributes {
                 next().end();
                 return;
             }
-            meter.struck();
+            meter.connectionAffected();
             pending = flow.loop().schedule(this::passEnd, Math.max(0, delay), TimeUnit.MILLISECONDS);
         }
 

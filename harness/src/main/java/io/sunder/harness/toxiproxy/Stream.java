@@ -10,7 +10,7 @@ enum Stream {
     /** From the upstream server to the client. */
     DOWNSTREAM;
 
-    /** Reads a stream's name, in whatever case. */
+    /** Parses a case-insensitive stream name. */
     static Optional<Stream> parse(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "upstream" -> Optional.of(UPSTREAM);
@@ -19,7 +19,7 @@ enum Stream {
         };
     }
 
-    /** The name in the API and in metrics. */
+    /** Returns the name used in the API and in metrics. */
     String id() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -6,23 +6,23 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Swallows all bytes, and closes the connection once some time has gone by without any.
+ * Drops all bytes, and closes the connection after an idle timeout.
  *
- * @param timeout milliseconds; with 0 the connection is closed only when the toxic is removed
+ * @param timeout in milliseconds; with 0, the connection is closed only when the toxic is removed
  */
 record TimeoutToxic(long timeout) implements Toxic.Attributes {
     @Override
     public FlowStage stage(Flow flow, ToxicMeter meter) {
-        return new Swallowing(flow, meter);
+        return new Dropping(flow, meter);
     }
 
-    private final class Swallowing extends FlowStage {
+    private final class Dropping extends FlowStage {
         private final Flow flow;
         private final ToxicMeter meter;
         private @Nullable ScheduledFuture<?> timer;
         private boolean closed;
 
-        Swallowing(Flow flow, ToxicMeter meter) {
+        Dropping(Flow flow, ToxicMeter meter) {
             this.flow = flow;
             this.meter = meter;
             restartTimer();
@@ -54,7 +54,7 @@ record TimeoutToxic(long timeout) implements Toxic.Attributes {
             if (!closed) {
                 closed = true;
                 cancelTimer();
-                meter.struck();
+                meter.connectionAffected();
                 flow.terminate();
                 next().end();
             }
@@ -76,18 +76,18 @@ record TimeoutToxic(long timeout) implements Toxic.Attributes {
 
         @Override
         void removed() {
-            // Bytes are missing from the stream: it must not go on as if nothing had happened.
+            // Bytes were dropped, so the stream cannot continue.
             terminate();
         }
 
         @Override
-        void replace(FlowStage former) {
-            if (former instanceof Swallowing timeoutBefore) {
+        void replace(FlowStage previous) {
+            if (previous instanceof Dropping timeoutBefore) {
                 timeoutBefore.cancelTimer();
                 closed = timeoutBefore.closed;
                 restartTimer();
             } else {
-                former.removed();
+                previous.removed();
             }
         }
 

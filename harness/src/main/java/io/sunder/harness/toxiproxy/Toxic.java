@@ -3,16 +3,15 @@ package io.sunder.harness.toxiproxy;
 import java.util.Map;
 
 /**
- * A toxic of a proxy, as its API shows it. Immutable: a change makes another version of the same toxic.
+ * A toxic of a proxy. Immutable: an update creates a new version with the same id.
  *
- * @param id tells toxics apart, also those that have the same name one after the other
- * @param version grows with each change of the same toxic
- * @param name unique in the proxy
- * @param type what it does; one of {@link #TYPES}
- * @param stream the direction, spelt as in the request that made it
- * @param toxicity the chance, from 0 to 1, that it acts on a connection
- * @param attributes its settings
- * @param meter what it has done so far; shared by all versions
+ * @param id unique in the proxy, even if a name is reused
+ * @param version incremented by each update
+ * @param name unique among the proxy's current toxics
+ * @param type one of {@link #TYPES}
+ * @param stream the direction, spelled as in the request that created the toxic
+ * @param toxicity the probability, from 0 to 1, that the toxic applies to a connection
+ * @param meter the counters, shared by all versions
  */
 record Toxic(
         long id,
@@ -24,13 +23,15 @@ record Toxic(
         Attributes attributes,
         ToxicMeter meter) {
 
-    /** What a toxic of some type does, and its settings: a record, whose components the API reads and shows. */
+    /**
+     * The behavior and settings of a toxic type. Implementations are records whose components are the JSON attributes.
+     */
     interface Attributes {
-        /** A stage that does it in one flow of one connection. */
+        /** Creates the stage that applies the toxic to one flow. */
         FlowStage stage(Flow flow, ToxicMeter meter);
     }
 
-    /** Hands everything on. */
+    /** Forwards everything unchanged. */
     private record Noop() implements Attributes {
         @Override
         public FlowStage stage(Flow flow, ToxicMeter meter) {
@@ -38,7 +39,7 @@ record Toxic(
         }
     }
 
-    /** Every type, with the settings of a toxic that is told none. */
+    /** All toxic types, with their default attributes. */
     static final Map<String, Attributes> TYPES = Map.ofEntries(
             Map.entry("latency", new LatencyToxic(0, 0)),
             Map.entry("bandwidth", new BandwidthToxic(0)),
@@ -48,7 +49,7 @@ record Toxic(
             Map.entry("slicer", new SlicerToxic(0, 0, 0)),
             Map.entry("limit_data", new LimitDataToxic(0)),
             Map.entry("noop", new Noop()),
-            Map.entry("kafka_old_greeting", new OldGreetingToxic()),
+            Map.entry("kafka_downgrade_api_versions", new ApiVersionsDowngradeToxic()),
             Map.entry("kafka_addresses", new AddressToxic("")),
             Map.entry("kafka_hold", FrameRule.Attributes.of(FrameRule.Action.HOLD)),
             Map.entry("kafka_drop", FrameRule.Attributes.of(FrameRule.Action.DROP)),
@@ -60,12 +61,12 @@ record Toxic(
         return Stream.parse(stream).orElseThrow();
     }
 
-    /** Whether it acts on Kafka frames, and so in a flow's {@link FrameStage}. */
-    boolean isOnFrames() {
+    /** Returns whether the toxic acts on Kafka frames, in a flow's {@link FrameStage}. */
+    boolean actsOnFrames() {
         return attributes instanceof FrameRule.Attributes;
     }
 
-    /** Another version with other settings. */
+    /** Returns the next version, with new settings. */
     Toxic changed(float newToxicity, Attributes changed) {
         return new Toxic(id, version + 1, name, type, stream, newToxicity, changed, meter);
     }

@@ -11,85 +11,79 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts what one toxic has done, over all connections. Thread-safe. */
+/** The counters of one toxic, across all connections. Thread-safe. */
 final class ToxicMeter {
     private final LongAdder entered = new LongAdder();
     private final LongAdder held = new LongAdder();
-    private final LongAdder struck = new LongAdder();
-    private final AtomicLong framesMet = new AtomicLong();
-    private final LongAdder framesStruck = new LongAdder();
+    private final LongAdder affectedConnections = new LongAdder();
+    private final AtomicLong framesMatched = new AtomicLong();
+    private final LongAdder framesAffected = new LongAdder();
     private final LongAdder framesAbandoned = new LongAdder();
     private final LongAdder unreadable = new LongAdder();
-    private final LongAccumulator longestWaitNanos = new LongAccumulator(Math::max, 0);
+    private final LongAccumulator maxWaitNanos = new LongAccumulator(Math::max, 0);
     private final Set<FrameQueue.Gate> waiting = ConcurrentHashMap.newKeySet();
 
     void entered(int bytes) {
         entered.add(bytes);
     }
 
-    /** Adds to what is held now; negative when bytes go. */
+    /** Adjusts the number of held bytes; negative when bytes are released. */
     void held(int bytes) {
         held.add(bytes);
     }
 
-    /** One more connection was closed or reset by the toxic, or had its close put off. */
-    void struck() {
-        struck.increment();
+    /** Counts a connection that the toxic closed or reset, or whose close it delayed. */
+    void connectionAffected() {
+        affectedConnections.increment();
     }
 
-    /** One more of the frames that a Kafka-aware toxic is about; gives its number, from 1. */
+    /** Counts a frame that matches a Kafka-aware toxic, and returns its number, starting at 1. */
     long nextFrame() {
-        return framesMet.incrementAndGet();
+        return framesMatched.incrementAndGet();
     }
 
-    /** The toxic acted on a frame. */
-    void struckFrame() {
-        framesStruck.increment();
+    /** Counts a frame that the toxic acted on. */
+    void frameAffected() {
+        framesAffected.increment();
     }
 
-    /** A connection turned out to carry nothing that can be told apart as frames. */
+    /** Counts a connection that cannot be parsed as frames. */
     void unreadable() {
         unreadable.increment();
     }
 
-    void waits(FrameQueue.Gate gate) {
+    void startWait(FrameQueue.Gate gate) {
         waiting.add(gate);
     }
 
-    /**
-     * @param delivered whether somebody was left to receive the frame
-     */
-    void waitsNoMore(FrameQueue.Gate gate, boolean delivered) {
+    /** Ends a frame's wait. {@code delivered} is false if the receiver disconnected first. */
+    void endWait(FrameQueue.Gate gate, boolean delivered) {
         if (waiting.remove(gate)) {
-            longestWaitNanos.accumulate(gate.waitedNanos());
+            maxWaitNanos.accumulate(gate.waitedNanos());
             if (!delivered) {
                 framesAbandoned.increment();
             }
         }
     }
 
-    private long longestWaitMs() {
-        long longest =
-                waiting.stream().mapToLong(FrameQueue.Gate::waitedNanos).reduce(longestWaitNanos.get(), Math::max);
-        return TimeUnit.NANOSECONDS.toMillis(longest);
+    private long maxWaitMs() {
+        long maxNanos = waiting.stream().mapToLong(FrameQueue.Gate::waitedNanos).reduce(maxWaitNanos.get(), Math::max);
+        return TimeUnit.NANOSECONDS.toMillis(maxNanos);
     }
 
-    /**
-     * @param labels what tells the toxic from others
-     * @param onFrames whether it is a Kafka-aware one
-     */
+    /** Returns the counters under the given labels, including the frame counters if {@code onFrames} is true. */
     List<Sample> samples(Map<String, String> labels, boolean onFrames) {
         Map<String, Long> counted = new HashMap<>(Map.of(
                 "entered_bytes_total", entered.sum(),
                 "held_bytes", held.sum(),
-                "struck_connections_total", struck.sum()));
+                "affected_connections_total", affectedConnections.sum()));
         if (onFrames) {
             counted.putAll(Map.of(
-                    "frames_met_total", framesMet.get(),
-                    "frames_struck_total", framesStruck.sum(),
+                    "frames_matched_total", framesMatched.get(),
+                    "frames_affected_total", framesAffected.sum(),
                     "frames_waiting", (long) waiting.size(),
                     "frames_abandoned_total", framesAbandoned.sum(),
-                    "frame_longest_wait_milliseconds", longestWaitMs(),
+                    "frame_longest_wait_milliseconds", maxWaitMs(),
                     "unreadable_connections_total", unreadable.sum()));
         }
         return counted.entrySet().stream()

@@ -2,7 +2,7 @@ package io.sunder.harness.toxiproxy;
 
 import io.sunder.harness.toxiproxy.ApiEndpoint.Request;
 import io.sunder.harness.toxiproxy.ApiEndpoint.Response;
-import io.sunder.harness.toxiproxy.Engine.Wanted;
+import io.sunder.harness.toxiproxy.Engine.ProxySpec;
 import java.math.BigDecimal;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -18,14 +18,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Answers the requests of Toxiproxy's HTTP API. Runs on the control thread. */
+/** Implements Toxiproxy's HTTP API. Runs on the control thread. */
 final class ToxiproxyApi {
-    /** The API that is served, and who serves it. */
+    /** The implemented Toxiproxy version, with a suffix that identifies this engine. */
     private static final String VERSION = "2.12.0+sunder";
 
     private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8; escaping=underscores";
 
-    /** Every path; a star is the name of a proxy or a toxic. */
+    /** All paths. A star stands for the name of a proxy or toxic. */
     private static final Set<String> PATHS = Set.of(
             "version",
             "metrics",
@@ -39,22 +39,22 @@ final class ToxiproxyApi {
     private final Engine engine;
 
     private interface Action {
-        Response answer() throws ApiException;
+        Response handle() throws ApiException;
     }
 
-    /** A toxic as a request describes it, but for what can be changed later. */
-    private record WantedToxic(String name, String type, String stream) {}
+    /** The immutable fields of a toxic in a request. */
+    private record ToxicSpec(String name, String type, String stream) {}
 
-    /** What of a toxic can be changed, but for its attributes. */
+    /** The only mutable field of a toxic apart from its attributes. */
     private record Toxicity(float toxicity) {}
 
-    /** A toxic as it is shown, its fields in this order. */
-    private record ShownToxic(
+    /** The JSON form of a toxic, with the fields in this order. */
+    private record ToxicJson(
             Toxic.Attributes attributes, String name, String type, String stream, BigDecimal toxicity) {
-        static ShownToxic of(Toxic toxic) {
-            // As people write it: 1 and 0.25, not 1.0.
+        static ToxicJson of(Toxic toxic) {
+            // Write 1 and 0.25, not 1.0.
             BigDecimal toxicity = new BigDecimal(Float.toString(toxic.toxicity())).stripTrailingZeros();
-            return new ShownToxic(
+            return new ToxicJson(
                     toxic.attributes(),
                     toxic.name(),
                     toxic.type(),
@@ -63,17 +63,17 @@ final class ToxiproxyApi {
         }
     }
 
-    /** A proxy as it is shown, its fields in this order. */
-    private record ShownProxy(String name, String listen, String upstream, boolean enabled, List<ShownToxic> toxics) {
-        static ShownProxy of(Proxy proxy) {
-            return new ShownProxy(
-                    proxy.name(), proxy.listen(), proxy.upstream(), proxy.isEnabled(), shown(proxy.toxics()));
+    /** The JSON form of a proxy, with the fields in this order. */
+    private record ProxyJson(String name, String listen, String upstream, boolean enabled, List<ToxicJson> toxics) {
+        static ProxyJson of(Proxy proxy) {
+            return new ProxyJson(
+                    proxy.name(), proxy.listen(), proxy.upstream(), proxy.isEnabled(), toJson(proxy.toxics()));
         }
     }
 
-    private record ShownError(String error, int status) {
-        static ShownError of(ApiException e) {
-            return new ShownError(e.text(), e.status());
+    private record ErrorJson(String error, int status) {
+        static ErrorJson of(ApiException e) {
+            return new ErrorJson(e.text(), e.status());
         }
     }
 
@@ -81,16 +81,16 @@ final class ToxiproxyApi {
         this.engine = engine;
     }
 
-    /** What those are told whom the guard doesn't let pass. */
+    /** Returns the response to a request that the guard rejects. */
     static Response refusal() {
         return Response.error(
                 403,
-                new ShownError(
-                        "refused; a run's links.url has the address that every path begins with, and web pages are not listened to",
+                new ErrorJson(
+                        "refused; every path must start with the address in the run's links.url, and requests from web pages are rejected",
                         403));
     }
 
-    Response answer(Request request) {
+    Response handle(Request request) {
         List<String> path = Arrays.stream(request.path().split("/", -1))
                 .skip(1)
                 .map(part -> URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8))
@@ -102,16 +102,16 @@ final class ToxiproxyApi {
             return Response.plain(404, "404 page not found");
         }
         if (request.userAgent().startsWith("Mozilla/")) {
-            // No web page may steer the engine through its visitor's browser.
+            // A web page must not control the engine through a visitor's browser.
             return Response.plain(403, "User agent not allowed");
         }
         try {
-            return action(request.method() + " " + shape, path, request.body()).answer();
+            return action(request.method() + " " + shape, path, request.body()).handle();
         } catch (ApiException e) {
-            return Response.error(e.status(), ShownError.of(e));
+            return Response.error(e.status(), ErrorJson.of(e));
         } catch (RuntimeException e) {
-            // The client waits: an answer that names the fault is better than none.
-            return Response.error(500, new ShownError("internal error: " + e, 500));
+            // Respond with the error instead of leaving the client waiting.
+            return Response.error(500, new ErrorJson("internal error: " + e, 500));
         }
     }
 
@@ -123,14 +123,14 @@ final class ToxiproxyApi {
                 () -> new Response(200, "application/json;charset=utf-8", "{\"version\": \"" + VERSION + "\"}\n");
             case "GET proxies" -> this::proxies;
             case "POST proxies" -> () -> createProxy(body);
-            case "GET proxies/*" -> () -> Response.json(200, ShownProxy.of(engine.proxy(proxy)));
+            case "GET proxies/*" -> () -> Response.json(200, ProxyJson.of(engine.proxy(proxy)));
             case "POST proxies/*", "PATCH proxies/*" -> () -> updateProxy(engine.proxy(proxy), body);
             case "DELETE proxies/*" -> () -> deleteProxy(proxy);
             case "GET proxies/*/toxics" ->
-                () -> Response.json(200, shown(engine.proxy(proxy).toxics()));
+                () -> Response.json(200, toJson(engine.proxy(proxy).toxics()));
             case "POST proxies/*/toxics" -> () -> createToxic(engine.proxy(proxy), body);
             case "GET proxies/*/toxics/*" ->
-                () -> Response.json(200, ShownToxic.of(engine.proxy(proxy).toxic(toxic)));
+                () -> Response.json(200, ToxicJson.of(engine.proxy(proxy).toxic(toxic)));
             case "POST proxies/*/toxics/*", "PATCH proxies/*/toxics/*" ->
                 () -> updateToxic(engine.proxy(proxy), toxic, body);
             case "DELETE proxies/*/toxics/*" -> () -> deleteToxic(engine.proxy(proxy), toxic);
@@ -138,42 +138,40 @@ final class ToxiproxyApi {
             case "POST populate" -> () -> populate(body);
             default ->
                 call.endsWith(" metrics")
-                        ? () -> new Response(200, METRICS, engine.metrics().page())
+                        ? () -> new Response(200, METRICS, engine.metrics().toPrometheusText())
                         : () -> Response.empty(405);
         };
     }
 
-    private static List<ShownToxic> shown(List<Toxic> toxics) {
-        return toxics.stream().map(ShownToxic::of).toList();
+    private static List<ToxicJson> toJson(List<Toxic> toxics) {
+        return toxics.stream().map(ToxicJson::of).toList();
     }
 
     private Response proxies() {
-        Map<String, ShownProxy> byName = new TreeMap<>();
-        engine.proxies().forEach(proxy -> byName.put(proxy.name(), ShownProxy.of(proxy)));
+        Map<String, ProxyJson> byName = new TreeMap<>();
+        engine.proxies().forEach(proxy -> byName.put(proxy.name(), ProxyJson.of(proxy)));
         return Response.json(200, byName);
     }
 
     private Response createProxy(String body) throws ApiException {
-        return Response.json(201, ShownProxy.of(engine.add(wanted(ApiJson.read(body), ""))));
+        return Response.json(201, ProxyJson.of(engine.add(parseProxy(ApiJson.read(body), ""))));
     }
 
-    /**
-     * @param where added to the message when a field is missing, to say of which proxy
-     */
-    private static Wanted wanted(JsonNode body, String where) throws ApiException {
-        Wanted wanted = ApiJson.change(new Wanted("", "", "", true), body, "");
-        if (wanted.name().isEmpty() || wanted.upstream().isEmpty()) {
-            String missing = wanted.name().isEmpty() ? "name" : "upstream";
+    /** Parses a proxy definition. {@code where} identifies the proxy in the message about a missing field. */
+    private static ProxySpec parseProxy(JsonNode body, String where) throws ApiException {
+        ProxySpec spec = ApiJson.merge(new ProxySpec("", "", "", true), body, "");
+        if (spec.name().isEmpty() || spec.upstream().isEmpty()) {
+            String missing = spec.name().isEmpty() ? "name" : "upstream";
             throw new ApiException(400, "missing required field: " + missing + where);
         }
-        return wanted;
+        return spec;
     }
 
     private static Response updateProxy(Proxy proxy, String body) throws ApiException {
-        Wanted before = new Wanted(proxy.name(), proxy.listen(), proxy.upstream(), proxy.isEnabled());
-        Wanted after = ApiJson.change(before, ApiJson.read(body), "");
+        ProxySpec before = new ProxySpec(proxy.name(), proxy.listen(), proxy.upstream(), proxy.isEnabled());
+        ProxySpec after = ApiJson.merge(before, ApiJson.read(body), "");
         proxy.update(after.listen(), after.upstream(), after.enabled());
-        return Response.json(200, ShownProxy.of(proxy));
+        return Response.json(200, ProxyJson.of(proxy));
     }
 
     private Response deleteProxy(String name) throws ApiException {
@@ -181,7 +179,7 @@ final class ToxiproxyApi {
         return Response.empty(204);
     }
 
-    /** Enables every proxy and removes all toxics; stops at the first that cannot be enabled. */
+    /** Enables every proxy and removes all toxics. Stops at the first proxy that cannot be enabled. */
     private Response reset() throws ApiException {
         for (Proxy proxy : engine.proxies()) {
             proxy.reset();
@@ -189,67 +187,66 @@ final class ToxiproxyApi {
         return Response.empty(204);
     }
 
-    /** Creates or replaces several; the answer lists those that stand, also when one of them failed. */
+    /** Creates or replaces several proxies. After a failure, the response still lists those that succeeded. */
     private Response populate(String body) {
-        List<ShownProxy> standing = new ArrayList<>();
-        Map<String, @Nullable Object> answer = new LinkedHashMap<>();
+        List<ProxyJson> created = new ArrayList<>();
+        Map<String, @Nullable Object> result = new LinkedHashMap<>();
         int status = 201;
         try {
-            for (Wanted wanted : wantedList(ApiJson.read(body))) {
-                standing.add(ShownProxy.of(engine.addOrReplace(wanted)));
+            for (ProxySpec spec : parseProxies(ApiJson.read(body))) {
+                created.add(ProxyJson.of(engine.addOrReplace(spec)));
             }
         } catch (ApiException e) {
-            answer.put("error", e.text());
-            answer.put("status", e.status());
+            result.put("error", e.text());
+            result.put("status", e.status());
             status = e.status();
         }
-        answer.put("proxies", standing.isEmpty() ? null : standing);
-        return Response.json(status, answer);
+        result.put("proxies", created.isEmpty() ? null : created);
+        return Response.json(status, result);
     }
 
-    private static List<Wanted> wantedList(JsonNode body) throws ApiException {
+    private static List<ProxySpec> parseProxies(JsonNode body) throws ApiException {
         if (!body.isArray() && !body.isNull()) {
             throw ApiException.badBody("expected a list of proxies, not " + ApiJson.describe(body));
         }
-        List<Wanted> all = new ArrayList<>();
+        List<ProxySpec> all = new ArrayList<>();
         for (JsonNode each : body) {
-            all.add(wanted(each, " at proxy " + (all.size() + 1)));
+            all.add(parseProxy(each, " at proxy " + (all.size() + 1)));
         }
         return all;
     }
 
     private static Response createToxic(Proxy proxy, String requestBody) throws ApiException {
         JsonNode body = ApiJson.read(requestBody);
-        WantedToxic wanted = ApiJson.change(new WantedToxic("", "", "downstream"), body, "");
-        if (Stream.parse(wanted.stream()).isEmpty()) {
+        ToxicSpec spec = ApiJson.merge(new ToxicSpec("", "", "downstream"), body, "");
+        if (Stream.parse(spec.stream()).isEmpty()) {
             throw new ApiException(400, "stream was invalid, can be either upstream or downstream");
         }
-        Toxic.Attributes standard = Toxic.TYPES.get(wanted.type());
-        if (standard == null) {
+        Toxic.Attributes defaults = Toxic.TYPES.get(spec.type());
+        if (defaults == null) {
             throw new ApiException(400, "invalid toxic type");
         }
-        String name = wanted.name().isEmpty() ? wanted.type() + "_" + wanted.stream() : wanted.name();
+        String name = spec.name().isEmpty() ? spec.type() + "_" + spec.stream() : spec.name();
         Toxic toxic =
-                new Toxic(proxy.nextToxicId(), 0, name, wanted.type(), wanted.stream(), 1, standard, new ToxicMeter());
-        Toxic made = changed(toxic, body);
-        proxy.add(made);
-        return Response.json(200, ShownToxic.of(made));
+                new Toxic(proxy.nextToxicId(), 0, name, spec.type(), spec.stream(), 1, defaults, new ToxicMeter());
+        Toxic created = changed(toxic, body);
+        proxy.add(created);
+        return Response.json(200, ToxicJson.of(created));
     }
 
     private static Response updateToxic(Proxy proxy, String name, String requestBody) throws ApiException {
         Toxic toxic = proxy.toxic(name);
         Toxic changed = changed(toxic, ApiJson.read(requestBody));
         proxy.replace(changed);
-        return Response.json(200, ShownToxic.of(changed));
+        return Response.json(200, ToxicJson.of(changed));
     }
 
-    /** The toxic with the toxicity and the attributes that the body gives. */
+    /** Returns the toxic updated with the toxicity and attributes in the body. */
     private static Toxic changed(Toxic toxic, JsonNode body) throws ApiException {
-        float toxicity =
-                ApiJson.change(new Toxicity(toxic.toxicity()), body, "").toxicity();
+        float toxicity = ApiJson.merge(new Toxicity(toxic.toxicity()), body, "").toxicity();
         Toxic changed = toxic.changed(
-                toxicity, ApiJson.change(toxic.attributes(), ApiJson.field(body, "attributes"), "attributes."));
-        if (changed.isOnFrames()) {
+                toxicity, ApiJson.merge(toxic.attributes(), ApiJson.field(body, "attributes"), "attributes."));
+        if (changed.actsOnFrames()) {
             try {
                 FrameRule.of(changed);
             } catch (IllegalArgumentException e) {

@@ -22,13 +22,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * The embedded engine: serves Toxiproxy's HTTP API and the proxies that are made through it, on loopback
- * only unless it is told otherwise, and only to those who know its token. Thread-safe.
+ * The embedded engine: serves Toxiproxy's HTTP API and the proxies created through it. It binds only loopback addresses
+ * by default, and the API requires a token. Thread-safe.
  */
 public final class ToxiproxyServer implements AutoCloseable {
-    private static final int MOST_THREADS = 4;
+    private static final int MAX_THREADS = 4;
     private static final int MAX_BODY_BYTES = 1 << 20;
-    private static final long CLOSE_SECONDS = 10;
+    private static final long CLOSE_TIMEOUT_SECONDS = 10;
 
     private final EventLoopGroup loops;
     private final ExecutorService control;
@@ -38,10 +38,10 @@ public final class ToxiproxyServer implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /**
-     * Which addresses an engine may listen on. Its proxies serve whoever reaches them, so anything but loopback is only for a
-     * network of its own, such as that of a run's containers.
+     * The addresses that an engine may bind. Proxies have no authentication, so use anything but loopback only in a
+     * private network, such as that of a run's containers.
      */
-    public enum Reach {
+    public enum BindScope {
         /** 127.0.0.0/8 and ::1. */
         LOOPBACK,
         /** Every address of the machine or container. */
@@ -57,35 +57,35 @@ public final class ToxiproxyServer implements AutoCloseable {
     }
 
     /**
-     * Starts a server with a token of its own.
+     * Starts a server on loopback, with a new token.
      *
-     * @param address where to serve the API; port 0 takes a free port
-     * @param seed what all chance (toxicity, jitter, slice sizes) comes from
-     * @throws IOException if the address is not on loopback or cannot be listened on
+     * @param address the API address; port 0 selects a free port
+     * @param seed the random seed for toxicity, jitter and slice sizes
+     * @throws IOException if the address is not a loopback address or cannot be bound
      */
     public static ToxiproxyServer start(InetSocketAddress address, long seed) throws IOException {
-        return start(address, seed, Reach.LOOPBACK, EngineAddress.newToken());
+        return start(address, seed, BindScope.LOOPBACK, EngineAddress.newToken());
     }
 
     /**
-     * Starts a server that may listen elsewhere, too.
+     * Starts a server.
      *
-     * @param address where to serve the API; port 0 takes a free port
-     * @param seed what all chance (toxicity, jitter, slice sizes) comes from
-     * @param reach where API and proxies may listen
-     * @param token what every path has to begin with
-     * @throws IOException if the address is out of reach or cannot be listened on
+     * @param address the API address; port 0 selects a free port
+     * @param seed the random seed for toxicity, jitter and slice sizes
+     * @param bindScope the addresses that the API and the proxies may bind
+     * @param token the first segment of every API path
+     * @throws IOException if the address is outside the scope or cannot be bound
      */
-    public static ToxiproxyServer start(InetSocketAddress address, long seed, Reach reach, String token)
+    public static ToxiproxyServer start(InetSocketAddress address, long seed, BindScope bindScope, String token)
             throws IOException {
         boolean loopback = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
-        if (reach == Reach.LOOPBACK && !loopback) {
+        if (bindScope == BindScope.LOOPBACK && !loopback) {
             throw new IOException("the link engine's API is served on loopback only, not on " + address);
         }
-        ApiGuard guard = new ApiGuard(token, reach);
+        ApiGuard guard = new ApiGuard(token, bindScope);
         EventLoopGroup loops = startLoops();
         ExecutorService control = Executors.newSingleThreadExecutor(ToxiproxyServer::controlThread);
-        Engine engine = new Engine(loops, seed, reach);
+        Engine engine = new Engine(loops, seed, bindScope);
         var bound = apiBootstrap(loops, () -> new ApiEndpoint(guard, new ToxiproxyApi(engine), control))
                 .bind(address)
                 .awaitUninterruptibly();
@@ -98,12 +98,12 @@ public final class ToxiproxyServer implements AutoCloseable {
     }
 
     /**
-     * The threads that serve all sockets, by Java's selectors. Netty's epoll transport is not taken: once a half-closed socket has
-     * nothing to wait for, its event loop forgets it, and the next wish to read or write more fails with {@code ENOENT} and closes a
-     * connection whose response is still to come (seen with 4.2.18).
+     * Starts NIO event loops. Netty's epoll transport (as of 4.2.18) deregisters a half-closed socket that has no
+     * pending interest. The next read or write then fails with {@code ENOENT}, closing a connection that still awaits a
+     * response.
      */
     private static EventLoopGroup startLoops() {
-        int threads = Math.min(MOST_THREADS, Runtime.getRuntime().availableProcessors());
+        int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
         return new MultiThreadIoEventLoopGroup(
                 threads, new DefaultThreadFactory("sunder-links", true), NioIoHandler.newFactory());
     }
@@ -131,24 +131,24 @@ public final class ToxiproxyServer implements AutoCloseable {
                 });
     }
 
-    /** Where the API is served, and to whom. */
+    /** Returns the API's address and token. */
     public EngineAddress address() {
         return new EngineAddress((InetSocketAddress) api.localAddress(), token);
     }
 
-    /** The counters, as {@code /metrics} has them. */
+    /** Returns the same metrics as {@code /metrics}. */
     public EngineMetrics metrics() throws IOException {
         try {
             return control.submit(engine::metrics).get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while the counters were read", e);
+            throw new IOException("interrupted while reading the counters", e);
         } catch (ExecutionException | RejectedExecutionException e) {
             throw new IOException("the link engine is closed", e);
         }
     }
 
-    /** Closes every connection and stops listening; does nothing when called again. */
+    /** Closes all connections and listeners. Idempotent. */
     @Override
     public void close() {
         if (!closed.compareAndSet(false, true)) {
@@ -158,7 +158,7 @@ public final class ToxiproxyServer implements AutoCloseable {
         control.execute(engine::removeAll);
         control.shutdown();
         try {
-            if (!control.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
+            if (!control.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 control.shutdownNow();
             }
         } catch (InterruptedException e) {
@@ -168,6 +168,6 @@ public final class ToxiproxyServer implements AutoCloseable {
     }
 
     private static void shutDown(EventLoopGroup loops) {
-        loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+        loops.shutdownGracefully(0, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

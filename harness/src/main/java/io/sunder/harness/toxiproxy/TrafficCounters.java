@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts what went over one proxy while it had one pair of addresses. Thread-safe. */
+/** The traffic counters of one proxy for one pair of addresses. Thread-safe. */
 final class TrafficCounters {
     /** Connections that reached the upstream server. */
     final LongAdder opened = new LongAdder();
@@ -24,17 +24,14 @@ final class TrafficCounters {
     private final Map<String, String> labels;
     private final Map<Stream, Bytes> bytes = Map.of(Stream.UPSTREAM, new Bytes(), Stream.DOWNSTREAM, new Bytes());
 
-    /** Bytes in one direction. */
+    /** The byte counters of one direction. */
     static final class Bytes {
-        /** Read from the source's socket. */
+        /** Bytes read from the source socket. */
         final LongAdder received = new LongAdder();
-        /** Taken by the operating system for the sink's socket. */
+        /** Bytes written to the sink socket. */
         final LongAdder sent = new LongAdder();
     }
 
-    /**
-     * @param labels what tells the proxy and its addresses from others
-     */
     TrafficCounters(Map<String, String> labels) {
         this.labels = Map.copyOf(labels);
     }
@@ -43,14 +40,14 @@ final class TrafficCounters {
         return Objects.requireNonNull(bytes.get(direction));
     }
 
-    /** Toxiproxy's own two count here while connections are open, and not only when they end. */
+    /** Returns the samples. Unlike in Toxiproxy, the two byte counters include connections that are still open. */
     List<Sample> samples() {
         List<Sample> samples = new ArrayList<>();
         bytes.forEach((direction, counted) -> {
-            Map<String, String> both = new HashMap<>(labels);
-            both.put("direction", direction.id());
-            samples.add(new Sample("toxiproxy_proxy_received_bytes_total", both, counted.received.sum()));
-            samples.add(new Sample("toxiproxy_proxy_sent_bytes_total", both, counted.sent.sum()));
+            Map<String, String> directionLabels = new HashMap<>(labels);
+            directionLabels.put("direction", direction.id());
+            samples.add(new Sample("toxiproxy_proxy_received_bytes_total", directionLabels, counted.received.sum()));
+            samples.add(new Sample("toxiproxy_proxy_sent_bytes_total", directionLabels, counted.sent.sum()));
         });
         connections(samples, "opened_total", opened.sum());
         connections(samples, "open", Math.max(0, opened.sum() - closed.sum()));
@@ -60,7 +57,7 @@ final class TrafficCounters {
         return samples;
     }
 
-    private void connections(List<Sample> samples, String what, long value) {
-        samples.add(new Sample("sunder_proxy_connections_" + what, labels, value));
+    private void connections(List<Sample> samples, String suffix, long value) {
+        samples.add(new Sample("sunder_proxy_connections_" + suffix, labels, value));
     }
 }

@@ -3,12 +3,12 @@ package io.sunder.harness.up;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventParser;
 import io.sunder.histories.history.EventType;
-import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.HistoryRecorder;
-import io.sunder.histories.history.Keys;
+import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.histories.history.ValueNumbers;
+import io.sunder.histories.history.PartitionIds;
+import io.sunder.histories.history.ValueIds;
 import io.sunder.workloads.client.ClientErrors;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.ConsumerClient;
@@ -46,37 +46,37 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Follows the file that the user's programs append events to, and records each in the run's history as soon as it is seen. So there
- * is one clock, the run's. An invocation is thus recorded a little late; that is sound because the file keeps the order of the user's
- * events, and the workload touches none of their keys. The first line that is no event ends the following.
+ * Tails the file to which the user's programs append events, and copies each event into the run's history with the
+ * run's timestamp. Invocations are therefore recorded slightly late. This is sound because the file preserves the order
+ * of the user's events, and the workload uses different partitions. Tailing stops at the first invalid line.
  */
 final class AppendedEvents implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Duration LOOK = Duration.ofMillis(5);
-    private static final Duration POLL = Duration.ofMillis(250);
-    private static final String NO_OBJECT = "one JSON object was expected";
-    private static final int LONGEST_LINE = 8 << 20;
+    private static final Duration TAIL_INTERVAL = Duration.ofMillis(5);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(250);
+    private static final String NOT_AN_OBJECT = "expected one JSON object";
+    private static final int MAX_LINE_BYTES = 8 << 20;
 
-    /** Added to the user's process numbers, to keep them apart from the workload's. */
+    /** Added to the user's process numbers to separate them from the workload's. */
     private static final int FIRST_PROCESS = 1_000_000_000;
 
     private static final int FINAL_READER = FIRST_PROCESS - 1;
 
-    /** Tells the value of a record whose bytes are something else. */
+    /** The record header that carries the history value when the payload is something else. */
     private static final String VALUE_HEADER = "sunder-value";
 
     private final List<String> allowed;
     private final HistoryRecorder history;
     private final Clock clock;
-    private final Thread follower;
-    private final Keys keys = new Keys();
-    private final EventParser parser = new EventParser(JSON, keys, new ValueNumbers());
+    private final Thread tailer;
+    private final PartitionIds keys = new PartitionIds();
+    private final EventParser parser = new EventParser(JSON, keys, new ValueIds());
     private final HistoryReader.OpenOperations operations = new HistoryReader.OpenOperations();
 
-    /** By key the values that were sent, by their text. */
+    /** The values sent to each partition, indexed by their text. */
     private final Map<String, Map<String, JsonNode>> sent = new TreeMap<>();
 
-    /** By process the keys and values that its open operation sends. */
+    /** The partitions and values that each process's open operation sends. */
     private final Map<Long, Set<String>> invoked = new HashMap<>();
 
     private final List<String> problems = new ArrayList<>();
@@ -84,46 +84,46 @@ final class AppendedEvents implements AutoCloseable {
     private long count;
 
     /**
-     * Makes the file, and follows it.
+     * Creates the file and starts tailing it.
      *
-     * @param allowed the keys that events may name: the contract of any other is not known
+     * @param allowed the partitions that events may refer to; the contract of any other partition is unknown
      */
     AppendedEvents(Path file, List<String> allowed, HistoryRecorder history, Clock clock) throws IOException {
         this.allowed = List.copyOf(allowed);
         this.history = history;
         this.clock = clock;
         Files.createFile(file);
-        this.follower = new Thread(() -> follow(file), "appended-events");
-        follower.setDaemon(true);
-        follower.start();
+        this.tailer = new Thread(() -> tail(file), "appended-events");
+        tailer.setDaemon(true);
+        tailer.start();
     }
 
-    private void follow(Path file) {
+    private void tail(Path file) {
         long number = 1;
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try (CheckedInputStream raw = new CheckedInputStream(Files.newInputStream(file), new CRC32());
                 InputStream in = new BufferedInputStream(raw)) {
-            for (boolean last = false; !last; clock.sleep(LOOK.toNanos())) {
+            for (boolean last = false; !last; clock.sleep(TAIL_INTERVAL.toNanos())) {
                 last = closing;
                 for (int next = in.read(); next >= 0; next = in.read()) {
                     if (next == '\n') {
-                        take(line.toString(StandardCharsets.UTF_8));
+                        recordLine(line.toString(StandardCharsets.UTF_8));
                         line.reset();
                         number++;
                     } else {
-                        require(line.size() < LONGEST_LINE, "it is longer than 8 MB");
+                        require(line.size() < MAX_LINE_BYTES, "the line is longer than 8 MB");
                         line.write(next);
                     }
                 }
             }
-            take(line.toString(StandardCharsets.UTF_8));
+            recordLine(line.toString(StandardCharsets.UTF_8));
             require(raw.getChecksum().getValue() == checksum(file), "the file was overwritten; open it for appending");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
             problems.add(file.getFileName() + ", line " + number + ": "
-                    + (e instanceof JacksonException ? NO_OBJECT : e.getMessage())
-                    + "; nothing from there on was judged");
+                    + (e instanceof JacksonException ? NOT_AN_OBJECT : e.getMessage())
+                    + "; this line and all later ones were not checked");
         }
     }
 
@@ -134,98 +134,98 @@ final class AppendedEvents implements AutoCloseable {
         }
     }
 
-    /** Held to the rules of a history first: one bad row would make all of the run's unreadable. */
-    private void take(String line) {
+    /** Validates a line and records it. A single malformed event would make the entire history unreadable. */
+    private void recordLine(String line) {
         if (line.isBlank()) {
             return;
         }
-        if (!(JSON.readTree(line) instanceof ObjectNode row)) {
-            throw new HistoryException.MalformedEventException(NO_OBJECT);
+        if (!(JSON.readTree(line) instanceof ObjectNode json)) {
+            throw new MalformedEventException(NOT_AN_OBJECT);
         }
-        row.remove(List.of("time", "commit-invoked")).put("index", count);
+        json.remove(List.of("time", "commit-invoked")).put("index", count);
         Event event = new Event();
-        try (JsonParser tokens = JSON.treeAsTokens(row)) {
+        try (JsonParser tokens = JSON.treeAsTokens(json)) {
             tokens.nextToken();
             parser.parse(tokens, event);
         }
         require(
                 event.process() >= 0 && event.process() < FIRST_PROCESS,
-                "a process from 0 to " + (FIRST_PROCESS - 1) + " was expected");
+                "expected a process from 0 to " + (FIRST_PROCESS - 1));
         require(
                 event.kind() != OperationKind.OTHER && event.kind() != OperationKind.REPLICA_READ,
-                "clients have no operation '" + event.f() + "'; a write is called send, a read poll");
+                "unknown client operation '" + event.f() + "'; use send for a write and poll for a read");
         requireAllowed(event);
         operations.accept(event);
-        requireFitting(event);
-        JsonNode value = row.has("value") ? row.get("value") : JSON.nullNode();
+        requireMatchingCompletion(event);
+        JsonNode value = json.has("value") ? json.get("value") : JSON.nullNode();
         if (event.type() == EventType.INVOKE) {
             value.valueStream()
                     .filter(step -> step.path(0).asString("").equals("send"))
                     .forEach(step -> remember(step.path(1).asString(), step.path(2)));
         }
         Map<String, JsonNode> fields = new LinkedHashMap<>();
-        row.remove(List.of("index", "process", "type", "f", "value")).forEachEntry(fields::put);
+        json.remove(List.of("index", "process", "type", "f", "value")).forEachEntry(fields::put);
         history.operationWith(fields, event.type(), FIRST_PROCESS + (int) event.process(), event.f(), value);
         count++;
     }
 
-    private void requireFitting(Event event) {
+    private void requireMatchingCompletion(Event event) {
         Set<String> sends = IntStream.range(0, event.sends())
-                .mapToObj(i -> event.sendKey(i) + " " + event.sendValue(i))
+                .mapToObj(i -> event.sendPartition(i) + " " + event.sendValue(i))
                 .collect(Collectors.toSet());
         if (event.type() == EventType.INVOKE) {
             invoked.put(event.process(), sends);
         } else if (event.kind() != OperationKind.REBALANCE) {
-            Set<String> begun = invoked.remove(event.process());
+            Set<String> invokedSends = invoked.remove(event.process());
             require(
-                    sends.equals(begun) || (event.type() != EventType.OK && sends.isEmpty()),
-                    "a completion has to list what was sent; an ok as [offset, value]");
+                    sends.equals(invokedSends) || (event.type() != EventType.OK && sends.isEmpty()),
+                    "a completion must list the values that were sent, an ok as [offset, value]");
         }
         require(
                 event.kind() != OperationKind.END_OFFSETS
                         || event.type() != EventType.OK
-                        || IntStream.range(0, event.keys()).allMatch(i -> event.endOffset(i) >= 0),
-                "a map from key to end offset was expected");
+                        || IntStream.range(0, event.partitionCount()).allMatch(i -> event.endOffset(i) >= 0),
+                "expected a map from partition to end offset");
     }
 
     private void remember(String key, JsonNode value) {
         JsonNode before = sent.computeIfAbsent(key, first -> new HashMap<>()).put(value.asString(), value);
-        require(before == null, value + " is sent to " + key + " a second time; each send needs a value of its own");
+        require(before == null, value + " is sent to " + key + " a second time; each send needs a unique value");
     }
 
     private void requireAllowed(Event event) {
-        int named = event.kind() == OperationKind.SUBSCRIBE ? 0 : event.keys();
+        int named = event.kind() == OperationKind.SUBSCRIBE ? 0 : event.partitionCount();
         Stream.of(
-                        IntStream.range(0, event.sends()).map(event::sendKey),
-                        IntStream.range(0, event.groups()).map(event::groupKey),
-                        IntStream.range(0, named).map(event::key))
+                        IntStream.range(0, event.sends()).map(event::sendPartition),
+                        IntStream.range(0, event.groups()).map(event::groupPartition),
+                        IntStream.range(0, named).map(event::partition))
                 .flatMap(ids -> ids.mapToObj(keys::name))
                 .forEach(
                         key -> require(
                                 allowed.contains(key),
                                 key
-                                        + " is no partition of the scenario's topics, so its guarantees are not known (add the topic to 'topics')"));
+                                        + " is not a partition of the scenario's topics, so its guarantees are unknown (add the topic to 'topics')"));
     }
 
     private static void require(boolean holds, String problem) {
         if (!holds) {
-            throw new HistoryException.MalformedEventException(problem);
+            throw new MalformedEventException(problem);
         }
     }
 
     /**
-     * Takes the last lines, then reads all keys that were sent to and records that as their final read.
+     * Records the remaining lines, then performs a final read of every partition that was written.
      *
-     * @param firstOffsets by key; records below them are older than the run, and are passed over
-     * @return what keeps the events from being judged in full
+     * @param firstOffsets by partition; records below these offsets predate the run and are skipped
+     * @return the reasons why the events cannot be fully checked
      */
-    List<String> finish(Supplier<ConsumerClient> consumers, Map<String, Long> firstOffsets, Duration limit)
+    List<String> finish(Supplier<ConsumerClient> consumers, Map<String, Long> firstOffsets, Duration timeout)
             throws InterruptedException {
         close();
-        follower.join();
-        // After a bad line, the records of the sends behind it would be phantoms.
+        tailer.join();
+        // Skip the read after an invalid line: the records of all later sends would appear as phantoms.
         if (problems.isEmpty() && !sent.isEmpty()) {
-            long deadline = clock.nanoTime() + limit.toNanos();
+            long deadline = clock.nanoTime() + timeout.toNanos();
             ConsumerClient consumer = consumers.get();
             try {
                 int process = FINAL_READER;
@@ -235,7 +235,7 @@ final class AppendedEvents implements AutoCloseable {
             } catch (KafkaException e) {
                 problems.add("the final read of your topics failed: " + ClientErrors.text(e));
             } finally {
-                consumer.close(POLL);
+                consumer.close(POLL_TIMEOUT);
             }
         }
         return problems;
@@ -247,42 +247,43 @@ final class AppendedEvents implements AutoCloseable {
                 new TopicPartition(key.substring(0, dash), Integer.parseInt(key.substring(dash + 1)));
         history.invokeEndOffsets(process, List.of(key));
         long end = consumer.endOffsets(
-                        List.of(partition), Duration.ofNanos(Math.max(POLL.toNanos(), deadline - clock.nanoTime())))
+                        List.of(partition),
+                        Duration.ofNanos(Math.max(POLL_TIMEOUT.toNanos(), deadline - clock.nanoTime())))
                 .get(partition);
         history.okEndOffsets(process, Map.of(key, end));
         history.assign(EventType.INVOKE, process, List.of(key), true, null);
         consumer.assignFromBeginning(List.of(partition));
         history.assign(EventType.OK, process, List.of(key), true, null);
-        while (consumer.position(partition, POLL).orElse(0) < end && deadline - clock.nanoTime() > 0) {
+        while (consumer.position(partition, POLL_TIMEOUT).orElse(0) < end && deadline - clock.nanoTime() > 0) {
             history.invokePoll(process);
             ArrayNode value = JSON.createArrayNode();
             ArrayNode records = value.addArray().add("poll").addObject().putArray(key);
-            for (ConsumerRecord<byte[], byte[]> one : consumer.poll(POLL)) {
-                if (one.offset() < first) {
+            for (ConsumerRecord<byte[], byte[]> consumed : consumer.poll(POLL_TIMEOUT)) {
+                if (consumed.offset() < first) {
                     continue;
                 }
-                JsonNode known = sent.get(key).get(text(one));
+                JsonNode known = sent.get(key).get(text(consumed));
                 if (known == null) {
-                    // Far more likely a gap in the user's events than a record that the broker made up: no violation.
-                    history.completePoll(EventType.FAIL, process, "a record of no appended send");
-                    problems.add("offset " + one.offset() + " of " + key
-                            + " has a record that no appended send tells of; append every send, with the record's text or its header "
+                    // Not a violation: a missing send event is far more likely than a record invented by the broker.
+                    history.completePoll(EventType.FAIL, process, "a record without an appended send");
+                    problems.add("offset " + consumed.offset() + " of " + key
+                            + " has a record without a send event; append every send, using the record's text or its header "
                             + VALUE_HEADER + " as the value");
                     return;
                 }
-                records.addArray().add(one.offset()).add(known);
+                records.addArray().add(consumed.offset()).add(known);
             }
             history.operation(EventType.OK, process, "poll", value, null);
         }
     }
 
-    private static String text(ConsumerRecord<byte[], byte[]> one) {
-        Header told = one.headers().lastHeader(VALUE_HEADER);
-        byte[] bytes = told == null ? one.value() : told.value();
+    private static String text(ConsumerRecord<byte[], byte[]> consumed) {
+        Header header = consumed.headers().lastHeader(VALUE_HEADER);
+        byte[] bytes = header == null ? consumed.value() : header.value();
         return bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** How many events were recorded; to be asked after {@link #finish}. */
+    /** Returns the number of recorded events. Call it after {@link #finish}. */
     long count() {
         return count;
     }

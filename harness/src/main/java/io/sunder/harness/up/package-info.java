@@ -1,6 +1,6 @@
 /**
- * A run whose cluster is somebody else's to use: their command runs against it, they order faults by hand, and the events that they
- * append are judged with the run's own.
+ * Implements {@code sunder up}: a run whose cluster is available to the user. The user runs a command against it,
+ * injects faults manually, and appends events that are checked together with the run's own.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.harness.up;

@@ -1,8 +1,8 @@
 
-// The story of a record, the log lines around a moment, and the commands to copy. RunPage makes the data.
+// Renders the record trace, the server log lines around a time, and the suggested commands. RunReport provides the data.
 
 const OUTCOMES = {
-  'ok': 'it is acknowledged', 'fail': 'the send fails, with no effect', 'info': 'the outcome of the send is unknown',
+  'ok': 'the send is acknowledged', 'fail': 'the send fails, with no effect', 'info': 'the outcome of the send is unknown',
   'ok-txn': 'its transaction commits', 'fail-txn': 'its transaction aborts', 'info-txn': 'the outcome of its transaction is unknown',
 };
 
@@ -21,21 +21,21 @@ async function load() {
   return data;
 }
 
-class Story {
+class RecordTrace {
   constructor(data) {
     this.data = data;
     const order = record => data.findings.indexOf(record.findings[0]);
     this.anomalies = data.records.filter(record => record.findings.length)
       .sort((a, b) => order(a) - order(b) || (a.key > b.key) - (a.key < b.key) || a.offset - b.offset);
     const show = record => {
-      this.tell(record);
+      this.trace(record);
       byId('story').scrollIntoView();
     };
     this.timeline = new Timeline(data, {
       record: show,
-      moment: (at, words) => {
-        byId('picked').textContent = words + '. ';
-        element(byId('picked'), 'a', 'Log lines').href = '#logs';
+      moment: (at, text) => {
+        byId('picked').textContent = text + '. ';
+        element(byId('picked'), 'a', 'Server logs').href = '#logs';
         this.showLines(at);
       },
       extent: (finding, extent) => {
@@ -44,17 +44,17 @@ class Story {
       },
     });
     [...new Set(data.records.map(record => record.key))].sort().forEach(key => element(byId('record-key'), 'option', key).value = key);
-    byId('tell').onclick = () => this.find();
+    byId('trace').onclick = () => this.find();
     byId('record').onkeydown = event => { if (event.key === 'Enter') this.find(); };
     byId('filter').oninput = () => this.showLines(this.moment);
-    for (const [id, way] of [['previous', -1], ['following', 1]]) {
+    for (const [id, direction] of [['previous', -1], ['following', 1]]) {
       byId(id).hidden = this.anomalies.length < 2;
-      byId(id).onclick = () => this.tell(this.anomalies.at((this.anomalies.indexOf(this.record) + way) % this.anomalies.length));
+      byId(id).onclick = () => this.trace(this.anomalies.at((this.anomalies.indexOf(this.record) + direction) % this.anomalies.length));
     }
     addEventListener('click', ({target}) => target.dataset?.at && this.showLines(Number(target.dataset.at)));
     const latency = record => record ? record.completed.at - record.sent.at : -1;
     const first = this.anomalies[0] ?? this.timeline.dots.reduce((slowest, each) => latency(each) > latency(slowest) ? each : slowest, null);
-    first ? this.tell(first) : this.showLines(data.from);
+    first ? this.trace(first) : this.showLines(data.from);
   }
 
   isIn(record, extent) {
@@ -64,12 +64,12 @@ class Story {
   find() {
     const [key, by, wanted] = [byId('record-key').value, byId('record-by').value, byId('record').value.trim()];
     const found = this.data.records.filter(record => record.key === key && String(record[by]) === wanted).sort((a, b) => b.rank - a.rank);
-    if (found.length) return this.tell(found[0]);
+    if (found.length) return this.trace(found[0]);
     byId('steps').replaceChildren();
-    byId('told').textContent = `This page has no record with ${by} ${wanted} in ${key}. "sunder explain" searches the whole history.`;
+    byId('traced').textContent = `This report has no record with ${by} ${wanted} in ${key}. "sunder explain" searches the entire history.`;
   }
 
-  /** [time, words, class] for what clients did with a record. */
+  /** Returns [time, text, class] for each client operation on a record. */
   ownSteps({value, sent, completed, firstRead, lastRead, outcome, error, reads}) {
     const where = step => step.offset < 0 ? '' : ' at offset ' + step.offset;
     return [
@@ -80,7 +80,7 @@ class Story {
     ].filter(Boolean).map(step => [...step, 'strong']);
   }
 
-  /** The same for other records at its offset. */
+  /** Returns the steps of other records at the same offset. */
   otherSteps(record) {
     return this.data.records.filter(other => other !== record && other.key === record.key && other.offset === record.offset && other.offset >= 0)
       .flatMap(({value, offset, outcome, completed, firstRead}) => [
@@ -89,33 +89,33 @@ class Story {
       ]).filter(Boolean);
   }
 
-  /** The same for faults and leaders from one time to another. */
+  /** Returns the faults and leader changes in a period as steps. */
   clusterSteps(key, from, to) {
-    const terms = this.data.partitions.find(partition => partition.key === key)?.terms ?? [];
+    const states = this.data.partitions.find(partition => partition.key === key)?.states ?? [];
     return [
       ...this.data.faults.filter(fault => fault.from <= to && fault.to >= from).map(fault => [fault.from, `fault ${fault.id}: ${fault.what}, ${fault.span}`]),
-      ...terms.filter((term, i) => term[0] <= to && !(terms[i + 1]?.[0] <= from)).map(term => [term[0], termWords(term)]),
+      ...states.filter((state, i) => state[0] <= to && !(states[i + 1]?.[0] <= from)).map(state => [state[0], describeState(state)]),
     ].map(step => [...step, 'faint']);
   }
 
-  tell(record) {
+  trace(record) {
     this.record = record;
     const own = this.ownSteps(record);
     const begin = own[0]?.[0] ?? this.data.from;
-    // Offsets are used again after a truncation, and may be lost again.
+    // Offsets are reused after a truncation, and may be lost again.
     const causes = new Map(record.findings.flatMap(finding => finding.extents.find(extent => this.isIn(record, extent) && extent.to + 20 >= begin)?.causes ?? [])
       .map(cause => [cause.text, [cause.at, cause.text, 'bad']]));
     const end = Math.max(begin, record.completed?.at ?? begin, ...[...causes.values()].map(step => step[0]));
     const steps = [...own, ...this.otherSteps(record), ...causes.values(), ...this.clusterSteps(record.key, begin, end)];
     byId('steps').replaceChildren();
-    for (const [at, words, tone] of steps.sort((a, b) => a[0] - b[0])) {
+    for (const [at, text, tone] of steps.sort((a, b) => a[0] - b[0])) {
       const row = element(byId('steps'), 'tr');
-      Object.assign(element(element(row, 'td', '', 'n'), 'a', seconds(at)), {href: '#logs', title: 'Log lines around this moment'}).dataset.at = at;
-      element(row, 'td', words, tone).style.width = '100%';
+      Object.assign(element(element(row, 'td', '', 'n'), 'a', seconds(at)), {href: '#logs', title: 'Server logs around this time'}).dataset.at = at;
+      element(row, 'td', text, tone).style.width = '100%';
     }
-    const judged = record.findings.map(finding => `${finding.kind} (${finding.grade})`).join(', ');
-    byId('told').textContent = `Value ${record.value} of ${record.key}${record.offset < 0 ? '' : ', offset ' + record.offset}`
-      + `${judged && ': ' + judged}.${record.reads ? '' : ' No consumer ever read it.'}`;
+    const anomalies = record.findings.map(finding => `${finding.kind} (${finding.grade})`).join(', ');
+    byId('traced').textContent = `Value ${record.value} of ${record.key}${record.offset < 0 ? '' : ', offset ' + record.offset}`
+      + `${anomalies && ': ' + anomalies}.${record.reads ? '' : ' No consumer ever read it.'}`;
     byId('record-key').value = record.key;
     byId('record').value = record[byId('record-by').value];
     this.showLines(causes.values().next().value?.[0] ?? end);
@@ -138,18 +138,18 @@ class Story {
     }
     body.closest('.scroll').scrollTop = body.rows[Math.max(0, before - first - 3)]?.offsetTop ?? 0;
     byId('around').value = this.data.lines.length ? `${body.rows.length} of ${lines.length} lines of all nodes, around ${seconds(moment)}`
-      : 'No log lines of the nodes were kept with this history.';
+      : 'No server logs were saved with this history.';
   }
 }
 
-/** Commands name the folder where it is now, which after a download is not where the run made it. */
+/** Points the commands at the report's current directory, which differs from the original after a download. */
 function offerCommands() {
   if (document.body.dataset.inRun === 'true' && location.protocol === 'file:' && !location.pathname.includes('/latest/')) {
-    const folder = decodeURIComponent(location.pathname).replace(/\/[^/]*$/, '');
-    const word = /^[\w./-]+$/.test(folder) ? folder : `'${folder.replaceAll("'", "'\\''")}'`;
-    document.querySelectorAll('.subject').forEach(subject => subject.textContent = word);
+    const directory = decodeURIComponent(location.pathname).replace(/\/[^/]*$/, '');
+    const quoted = /^[\w./-]+$/.test(directory) ? directory : `'${directory.replaceAll("'", "'\\''")}'`;
+    document.querySelectorAll('.subject').forEach(subject => subject.textContent = quoted);
   }
-  // The store's server keeps the nodes' settings to itself.
+  // The report server does not serve the nodes' configuration files.
   if (location.hostname === 'localhost') document.querySelectorAll('.files a[href$=".properties"]').forEach(link => link.removeAttribute('href'));
   document.querySelectorAll('.copy').forEach(button => button.onclick = () => {
     getSelection().selectAllChildren(button.nextElementSibling);
@@ -160,6 +160,6 @@ function offerCommands() {
 
 offerCommands();
 load().then(data => {
-  new Story(data);
+  new RecordTrace(data);
   document.body.dataset.ready = Math.round(performance.now());
 });

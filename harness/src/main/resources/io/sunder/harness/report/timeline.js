@@ -1,12 +1,12 @@
 
-// The time axis: lanes of bars and charts that zoom together. All times are milliseconds since the run's start.
-// What comes from a history is only ever set as text.
+// The timeline: lanes of bars and charts that zoom together. All times are milliseconds since the run's start.
+// Data from a history is only ever inserted as text, never as HTML.
 
 const byId = id => document.getElementById(id);
 const seconds = (ms, digits = 3) => (ms / 1000).toFixed(digits) + ' s';
 const cssValue = name => getComputedStyle(byId('timeline')).getPropertyValue('--' + name).trim();
 const brokerColour = broker => broker < 0 ? 'faint' : 'b' + broker % 6;
-const termWords = ([, leader, epoch, isr]) =>
+const describeState = ([, leader, epoch, isr]) =>
   (leader < 0 ? 'no leader' : 'leader ' + leader) + (epoch < 0 ? '' : ', epoch ' + epoch) + (isr.length ? ', ISR ' + isr : '');
 
 function element(parent, tag, text = '', className = '') {
@@ -14,7 +14,7 @@ function element(parent, tag, text = '', className = '') {
 }
 
 class Timeline {
-  /** on.record(record), on.extent(finding, extent) and on.moment(time, words) hear of clicks. */
+  /** Clicks call on.record(record), on.extent(finding, extent) or on.moment(time, text). */
   constructor(data, on) {
     Object.assign(this, {data, on, root: byId('timeline'), from: data.from, to: data.to, charts: []});
     this.dots = data.records.filter(record => record.sent && record.completed).sort((a, b) => a.rank - b.rank);
@@ -63,7 +63,7 @@ class Timeline {
     byId('range').value = seconds(this.from) + ' to ' + seconds(this.to);
   }
 
-  /** Draws a line at a time, which the keys zoom towards. */
+  /** Marks a time with a vertical line. Keyboard zoom centres on it. */
   point(time) {
     this.mark = time;
     this.charts.forEach(chart => chart.redraw(false));
@@ -96,17 +96,17 @@ class Timeline {
     return element(lane, 'div');
   }
 
-  bar(lane, {from, to}, text, words, colour, kind = '') {
+  bar(lane, {from, to}, text, description, colour, kind = '') {
     const node = element(lane, 'button', text, 'bar ' + kind);
-    node.title = node.ariaLabel = words;
+    node.title = node.ariaLabel = description;
     node.style.setProperty('--colour', `var(--${colour})`);
-    node.onclick = () => this.on.moment(from, words);
+    node.onclick = () => this.on.moment(from, description);
     node.ondblclick = () => this.zoom(from - (to - from) / 10 - 50, to + (to - from) / 10 + 50);
     this.bars.push({node, from, to});
     return node;
   }
 
-  /** A lane for each of a few faults; many share lanes where they don't overlap. */
+  /** Draws one lane per fault. If there are many, faults that do not overlap share a lane. */
   faultLanes() {
     const many = this.data.faults.length > 10;
     const lanes = [];
@@ -117,17 +117,17 @@ class Timeline {
     }
   }
 
-  partitionLane({key, terms, cuts}) {
+  partitionLane({key, states, cuts}) {
     const outages = this.data.outages.filter(outage => outage.key === key);
-    if (!terms.length && !outages.length && !cuts.length) return;
+    if (!states.length && !outages.length && !cuts.length) return;
     const lane = this.lane(key);
-    const full = terms.reduce((most, term) => Math.max(most, term[3].length), 0);
-    terms.forEach((term, i) => this.bar(lane, {from: term[0], to: terms[i + 1]?.[0] ?? this.data.to}, termWords(term),
-      `${key} from ${seconds(term[0])}: ${termWords(term)}`, brokerColour(term[1]), term[3].length < full ? 'degraded' : ''));
-    outages.forEach(outage => this.bar(lane, outage, '', `${key}: no service for ${outage.length}; ${outage.why}`, 'ink', 'outage'));
+    const full = states.reduce((max, state) => Math.max(max, state[3].length), 0);
+    states.forEach((state, i) => this.bar(lane, {from: state[0], to: states[i + 1]?.[0] ?? this.data.to}, describeState(state),
+      `${key} from ${seconds(state[0])}: ${describeState(state)}`, brokerColour(state[1]), state[3].length < full ? 'degraded' : ''));
+    outages.forEach(outage => this.bar(lane, outage, '', `${key}: outage of ${outage.length}; ${outage.why}`, 'ink', 'outage'));
     const causes = new Set(this.data.findings.flatMap(finding => finding.extents).flatMap(extent => extent.causes).map(cause => cause.text));
     const cutLane = cuts.length && this.lane('truncations');
-    cuts.forEach(([at, , , words]) => this.bar(cutLane, {from: at, to: at}, '\u2702', words, causes.has(words) ? 'bad' : 'faint', 'cut'));
+    cuts.forEach(([at, , , description]) => this.bar(cutLane, {from: at, to: at}, '\u2702', description, causes.has(description) ? 'bad' : 'faint', 'cut'));
   }
 
   findingLane(finding) {
@@ -140,7 +140,7 @@ class Timeline {
 
   latencies(times) {
     const highest = 10 ** Math.ceil(Math.log10(Math.max(10, ...this.data.slowest)));
-    const chart = this.chart('Send latency in ms, by time of the answer', 135, [times, this.data.slowest.map(ms => ms || null)],
+    const chart = this.chart('Send latency in ms, by completion time', 135, [times, this.data.slowest.map(ms => ms || null)],
       [{label: 'slowest', colour: 'rule'}], {
         scale: {distr: 3, range: () => [0.1, highest]},
         axis: {splits: () => [1, 10, 100, 1e3, 1e4, 1e5, 1e6].filter(ms => ms <= highest), filter: (_, splits) => splits},
@@ -152,7 +152,7 @@ class Timeline {
       let best = {distance: 14};
       for (const record of this.dots) {
         const [x, y] = this.place(chart, record, false);
-        // An anomaly among thousands of dots is what is meant.
+        // Prefer an anomaly to the ordinary dots around it.
         const distance = Math.hypot(x - event.offsetX, y - event.offsetY) - (record.findings.length ? 6 : 0);
         if (distance < best.distance) best = {distance, record};
       }
@@ -177,7 +177,7 @@ class Timeline {
   }
 
   offsets({key, offsets, cuts}) {
-    // Ten lost records among thousands would be less than a pixel.
+    // Zoom in on the anomaly: ten lost records among thousands would be less than a pixel.
     const lost = this.data.findings.flatMap(finding => finding.extents).find(extent => extent.key === key && extent.causes.length);
     byId('near').parentNode.hidden = !lost;
     const top = lost && Math.max(lost.last + 1, ...cuts.filter(cut => lost.causes.some(cause => cause.text === cut[3])).map(cut => cut[1]));
@@ -195,7 +195,7 @@ class Timeline {
       note(at);
     }
     note(this.data.to);
-    this.chart(`Log end offset of ${key} (dashed: high watermark; gap: no answer)`, 140, columns, brokers.flatMap(broker =>
+    this.chart(`Log end offset of ${key} (dashed: high watermark; gap: no response)`, 140, columns, brokers.flatMap(broker =>
       [{label: 'broker ' + broker, colour: brokerColour(broker), width: 2}, {colour: brokerColour(broker), dash: [4, 4]}]), {
       scale, keys: lost ? [['offsets of the anomaly', 'bad']] : [], draw: chart => lost && this.drawBand(chart, lost.first, lost.last + 1),
     });
@@ -214,14 +214,14 @@ class Timeline {
     const key = (label, colour) => Object.assign(element(caption, 'span', label), {style: `--colour: var(--${colour})`});
     keys.forEach(each => key(...each));
     const legend = lines.map(line => line.label && key(line.label, line.colour));
-    const look = {stroke: cssValue('faint'), grid: {stroke: cssValue('rule'), width: 1}, ticks: {show: false}};
+    const axisStyle = {stroke: cssValue('faint'), grid: {stroke: cssValue('rule'), width: 1}, ticks: {show: false}};
     const chart = new uPlot({
       width: this.width, height, padding: [6, 12, timeAxis ? 0 : 6, 0], legend: {show: false},
       cursor: {y: false, points: {show: false}, drag: {setScale: false, dist: 4}, bind: {dblclick: () => () => this.press('0')}},
       scales: {x: {time: false}, y: scale ?? {range: (_, min, max) => [0, Math.max(1, max * 1.05)]}},
       axes: [
-        {...look, size: timeAxis ? 40 : 0, space: 105, values: (_, ticks, i, space, step) => ticks.map(at => timeAxis ? this.tick(at, step) : '')},
-        {...look, size: parseInt(cssValue('left')), space: 20, ...axis}],
+        {...axisStyle, size: timeAxis ? 40 : 0, space: 105, values: (_, ticks, i, space, step) => ticks.map(at => timeAxis ? this.tick(at, step) : '')},
+        {...axisStyle, size: parseInt(cssValue('left')), space: 20, ...axis}],
       series: [{}, ...lines.map(line => ({...line, stroke: cssValue(line.colour), points: {show: false}, paths: uPlot.paths.stepped({align: 1})}))],
       hooks: {
         draw: [drawn => this.drawMark(drawn), drawn => draw?.(drawn)],
@@ -251,7 +251,7 @@ class Timeline {
     chart.ctx.fillRect(chart.valToPos(this.mark, 'x', true), chart.bbox.top, 1, chart.bbox.height);
   }
 
-  /** Seconds, and below them the wall clock in UTC, as the nodes' logs have it. */
+  /** Formats an axis label: run time in seconds, and below it the UTC time used in the server logs. */
   tick(at, step) {
     const digits = [0, 1, 2, 3, 4].find(count => step % 10 ** (3 - count) === 0) ?? 4;
     const clock = this.data.started ? '\n' + new Date(this.data.started + at).toISOString().slice(11, digits ? 23 : 19) + 'Z' : '';

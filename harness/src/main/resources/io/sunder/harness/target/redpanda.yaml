@@ -1,4 +1,4 @@
-# NOT YET RUN: written from Redpanda's documentation. See docs/targets/redpanda.md.
+# NOT TESTED: written from Redpanda's documentation. See docs/targets/redpanda.md.
 name: redpanda
 ids: {from: 0}
 ports: {kafka: client, direct: direct, rpc: peer, admin: own}
@@ -24,6 +24,6 @@ files:
     write_caching_default: "${property.write_caching_default:-false}"
 command: [redpanda, --redpanda-cfg, "${dir}/redpanda.yaml", --smp=1, --memory=1G, --reserve-memory=0M, --overprovisioned]
 image: {name: "${env.REDPANDA_IMAGE:-redpandadata/redpanda:v25.1.1}", program: /opt/redpanda/bin/redpanda}
-whole: serves
+recovered-when: serves
 # No wipe: a node must not come back empty under its old id.
 faults: [links, kill, stop, pause, disk-full, rolling-restart, reassign, config]

@@ -27,13 +27,13 @@ services:
     command: [/bin/sh, start.sh]
     files:
       start.sh: |
-        (for try in $(seq 60); do
+        (for attempt in $(seq 60); do
           sleep 1
           printf 's3.bucket.create -name data\ns3.bucket.list\n' |
             weed shell -master=${address}:${master}.${master_grpc} -filer=${address}:${filer}.${filer_grpc} | grep 'data.*size' &&
-            echo 'the bucket is there' && break
+            echo 'bucket created' && break
         done) &
         exec weed server -dir=${data} -ip=${address} -ip.bind=${address} -master.volumeSizeLimitMB=256 -volume.max=32 \
           -master.port=${master} -master.port.grpc=${master_grpc} -volume.port=${volume} -volume.port.grpc=${volume_grpc} \
           -filer.port=${filer} -filer.port.grpc=${filer_grpc} -s3 -s3.port=${port} -s3.port.grpc=${grpc}
-    ready: {log: the bucket is there}
+    ready: {log: bucket created}

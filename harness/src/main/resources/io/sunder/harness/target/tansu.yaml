@@ -1,7 +1,7 @@
 # Tansu 0.6 on SQLite; with --property storage=memory://tansu/ in memory. See docs/targets/tansu.md.
 name: tansu
 ids: discovered
-most-brokers: 1
+max-brokers: 1
 ports: {kafka: client}
 command:
   - ${env.TANSU:-tansu}

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.target.Topology;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AddressClaimTest {
     private static final List<Node> NODES = List.of(Node.broker(1), Node.controller(101));
 
-    /** Away from the ports of clusters that run on this machine just now, and from those of another such test. */
+    /** Avoids the ports of running clusters and of concurrent runs of this test. */
     private static final int BASE = 20_000 + (int) (ProcessHandle.current().pid() % 20) * 500;
 
     @TempDir
@@ -59,27 +59,27 @@ class AddressClaimTest {
     }
 
     @Test
-    void aListenerOnAllAddressesMovesTheClusterToOtherPortsAndIsTold() throws Exception {
+    void aWildcardListenerMovesTheClusterToOtherPortsAndIsReported() throws Exception {
         int base = BASE + 200;
         try (ServerSocket wildcard = new ServerSocket()) {
             wildcard.bind(new InetSocketAddress(base + 1));
-            List<String> told = new ArrayList<>();
-            try (AddressClaim claim = AddressClaim.take(directory, Topology.ofKafka(NODES), told::add, base)) {
+            List<String> messages = new ArrayList<>();
+            try (AddressClaim claim = AddressClaim.acquire(directory, Topology.ofKafka(NODES), messages::add, base)) {
                 assertEquals(base + 100, claim.addresses().firstPort());
-                assertTrue(told.get(0).contains(base + "-" + (base + 3)), told.toString());
-                assertTrue(told.get(0).contains(":" + (base + 1)), told.toString());
-                assertTrue(told.get(0).contains((base + 100) + "-"), told.toString());
+                assertTrue(messages.get(0).contains(base + "-" + (base + 3)), messages.toString());
+                assertTrue(messages.get(0).contains(":" + (base + 1)), messages.toString());
+                assertTrue(messages.get(0).contains((base + 100) + "-"), messages.toString());
             }
         }
     }
 
     @Test
-    void aNumberWhoseAddressesAreBusyIsPassedOver() throws Exception {
+    void aNumberWhoseAddressesAreBusyIsSkipped() throws Exception {
         int number;
         InetSocketAddress node;
         try (AddressClaim claim = take(directory)) {
             number = claim.addresses().number();
-            node = claim.addresses().fromHere(NODES.get(0), Purpose.DIRECT);
+            node = claim.addresses().addressFromHarness(NODES.get(0), Purpose.DIRECT);
         }
         try (ServerSocket leftBehind = new ServerSocket()) {
             leftBehind.bind(node);
@@ -98,6 +98,6 @@ class AddressClaimTest {
     }
 
     private static AddressClaim take(Path directory) {
-        return AddressClaim.take(directory, Topology.ofKafka(NODES), ClusterProgress.silent(), BASE);
+        return AddressClaim.acquire(directory, Topology.ofKafka(NODES), ClusterProgress.silent(), BASE);
     }
 }

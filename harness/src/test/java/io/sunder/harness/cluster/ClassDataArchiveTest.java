@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ClassDataArchiveTest {
     @Test
-    void itsNameFollowsTheFiles(@TempDir Path directory) throws Exception {
+    void theFingerprintChangesWithTheJars(@TempDir Path directory) throws Exception {
         Path jar = Files.writeString(directory.resolve("kafka.jar"), "a");
         String before = ClassDataArchive.fingerprint(List.of(jar));
         assertEquals(before, ClassDataArchive.fingerprint(List.of(jar)));

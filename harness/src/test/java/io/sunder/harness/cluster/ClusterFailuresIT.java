@@ -14,9 +14,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("nodes")
 class ClusterFailuresIT {
     private static final ClusterSpec SMALL =
             ClusterSpec.of(Target.parse("kafka")).withBrokers(1);
@@ -27,19 +29,19 @@ class ClusterFailuresIT {
     @Test
     void aNodeThatRefusesItsSettingsIsNamedWithItsReason() {
         String message = refusal(SMALL.withProperties(Map.of("num.io.threads", "none")));
-        assertTrue(message.contains("broker-1 ended by itself") || message.contains("controller-101 ended"), message);
+        assertTrue(message.contains("broker-1 exited with code") || message.contains("controller-101 exited"), message);
         assertTrue(message.contains("num.io.threads"), message);
         assertTrue(message.contains("server.log"), message);
     }
 
     @Test
-    void whatIsMissingAtTheDeadlineIsNamed() {
+    void theUnmetConditionIsReportedAtTheDeadline() {
         String message = refusal(SMALL.withReadyTimeout(Duration.ofMillis(200)));
-        assertTrue(message.contains("broker-1 doesn't answer"), message);
+        assertTrue(message.contains("broker-1 does not respond"), message);
     }
 
     @Test
-    void aMeshThatIsNotThereIsNamedBeforeAnythingStarts() {
+    void aMissingMeshIsReportedBeforeAnyNodeStarts() {
         try (ProcessCluster cluster = ProcessCluster.create(SMALL, directory, ClusterProgress.silent())) {
             String message =
                     assertThrows(ClusterException.class, cluster::start).getMessage();
@@ -49,7 +51,7 @@ class ClusterFailuresIT {
     }
 
     @Test
-    void aClusterThatTalksPastTheMeshIsRefused() throws Exception {
+    void aClusterThatBypassesTheMeshIsRejected() throws Exception {
         ClusterSpec spec = ClusterSpec.of(Target.parse("target-broker")).withBrokers(2);
         try (RunningCluster prepared = RunningCluster.prepare(spec, directory)) {
             ProcessCluster cluster = prepared.cluster();
@@ -58,11 +60,11 @@ class ClusterFailuresIT {
                     .map(link -> link.upstream().getAddress().getHostAddress())
                     .findFirst()
                     .orElseThrow();
-            redirect(cluster.nodeDirectory(2).resolve("hosts"), "controller-101", own);
+            redirect(cluster.node(2).files().directory().resolve("hosts"), "controller-101", own);
             cluster.start();
             String message =
                     assertThrows(ClusterException.class, cluster::checkMesh).getMessage();
-            assertTrue(message.contains("past the link mesh"), message);
+            assertTrue(message.contains("bypasses the link mesh"), message);
             assertTrue(message.contains("broker-2 (pid " + cluster.pid(2).orElseThrow()), message);
             assertTrue(
                     message.contains("controller-101 (pid " + cluster.pid(101).orElseThrow() + ")"), message);

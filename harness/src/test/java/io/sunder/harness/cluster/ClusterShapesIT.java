@@ -17,26 +17,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("nodes")
 class ClusterShapesIT {
     private static final ClusterSpec SMALL =
             ClusterSpec.of(Target.parse("kafka")).withBrokers(1);
 
-    private static final ClusterSpec OWN =
+    private static final ClusterSpec BUILT_IN =
             ClusterSpec.of(Target.parse("target-broker")).withBrokers(1);
 
     @TempDir
     Path directory;
 
     @Test
-    void twoClustersRunAtOnceWithoutMeeting() throws Exception {
+    void twoClustersRunConcurrentlyInIsolation() throws Exception {
         try (RunningCluster first = RunningCluster.start(SMALL, directory.resolve("a"));
                 RunningCluster second = RunningCluster.start(SMALL, directory.resolve("b"))) {
             assertNotEquals(first.cluster().bootstrapServers(), second.cluster().bootstrapServers());
             assertNotEquals(clusterId(first), clusterId(second));
-            first.cluster().kill(1);
+            first.cluster().node(1).kill();
             assertEquals(NodeState.RUNNING, second.cluster().state(1));
             assertTrue(!second.cluster().checkMesh().isEmpty());
         }
@@ -44,9 +46,8 @@ class ClusterShapesIT {
 
     @Test
     void threeControllersFormOneQuorumThroughTheMesh() throws Exception {
-        // Patient, for on a busy machine the first leader may be deposed before it has committed anything; brokers of
-        // 4.4.0 that
-        // have fetched from it then forget the voters, and never register.
+        // Long timeouts: on a busy machine the first leader may be deposed before it commits anything. Kafka 4.4.0
+        // brokers that have fetched from it then lose the voter set and never register.
         ClusterSpec spec = SMALL.withControllers(3)
                 .withProperties(Map.of(
                         "controller.quorum.election.timeout.ms",
@@ -67,7 +68,7 @@ class ClusterShapesIT {
     }
 
     @Test
-    void aBuildOfTheUsersRunsFromItsDirectory() throws Exception {
+    void aLocalBuildRunsFromItsDirectory() throws Exception {
         Path libs = Files.createDirectories(directory.resolve("home/libs"));
         List<Path> jars = SMALL.target().jvm().orElseThrow().jars(CacheDirectory.find(), ClusterProgress.silent());
         for (Path jar : jars) {
@@ -82,16 +83,17 @@ class ClusterShapesIT {
     }
 
     @Test
-    void aDamagedClassDataArchiveIsPassedOver() throws Exception {
+    void aCorruptClassDataArchiveIsIgnored() throws Exception {
         Path damaged = Files.writeString(directory.resolve("damaged.jsa"), "no archive");
-        ClusterSpec spec = OWN.withJvmOptions(List.of("-XX:SharedArchiveFile=" + damaged));
+        ClusterSpec spec = BUILT_IN.withJvmOptions(List.of("-XX:SharedArchiveFile=" + damaged));
         try (RunningCluster running = RunningCluster.start(spec, directory.resolve("run"))) {
             assertEquals(NodeState.RUNNING, running.cluster().state(1));
         }
     }
 
     private static String clusterId(RunningCluster running) throws Exception {
-        return Files.readAllLines(running.cluster().nodeDirectory(1).resolve("data/meta.properties")).stream()
+        return Files.readAllLines(running.cluster().node(1).files().directory().resolve("data/meta.properties"))
+                .stream()
                 .filter(line -> line.startsWith("cluster.id="))
                 .findFirst()
                 .orElseThrow();

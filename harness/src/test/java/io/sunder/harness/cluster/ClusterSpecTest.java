@@ -32,7 +32,7 @@ class ClusterSpecTest {
     }
 
     @Test
-    void aPropertyOfOneNodeGoesBeforeThatOfAll() {
+    void aNodeSpecificPropertyTakesPrecedence() {
         ClusterSpec some = spec.withProperties(
                 Map.of("broker.rack", "x", "broker.rack@2", "b", "num.io.threads@101", "1", "broker.rack@1", "a"));
         assertEquals(Map.of("broker.rack", "a"), some.propertiesOf(Node.broker(1)));
@@ -42,7 +42,7 @@ class ClusterSpecTest {
     }
 
     @Test
-    void aPropertyOfNoNodeIsRefusedAndOneThatTheHarnessNeedsAsWell() {
+    void propertiesOfUnknownNodesAndReservedOnesAreRejected() {
         for (String key : List.of("broker.rack@4", "broker.rack@x", "broker.rack@", "@1", "listeners@1", "a@102")) {
             var refused =
                     assertThrows(IllegalArgumentException.class, () -> spec.withProperties(Map.of(key, "a")), key);

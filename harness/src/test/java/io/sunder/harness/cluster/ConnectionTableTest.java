@@ -33,7 +33,7 @@ class ConnectionTableTest {
     }
 
     @Test
-    void readsWhatLsofPrintsForMachines() {
+    void parsesLsofFieldOutput() {
         String output = """
                 p4711
                 f12

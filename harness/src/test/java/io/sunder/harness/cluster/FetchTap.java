@@ -24,16 +24,17 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/** Stands behind a link between brokers, and notes each fetch with its answer. It can damage one. */
+/** A proxy behind a link between brokers that records each fetch and its response, and can corrupt a response. */
 final class FetchTap implements AutoCloseable {
     /**
-     * A fetch of one topic with one partition. In a fetch session the partition is named only where something has changed.
+     * A fetch of a single partition. Within a fetch session, the partition is present only if it has changed.
      *
-     * @param heldMs how long the leader took to answer
+     * @param heldMs the time that the leader took to respond
      */
-    record Fetch(FetchRequest request, Optional<FetchPartition> asked, Optional<PartitionData> told, long heldMs) {
+    record Fetch(
+            FetchRequest request, Optional<FetchPartition> requested, Optional<PartitionData> returned, long heldMs) {
         int bytes() {
-            return told.map(FetchResponse::recordsSize).orElse(0);
+            return returned.map(FetchResponse::recordsSize).orElse(0);
         }
     }
 
@@ -45,7 +46,7 @@ final class FetchTap implements AutoCloseable {
     private final AtomicBoolean damages = new AtomicBoolean();
 
     FetchTap(InetSocketAddress leader) throws IOException {
-        // Each thread ends by an exception, when one of its sockets is closed.
+        // Each thread exits with an exception when one of its sockets is closed.
         var unused = threads.submit(() -> {
             while (!server.isClosed()) {
                 Socket follower = server.accept();
@@ -64,10 +65,10 @@ final class FetchTap implements AutoCloseable {
                 Socket leader = new Socket(to.getAddress(), to.getPort())) {
             while (!server.isClosed()) {
                 ByteBuffer request = read(follower);
-                long begun = System.nanoTime();
+                long startNanos = System.nanoTime();
                 write(leader, request);
                 ByteBuffer response = read(leader);
-                long heldMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+                long heldMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
                 RequestHeader header = RequestHeader.parse(request);
                 if (header.apiKey() == ApiKeys.FETCH) {
                     exchanges.add(new Exchange(
@@ -98,7 +99,7 @@ final class FetchTap implements AutoCloseable {
                         .array());
     }
 
-    /** Turns over a byte in the middle of the next answer that has a record of 1,000 bytes. */
+    /** Flips a byte in the next response that contains a record of 1,000 bytes. */
     void damageOne() {
         damages.set(true);
     }

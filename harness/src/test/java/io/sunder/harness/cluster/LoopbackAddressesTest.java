@@ -51,7 +51,7 @@ class LoopbackAddressesTest {
     }
 
     @Test
-    void theNamesThatANodeKnowsLeadToItsOwnLinksAndToItself() {
+    void hostNamesResolveToTheNodesOwnLinksAndToItself() {
         assertEquals(
                 Map.of("broker-1", "127.7.2.1", "broker-2", "127.7.2.2", "controller-101", "127.7.2.101"),
                 addresses.hosts(Node.broker(2)));

@@ -16,17 +16,17 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** BrokerCluster 2 with brokers 1 and 2 (pids 11 and 12) and controller 101 (pid 19). */
+/** Uses cluster number 2, with brokers 1 and 2 (pids 11 and 12) and controller 101 (pid 19). */
 class MeshCheckTest {
     private static final LoopbackAddresses ADDRESSES = new LoopbackAddresses(
             2, 9092, Topology.ofKafka(List.of(Node.broker(1), Node.broker(2), Node.controller(101))));
     private static final Map<Integer, Node> NODES =
             Map.of(11, Node.broker(1), 12, Node.broker(2), 19, Node.controller(101));
 
-    /** One end of a connection, and the process that holds it. */
+    /** One endpoint of a connection, and the process that owns it. */
     private record End(int pid, InetSocketAddress local, InetSocketAddress remote) {}
 
-    /** What a quiet cluster has: each broker talks to the controller, through the mesh, which is another process. */
+    /** The connections of an idle cluster: each broker connects to the controller through the mesh. */
     private static final List<End> QUIET = List.of(
             new End(11, at("127.0.0.1:40001"), at("127.2.1.101:9093")),
             new End(12, at("127.0.0.1:40002"), at("127.2.2.101:9093")),
@@ -52,13 +52,13 @@ class MeshCheckTest {
     }
 
     @Test
-    void itIsOneEvenIfOnlyTheConnectingEndIsSeen() {
+    void aBypassIsDetectedFromTheConnectingSideAlone() {
         assertTrue(refusal(new End(12, at("127.0.0.1:40003"), at("127.2.101.101:9093")))
                 .contains("controller-101"));
     }
 
     @Test
-    void itIsOneOnAPortOfWhichTheLayoutKnowsNothing() {
+    void aBypassIsDetectedOnAnUnknownPort() {
         String message = refusal(
                 new End(12, at("127.0.0.1:40003"), at("127.0.0.1:5005")),
                 new End(11, at("127.0.0.1:5005"), at("127.0.0.1:40003")));
@@ -87,16 +87,16 @@ class MeshCheckTest {
     }
 
     @Test
-    void nothingIsProvenAboutABrokerWithoutConnections() {
+    void aBrokerWithoutConnectionsIsNotVerified() {
         assertEquals(List.of(), silentBrokers(QUIET));
         assertEquals(List.of(Node.broker(2)), silentBrokers(QUIET.subList(0, 1)));
     }
 
     private static List<Node> silentBrokers(List<End> ends) {
-        return MeshCheck.silentBrokers(seen(ends), new MeshCheck(ADDRESSES).check(seen(ends)));
+        return MeshCheck.unconnectedBrokers(seen(ends), new MeshCheck(ADDRESSES).check(seen(ends)));
     }
 
-    /** All nodes run, whether they have connections or not. */
+    /** Includes every node, even those without connections. */
     private static List<MeshCheck.NodeConnections> seen(List<End> ends) {
         return NODES.keySet().stream()
                 .sorted()

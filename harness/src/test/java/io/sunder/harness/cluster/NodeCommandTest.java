@@ -27,7 +27,7 @@ class NodeCommandTest {
     @Test
     void optionsComeBeforeTheMainClassAndTheUsersLast() {
         List<String> arguments = command().arguments();
-        assertEquals(NodeCommand.thisJava().toString(), arguments.get(0));
+        assertEquals(NodeCommand.currentJava().toString(), arguments.get(0));
         assertTrue(arguments.indexOf("-Xmx256m") < arguments.indexOf("-Xmx512m"));
         assertTrue(arguments.indexOf("-Xmx512m") < arguments.indexOf("/a.jar:/b.jar"));
         assertEquals(

@@ -17,7 +17,7 @@ class NodeFilesTest {
     @Test
     void onlyThisUserReadsTheSecretsThatANodeNeeds(@TempDir Path folder) throws IOException {
         NodeFiles files = new NodeFiles(folder);
-        Files.writeString(files.properties(), "left by somebody for all to read");
+        Files.writeString(files.properties(), "an existing world-readable file");
 
         files.write(Map.of("server.properties", "ssl.key.password=hunter2\n"), Map.of());
 
@@ -53,9 +53,9 @@ class NodeFilesTest {
     }
 
     @Test
-    void saysThatThereIsNothingToShow() throws Exception {
+    void reportsAMissingOrEmptyLog() throws Exception {
         Path log = directory.resolve("server.log");
-        assertTrue(new NodeFiles(directory).logTail().contains("can't be read"));
+        assertTrue(new NodeFiles(directory).logTail().contains("cannot be read"));
         Files.createFile(log);
         assertFalse(new NodeFiles(directory).logTail().contains("last lines"));
     }

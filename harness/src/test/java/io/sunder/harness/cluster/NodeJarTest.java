@@ -8,6 +8,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +44,8 @@ class NodeJarTest {
     @Test
     void isWrittenOnceOnly() throws Exception {
         Path first = NodeJar.in(cache);
-        var written = Files.getLastModifiedTime(first);
+        FileTime written = FileTime.fromMillis(1_000_000_000_000L);
+        Files.setLastModifiedTime(first, written);
         assertEquals(first, NodeJar.in(cache));
         assertEquals(written, Files.getLastModifiedTime(first));
         try (var files = Files.list(cache)) {

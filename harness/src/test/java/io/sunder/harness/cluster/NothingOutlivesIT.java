@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@Isolated("it ends what any harness has left behind")
+@Isolated("it kills the orphans of every harness")
+@Tag("nodes")
 class NothingOutlivesIT {
     private static final Duration SOON = Duration.ofSeconds(20);
 
@@ -31,17 +33,17 @@ class NothingOutlivesIT {
     }
 
     @Test
-    void afterSigkillOfTheHarnessTheFrozenNodeIsEndedByTheNextStart() throws Exception {
+    void afterSigkillOfTheHarnessTheNextRunKillsThePausedNode() throws Exception {
         startHarness();
         harness.destroyForcibly().waitFor();
-        // A node that runs notices that its pipe has closed.
+        // A running node detects that its pipe has closed.
         await().atMost(SOON).until(() -> !controller.isAlive());
-        assertTrue(frozenBroker.isAlive(), "a frozen node can't notice");
-        List<String> ended = ProcessRecord.endOrphans(CacheDirectory.find());
+        assertTrue(frozenBroker.isAlive(), "a paused node cannot react");
+        List<String> ended = ProcessRecord.killOrphans(CacheDirectory.find());
         assertEquals(1, ended.size(), ended.toString());
         assertTrue(ended.get(0).contains("broker-1 (pid " + frozenBroker.pid() + ")"), ended.toString());
         await().atMost(SOON).until(() -> !frozenBroker.isAlive());
-        assertEquals(List.of(), ProcessRecord.endOrphans(CacheDirectory.find()));
+        assertEquals(List.of(), ProcessRecord.killOrphans(CacheDirectory.find()));
     }
 
     @Test
@@ -49,13 +51,13 @@ class NothingOutlivesIT {
         startHarness();
         harness.destroy();
         harness.waitFor();
-        assertTrue(!controller.isAlive() && !frozenBroker.isAlive(), "the shutdown hook ended both");
-        assertEquals(List.of(), ProcessRecord.endOrphans(CacheDirectory.find()));
+        assertTrue(!controller.isAlive() && !frozenBroker.isAlive(), "the shutdown hook killed both");
+        assertEquals(List.of(), ProcessRecord.killOrphans(CacheDirectory.find()));
     }
 
     private void startHarness() throws Exception {
         harness = new ProcessBuilder(
-                        NodeCommand.thisJava().toString(),
+                        NodeCommand.currentJava().toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
                         AbandonedHarness.class.getName(),
@@ -68,13 +70,13 @@ class NothingOutlivesIT {
         assertEquals("ready", output.readLine());
     }
 
-    /** Log lines come over the same pipe; a line of digits alone is a pid. */
+    /** Log lines use the same pipe. A line that contains only digits is a pid. */
     private static ProcessIdentity nextProcess(BufferedReader output) throws Exception {
         for (String line = output.readLine(); line != null; line = output.readLine()) {
             if (line.matches("[0-9]+")) {
                 return ProcessIdentity.of(Long.parseLong(line)).orElseThrow();
             }
         }
-        throw new IllegalStateException("the harness ended before its cluster was ready");
+        throw new IllegalStateException("the harness exited before its cluster was ready");
     }
 }

@@ -34,12 +34,14 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One cluster of three brokers serves all tests; each leaves it as it found it. */
+/** All tests share one cluster of three brokers, and each restores its state. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class ProcessClusterIT {
     private static final Duration SOON = Duration.ofSeconds(30);
 
@@ -52,12 +54,12 @@ class ProcessClusterIT {
         cluster = running.cluster();
     }
 
-    /** Whatever a failed test left. */
+    /** Restores nodes that a failed test left down. */
     @BeforeEach
     void bringAllUp() {
         for (Node node : cluster.nodes()) {
-            cluster.resume(node.id());
-            cluster.start(node.id());
+            cluster.node(node.id()).resume();
+            cluster.node(node.id()).start();
         }
         for (Node node : cluster.nodes()) {
             if (node.role() == Role.BROKER) {
@@ -79,7 +81,7 @@ class ProcessClusterIT {
     @Test
     void everyConnectionBetweenNodesGoesThroughTheMesh() throws Exception {
         createTopic("proven", 3);
-        // Followers connect to their leaders within moments of the topic's creation.
+        // Followers connect to their leaders shortly after the topic is created.
         await().atMost(SOON).until(() -> cluster.checkMesh().size() >= 3 + 2);
         Set<LinkId> used = cluster.checkMesh().keySet();
         Set<LinkId> links = cluster.links().stream().map(link -> link.id()).collect(Collectors.toSet());
@@ -105,7 +107,7 @@ class ProcessClusterIT {
     }
 
     @Test
-    void observersReachEachBrokerPastTheMesh() throws Exception {
+    void observersBypassTheMesh() throws Exception {
         var address = cluster.directAddress(2);
         String bootstrap = address.getAddress().getHostAddress() + ":" + address.getPort();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", (Object) bootstrap))) {
@@ -125,18 +127,19 @@ class ProcessClusterIT {
                     0,
                     producer.send(new ProducerRecord<>("kept", "before")).get().offset());
         }
-        String identity = Files.readString(cluster.nodeDirectory(1).resolve("data/meta.properties"));
+        String identity = Files.readString(cluster.node(1).files().directory().resolve("data/meta.properties"));
         long before = cluster.pid(1).orElseThrow();
-        cluster.kill(1);
-        cluster.kill(1);
+        cluster.node(1).kill();
+        cluster.node(1).kill();
         assertEquals(NodeState.STOPPED, cluster.state(1));
-        cluster.start(1);
-        cluster.start(1);
+        cluster.node(1).start();
+        cluster.node(1).start();
         cluster.awaitBrokerReady(1, SOON);
         assertEquals(NodeState.RUNNING, cluster.state(1));
         assertNotEquals(before, cluster.pid(1).orElseThrow());
-        assertEquals(identity, Files.readString(cluster.nodeDirectory(1).resolve("data/meta.properties")));
-        assertTrue(Files.isDirectory(cluster.nodeDirectory(1).resolve("data/kept-0")));
+        assertEquals(
+                identity, Files.readString(cluster.node(1).files().directory().resolve("data/meta.properties")));
+        assertTrue(Files.isDirectory(cluster.node(1).files().directory().resolve("data/kept-0")));
         try (var producer = producer()) {
             assertEquals(
                     1,
@@ -145,54 +148,54 @@ class ProcessClusterIT {
     }
 
     @Test
-    void aStoppedBrokerEndsInGoodOrder() {
-        cluster.stop(2);
-        cluster.stop(2);
+    void aStoppedBrokerShutsDownGracefully() {
+        cluster.node(2).stop();
+        cluster.node(2).stop();
         assertEquals(NodeState.STOPPED, cluster.state(2));
         assertTrue(log(2).contains("[BrokerServer id=2] shut down completed"), "the log shows an orderly shutdown");
-        cluster.start(2);
+        cluster.node(2).start();
         cluster.awaitBrokerReady(2, SOON);
     }
 
     @Test
-    void aPausedBrokerHoldsStillAndGoesOnAfterwards() {
+    void aPausedBrokerIsUnresponsiveUntilResumed() {
         BrokerProbe probe = new BrokerProbe(cluster.directAddress(3), 500);
         assertTrue(probe.knownBrokers().isPresent());
-        cluster.pause(3);
-        cluster.pause(3);
+        cluster.node(3).pause();
+        cluster.node(3).pause();
         assertEquals(NodeState.PAUSED, cluster.state(3));
         assertEquals(Optional.empty(), probe.knownBrokers());
-        cluster.resume(3);
-        cluster.resume(3);
+        cluster.node(3).resume();
+        cluster.node(3).resume();
         assertEquals(NodeState.RUNNING, cluster.state(3));
         cluster.awaitBrokerReady(3, SOON);
     }
 
     @Test
-    void aBrokerThatEndsByItselfIsNoticedAndCanBeStartedAgain() {
+    void aCrashedBrokerIsDetectedAndCanBeRestarted() {
         ProcessHandle.of(cluster.pid(3).orElseThrow()).orElseThrow().destroyForcibly();
         await().atMost(SOON).until(() -> cluster.state(3) == NodeState.CRASHED);
         var refused = assertThrows(ClusterException.class, () -> cluster.awaitBrokerReady(3, SOON));
-        assertTrue(refused.getMessage().contains("broker-3 was ended by signal 9"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("broker-3 was terminated by signal 9"), refused.getMessage());
         assertTrue(refused.getMessage().contains("last lines of"), refused.getMessage());
-        assertThrows(ClusterException.class, () -> cluster.pause(3));
-        cluster.start(3);
+        assertThrows(ClusterException.class, () -> cluster.node(3).pause());
+        cluster.node(3).start();
         cluster.awaitBrokerReady(3, SOON);
     }
 
     @Test
     void theControllerCanBeRestartedToo() {
-        cluster.kill(101);
-        cluster.start(101);
-        cluster.kill(2);
-        cluster.start(2);
-        // Only a controller at work unfences it.
+        cluster.node(101).kill();
+        cluster.node(101).start();
+        cluster.node(2).kill();
+        cluster.node(2).start();
+        // Only a working controller can unfence the broker.
         cluster.awaitBrokerReady(2, SOON);
     }
 
     @Test
     void anUnknownNodeIsRefused() {
-        assertThrows(IllegalArgumentException.class, () -> cluster.kill(4));
+        assertThrows(IllegalArgumentException.class, () -> cluster.node(4).kill());
         assertThrows(IllegalArgumentException.class, () -> cluster.directAddress(101));
         assertThrows(IllegalArgumentException.class, () -> cluster.awaitBrokerReady(101, SOON));
     }
@@ -226,7 +229,7 @@ class ProcessClusterIT {
 
     private String log(int id) {
         try {
-            return Files.readString(cluster.nodeDirectory(id).resolve("server.log"));
+            return Files.readString(cluster.node(id).files().log());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

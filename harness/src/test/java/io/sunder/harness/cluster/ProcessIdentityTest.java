@@ -17,12 +17,12 @@ class ProcessIdentityTest {
     }
 
     @Test
-    void aProcessThatWaitsToBeReapedHasEnded() {
+    void aZombieHasNoIdentity() {
         assertEquals(Optional.empty(), ProcessIdentity.parseStat(42, "boot", "42 (java) Z" + REST));
     }
 
     @Test
-    void thisProcessIsAliveAndTheSameWheneverAsked() {
+    void theCurrentProcessIsAlive() {
         ProcessIdentity self = ProcessIdentity.of(ProcessHandle.current().pid()).orElseThrow();
         assertTrue(self.isAlive());
     }

@@ -32,11 +32,11 @@ class ProcessRecordTest {
     }
 
     @Test
-    void endsTheNodesOfADeadHarnessAndForgetsTheRun() throws Exception {
+    void killsTheNodesOfADeadHarnessAndDeletesTheRecord() throws Exception {
         Process node = sleeper();
         Path record = record(
                 "harness 1 gone", line("broker-1", node.pid(), identity(node).start()));
-        List<String> ended = ProcessRecord.endOrphans(cache);
+        List<String> ended = ProcessRecord.killOrphans(cache);
         assertEquals(1, ended.size());
         assertTrue(ended.get(0).contains("broker-1 (pid " + node.pid() + ")"), ended.toString());
         assertEquals(128 + 9, node.waitFor());
@@ -44,52 +44,52 @@ class ProcessRecordTest {
     }
 
     @Test
-    void endsAFrozenNodeToo() throws Exception {
+    void killsAPausedNode() throws Exception {
         Process node = sleeper();
         NodeProcess.signal(node.pid(), "STOP");
         record("harness 1 gone", line("broker-1", node.pid(), identity(node).start()));
-        assertEquals(1, ProcessRecord.endOrphans(cache).size());
+        assertEquals(1, ProcessRecord.killOrphans(cache).size());
         assertEquals(128 + 9, node.waitFor());
     }
 
     @Test
     void sparesAProcessThatMerelyHasTheSamePid() throws Exception {
-        Process stranger = sleeper();
-        Path record = record("harness 1 gone", line("broker-1", stranger.pid(), "another-start"));
-        assertEquals(List.of(), ProcessRecord.endOrphans(cache));
-        assertTrue(stranger.isAlive());
+        Process unrelated = sleeper();
+        Path record = record("harness 1 gone", line("broker-1", unrelated.pid(), "another-start"));
+        assertEquals(List.of(), ProcessRecord.killOrphans(cache));
+        assertTrue(unrelated.isAlive());
         assertFalse(Files.exists(record));
     }
 
     @Test
     void sparesTheNodesOfALivingHarness() throws Exception {
         Process node = sleeper();
-        ProcessRecord run = ProcessRecord.begin(cache, 2);
+        ProcessRecord run = ProcessRecord.create(cache, 2);
         run.add("broker-1", identity(node));
-        assertEquals(List.of(), ProcessRecord.endOrphans(cache));
+        assertEquals(List.of(), ProcessRecord.killOrphans(cache));
         assertTrue(node.isAlive());
         assertTrue(Files.exists(run.file()));
     }
 
     @Test
-    void takesAHarnessOfTheSamePidButAnotherStartForDead() throws Exception {
+    void aHarnessWhosePidWasReusedCountsAsDead() throws Exception {
         Process node = sleeper();
         record(
                 "harness " + ProcessHandle.current().pid() + " another-start",
                 line("broker-1", node.pid(), identity(node).start()));
-        assertEquals(1, ProcessRecord.endOrphans(cache).size());
+        assertEquals(1, ProcessRecord.killOrphans(cache).size());
     }
 
     @Test
-    void passesOverATornLastLine() throws Exception {
+    void skipsATornLastLine() throws Exception {
         Process node = sleeper();
         record("harness 1 gone", line("broker-1", node.pid(), identity(node).start()), "broker-2 12");
-        assertEquals(1, ProcessRecord.endOrphans(cache).size());
+        assertEquals(1, ProcessRecord.killOrphans(cache).size());
     }
 
     @Test
     void findsNothingWhereNoRunEverWas(@TempDir Path empty) {
-        assertEquals(List.of(), ProcessRecord.endOrphans(empty));
+        assertEquals(List.of(), ProcessRecord.killOrphans(empty));
     }
 
     private Process sleeper() throws IOException {

@@ -53,24 +53,26 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What the description of follower fetching claims, section by section, measured on a running cluster from outside: by clients, on
- * the wire, in files and logs. {@code -Dsunder.claims.target=kafka} asks the same of Kafka; the lines that it prints are the table
- * in docs/target-broker.md. Broker 1 leads; 3 fetches 10,000 to 20,000 bytes at a time.
+ * Verifies the documented behavior of follower fetching, section by section, from outside a running cluster: with
+ * clients, on the wire, and in files and logs. {@code -Dsunder.claims.target=kafka} runs it against Kafka. The printed
+ * lines are the table in docs/target-broker.md. Broker 1 leads; broker 3 fetches 10,000 to 20,000 bytes at a time.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
+@Tag("nodes")
 class ReplicationClaimsIT {
     private static final String TARGET = System.getProperty("sunder.claims.target", "target-broker");
     private static final int WAIT_MS = 400;
     private static final int LAG_MS = 4000;
 
-    /** Timers go off a little early by another clock. */
+    /** Timers may fire slightly early when measured by another clock. */
     private static final int SLACK_MS = 20;
 
     private final Map<Integer, FetchTap> taps = new HashMap<>();
@@ -98,7 +100,7 @@ class ReplicationClaimsIT {
                         "2"));
         cluster = ProcessCluster.create(spec, directory, ClusterProgress.silent());
         Files.writeString(
-                cluster.nodeDirectory(3).resolve("server.properties"),
+                cluster.node(3).files().directory().resolve("server.properties"),
                 "replica.fetch.min.bytes=10000\nreplica.fetch.max.bytes=20000\n",
                 StandardOpenOption.APPEND);
         List<LinkEndpoint> links = new ArrayList<>();
@@ -128,7 +130,7 @@ class ReplicationClaimsIT {
                 new ByteArraySerializer());
     }
 
-    /** A partition that all have ten records of. */
+    /** Creates a partition with ten records on every replica. */
     @BeforeEach
     void createTopic() throws Exception {
         partition = new TopicPartition("t" + topics++, 0);
@@ -158,33 +160,33 @@ class ReplicationClaimsIT {
     }
 
     @Test
-    void aFetchTellsTheFollowersEndAndItsAnswerTheHighWatermark() throws Exception {
+    void aFetchCarriesTheLogEndOffsetAndItsResponseTheHighWatermark() throws Exception {
         write(5, 10);
         awaitEverywhere(15);
         Fetch fetch = fetches(3).stream()
-                .filter(each -> each.asked().isPresent())
+                .filter(each -> each.requested().isPresent())
                 .reduce((a, b) -> b)
                 .orElseThrow();
-        var asked = fetch.asked().orElseThrow();
+        var requested = fetch.requested().orElseThrow();
         same(
                 "1 replica id, wait, min and max bytes, offset, log start",
                 "3, 400, 10000, 20000, 15, 0",
                 fetch.request().replicaId(),
                 fetch.request().maxWait(),
                 fetch.request().minBytes(),
-                asked.partitionMaxBytes(),
-                asked.fetchOffset(),
-                asked.logStartOffset());
-        var told = fetches(3).stream()
-                .flatMap(each -> each.told().stream())
+                requested.partitionMaxBytes(),
+                requested.fetchOffset(),
+                requested.logStartOffset());
+        var returned = fetches(3).stream()
+                .flatMap(each -> each.returned().stream())
                 .reduce((a, b) -> b)
                 .orElseThrow();
         same(
                 "2 high watermark, last stable offset, log start",
                 "15, 15, 0",
-                told.highWatermark(),
-                told.lastStableOffset(),
-                told.logStartOffset());
+                returned.highWatermark(),
+                returned.lastStableOffset(),
+                returned.logStartOffset());
     }
 
     @Test
@@ -203,18 +205,18 @@ class ReplicationClaimsIT {
     @Test
     void aFollowerThatIsCutOffLeavesTheIsrAndCatchesUpWithoutWaiting() throws Exception {
         AppliedEffect cut = cut("3>1");
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         write(300, 1000);
         soon().until(() -> isr() == 2);
-        within("3 ms from the cut until it has left the ISR", msSince(begun), LAG_MS - 4 * WAIT_MS, 4 * LAG_MS);
+        within("3 ms from the cut until it has left the ISR", msSince(startNanos), LAG_MS - 4 * WAIT_MS, 4 * LAG_MS);
         taps.get(3).clear();
         cut.heal();
-        begun = System.nanoTime();
+        startNanos = System.nanoTime();
         soon().until(() -> isr() == 3);
-        within("9 ms from the heal until it is back", msSince(begun), 0, 4 * LAG_MS);
+        within("9 ms from the heal until it is back", msSince(startNanos), 0, 4 * LAG_MS);
         within("3 ms that a fetch is held while it catches up", medianHeld(withRecords(3)), 0, WAIT_MS / 2);
         within(
-                "6 bytes of the largest answer",
+                "6 bytes of the largest response",
                 withRecords(3).stream().mapToInt(Fetch::bytes).max().orElseThrow(),
                 18_000,
                 20_000);
@@ -232,11 +234,11 @@ class ReplicationClaimsIT {
         soon().until(() -> file(3, "00000000000000000000.log").equals(file(1, "00000000000000000000.log")));
         cut("3>1");
         write(1, 10);
-        cluster.kill(1);
+        cluster.node(1).kill();
         logs(2, "Leader " + partition + " ", "starts at leader epoch 1 from offset 1009");
         write(5, 10);
         mesh.resetAll();
-        cluster.start(1);
+        cluster.node(1).start();
         awaitEverywhere(1014);
         soon().until(() -> isr() == 3);
         for (int broker : List.of(1, 3)) {
@@ -248,7 +250,7 @@ class ReplicationClaimsIT {
                 "[0 0, 1 1009], 1",
                 file(1, "leader-epoch-checkpoint").lines().skip(2).toList(),
                 differentCopies("leader-epoch-checkpoint"));
-        same("4 end of epoch 0 as the new leader tells it", "1009", endOfFirstEpoch(2));
+        same("4 end of epoch 0 as the new leader reports it", "1009", endOfFirstEpoch(2));
         same("5 different copies after both have truncated to 1009", "1", differentCopies("00000000000000000000.log"));
     }
 
@@ -263,48 +265,47 @@ class ReplicationClaimsIT {
         awaitEverywhere(410);
         within("6 ms that it is held with a record every 5 ms", medianHeld(withRecords(2)), 0, WAIT_MS / 2);
         same(
-                "6 answers before their time with less than min bytes, of "
-                        + fetches(3).size(),
+                "6 early responses with less than min bytes, of " + fetches(3).size(),
                 "0",
                 fetches(3).stream()
                         .filter(each -> each.bytes() < 10_000 && each.heldMs() < WAIT_MS - SLACK_MS)
                         .count());
         within(
-                "6 mean bytes of an answer",
+                "6 mean bytes of a response",
                 (long) withRecords(3).stream().mapToInt(Fetch::bytes).average().orElseThrow(),
                 1000,
                 20_000);
-        List<Long> told = fetches(2).stream()
-                .flatMap(each -> each.told().stream())
+        List<Long> returned = fetches(2).stream()
+                .flatMap(each -> each.returned().stream())
                 .map(each -> each.highWatermark())
                 .toList();
         same(
-                "8 steps back of the high watermark, in " + told.size(),
+                "8 steps back of the high watermark, in " + returned.size(),
                 "0",
-                IntStream.range(1, told.size())
-                        .filter(i -> told.get(i) < told.get(i - 1))
+                IntStream.range(1, returned.size())
+                        .filter(i -> returned.get(i) < returned.get(i - 1))
                         .count());
     }
 
     @Test
-    void aFollowerThatComesBackGoesOnFromItsEndAsFastAsItsThrottleAllows() throws Exception {
+    void aRestartedFollowerResumesAtItsLogEndAtTheThrottledRate() throws Exception {
         set(ConfigResource.Type.BROKER, "3", "follower.replication.throttled.rate", "200000");
         set(ConfigResource.Type.TOPIC, partition.topic(), "follower.replication.throttled.replicas", "*");
-        cluster.stop(3);
+        cluster.node(3).stop();
         write(1000, 1000);
         taps.get(3).clear();
-        cluster.start(3);
-        // Both let a second's worth pass at once.
+        cluster.node(3).start();
+        // Both targets allow an initial burst of one second's quota.
         soon().until(() -> fetched(3) >= 300_000);
         long before = fetched(3);
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         soon().until(() -> fetched(3) >= 1_000_000);
-        within("7 bytes a second", (fetched(3) - before) * 1000 / msSince(begun), 80_000, 340_000);
+        within("7 bytes a second", (fetched(3) - before) * 1000 / msSince(startNanos), 80_000, 340_000);
         same(
-                "9 first offset that it asks for",
+                "9 first offset that it requests",
                 "10",
                 fetches(3).stream()
-                        .flatMap(each -> each.asked().stream())
+                        .flatMap(each -> each.requested().stream())
                         .findFirst()
                         .orElseThrow()
                         .fetchOffset());
@@ -312,7 +313,7 @@ class ReplicationClaimsIT {
     }
 
     @Test
-    void nobodyShowsWhatIsNotCommittedAndAFollowerShowsItLater() throws Exception {
+    void noReplicaExposesUncommittedRecords() throws Exception {
         AppliedEffect cut = cut("3>1");
         write(1, 10_000);
         soon().until(() -> !withRecords(2).isEmpty());
@@ -323,9 +324,9 @@ class ReplicationClaimsIT {
                 read(2, 0).messages().size());
         cut.heal();
         soon().until(() -> read(1, 10).highWatermark() == 11);
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         soon().until(() -> read(3, 10).highWatermark() == 11);
-        within("8 ms that a follower shows a record later", msSince(begun), 0, LAG_MS);
+        within("8 ms that a follower shows a record later", msSince(startNanos), 0, LAG_MS);
     }
 
     private static void same(String claim, String expected, Object... measured) {
@@ -334,9 +335,9 @@ class ReplicationClaimsIT {
         assertEquals(expected, figures, claim);
     }
 
-    private static void within(String claim, long measured, long least, long most) {
+    private static void within(String claim, long measured, long min, long max) {
         System.out.println("claim " + claim + " | " + TARGET + " | " + measured);
-        assertTrue(measured >= least && measured <= most, claim + ": " + measured);
+        assertTrue(measured >= min && measured <= max, claim + ": " + measured);
     }
 
     private static ConditionFactory soon() {
@@ -378,7 +379,7 @@ class ReplicationClaimsIT {
         }
     }
 
-    private ReplicaConnection.LogPart read(int broker, long offset) throws IOException {
+    private ReplicaConnection.FetchResult read(int broker, long offset) throws IOException {
         try (var connection =
                 new ReplicaConnection(BrokerEndpoint.plain(cluster.directAddress(broker)), "", Duration.ofSeconds(5))) {
             return connection.fetch(partition, offset);
@@ -411,11 +412,12 @@ class ReplicationClaimsIT {
     }
 
     private long endOfFirstEpoch(int leader) throws IOException {
-        var asked = new OffsetForLeaderTopicCollection();
-        asked.add(new OffsetForLeaderTopic()
+        var requested = new OffsetForLeaderTopicCollection();
+        requested.add(new OffsetForLeaderTopic()
                 .setTopic(partition.topic())
                 .setPartitions(List.of(new OffsetForLeaderPartition().setLeaderEpoch(0))));
-        var request = OffsetsForLeaderEpochRequest.Builder.forConsumer(asked).build();
+        var request =
+                OffsetsForLeaderEpochRequest.Builder.forConsumer(requested).build();
         RequestHeader header = new RequestHeader(request.apiKey(), request.version(), "claims", 1);
         try (Socket socket = new Socket()) {
             socket.connect(cluster.directAddress(leader));
@@ -432,17 +434,22 @@ class ReplicationClaimsIT {
 
     private String file(int broker, String name) throws IOException {
         return Files.readString(
-                cluster.nodeDirectory(broker).resolve("data/" + partition).resolve(name), StandardCharsets.ISO_8859_1);
+                cluster.node(broker)
+                        .files()
+                        .directory()
+                        .resolve("data/" + partition)
+                        .resolve(name),
+                StandardCharsets.ISO_8859_1);
     }
 
     private int differentCopies(String name) throws IOException {
         return Set.copyOf(List.of(file(1, name), file(2, name), file(3, name))).size();
     }
 
-    /** The same words find it in the logs of both targets. */
-    private void logs(int node, String... words) {
-        soon().alias(node + " logs " + List.of(words))
-                .until(() -> Files.readAllLines(cluster.nodeDirectory(node).resolve("server.log")).stream()
-                        .anyMatch(line -> Arrays.stream(words).allMatch(line::contains)));
+    /** Waits for a log line with all the given fragments, which both targets log. */
+    private void logs(int node, String... fragments) {
+        soon().alias(node + " logs " + List.of(fragments))
+                .until(() -> Files.readAllLines(cluster.node(node).files().log()).stream()
+                        .anyMatch(line -> Arrays.stream(fragments).allMatch(line::contains)));
     }
 }

@@ -9,7 +9,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.TopicExistsException;
 
-/** A started cluster with the mesh that carries it. */
+/** A started cluster and its link mesh. */
 public record RunningCluster(ProcessCluster cluster, LinkMesh mesh) implements AutoCloseable {
     static RunningCluster start(ClusterSpec spec, Path runDirectory) {
         RunningCluster running = prepare(spec, runDirectory);
@@ -22,7 +22,7 @@ public record RunningCluster(ProcessCluster cluster, LinkMesh mesh) implements A
         }
     }
 
-    /** All but started. */
+    /** Prepares a cluster without starting it. */
     static RunningCluster prepare(ClusterSpec spec, Path runDirectory) {
         ProcessCluster cluster = ProcessCluster.create(spec, runDirectory, System.out::println);
         LinkMesh mesh = LinkMesh.embedded();
@@ -36,7 +36,9 @@ public record RunningCluster(ProcessCluster cluster, LinkMesh mesh) implements A
         mesh.close();
     }
 
-    /** Creates a topic. On a busy machine a broker asks its controller twice, and is told that the topic exists. */
+    /**
+     * Creates a topic. On a busy machine a broker may retry the request to the controller and get TopicExistsException.
+     */
     public static void create(Admin admin, NewTopic topic) throws Exception {
         try {
             admin.createTopics(List.of(topic)).all().get(60, TimeUnit.SECONDS);

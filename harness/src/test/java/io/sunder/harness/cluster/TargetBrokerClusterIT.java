@@ -18,10 +18,12 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Our own broker, started from its build like any other program. */
+/** Tests a cluster of the built-in broker, started from its build output. */
+@Tag("ci")
 class TargetBrokerClusterIT {
     private static final ClusterSpec SPEC = ClusterSpec.of(Target.parse("target-broker"));
 
@@ -39,14 +41,14 @@ class TargetBrokerClusterIT {
                 RunningCluster.create(admin, new NewTopic("t", 3, (short) 3));
                 write(producer);
                 assertTrue(!cluster.checkMesh().isEmpty());
-                cluster.kill(2);
+                cluster.node(2).kill();
                 write(producer);
-                cluster.start(2);
+                cluster.node(2).start();
                 cluster.awaitBrokerReady(2, Duration.ofSeconds(20));
-                cluster.kill(101);
+                cluster.node(101).kill();
                 write(producer);
-                cluster.start(101);
-                cluster.stop(1);
+                cluster.node(101).start();
+                cluster.node(1).stop();
                 assertEquals(NodeState.STOPPED, cluster.state(1));
                 write(producer);
             }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** From a target file to its nodes, with shell commands for programs. */
+/** Tests starting nodes from a target file, with shell commands as programs. */
 class TargetFileClusterTest {
     @TempDir
     private Path folder;
@@ -41,6 +41,14 @@ class TargetFileClusterTest {
             mesh.add(cluster.links());
             cluster.start();
         }
+    }
+
+    @Test
+    void legacyKeysAreStillRead() throws IOException {
+        Target target = spec("ports: {k: client}\ncommand: [x]\nwhole: leader\nmost-brokers: 4")
+                .target();
+        assertThat(target.recoveryCriterion()).isEqualTo(Target.RecoveryCriterion.LEADER);
+        assertThat(target.file().orElseThrow().maxBrokers()).isEqualTo(4);
     }
 
     @Test
@@ -82,10 +90,10 @@ class TargetFileClusterTest {
             {k: client}            | []                | a program was expected
             {k: peer}              | [x]               | a port for clients was expected
             {k: clients}           | [x]               | did you mean 'client'?
-            {k: client, l: client} | [x]               | a broker has one such port
-            {data: client}         | [x]               | that no placeholder has
+            {k: client, l: client} | [x]               | a broker can have only one such port
+            {data: client}         | [x]               | that is not already a placeholder
             """)
-    void aMistakeIsToldAtItsPlace(String ports, String command, String message) {
+    void anErrorIsReportedWithItsPosition(String ports, String command, String message) {
         assertThatThrownBy(() -> spec("ports: " + ports + "\ncommand: " + command))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(message);
@@ -93,15 +101,15 @@ class TargetFileClusterTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aProgramThatEndsAtOnceIsShownWithItsLastWords() {
+    void aProgramThatExitsImmediatelyIsReportedWithItsOutput() {
         assertThatThrownBy(() -> start(spec("ports: {k: client}\ncommand: [sh, -c, 'echo no licence; exit 3']")
                         .withReadyTimeout(Duration.ofMinutes(1))))
-                .hasMessageContainingAll("ended by itself with code 3", "no licence", "my.yaml right?");
+                .hasMessageContainingAll("exited with code 3", "no licence", "my.yaml is correct");
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aProgramThatNeverGetsReadyIsEndedWithAllThatItHasStarted() throws IOException {
+    void aProgramThatNeverBecomesReadyIsKilledWithItsDescendants() throws IOException {
         assertThatThrownBy(() -> start(
                         spec("ports: {k: client}\nready: {log: serving}\ncommand: [sh, -c, '(setsid sleep 99 & echo $! >orphan); echo thinking; sleep 99']")
                                 .withReadyTimeout(Duration.ofSeconds(5))))
@@ -118,13 +126,13 @@ class TargetFileClusterTest {
         try (ServerSocket taken = new ServerSocket(0)) {
             assertThatThrownBy(() -> start(spec("ports: {k: client}\ncommand: [x]\nservices: {s3: {command: [y], port: "
                             + taken.getLocalPort() + "}}")))
-                    .hasMessageContaining("s3 is to listen on port " + taken.getLocalPort() + ", which is in use");
+                    .hasMessageContaining("s3 must listen on port " + taken.getLocalPort() + ", which is in use");
         }
     }
 
     @Test
-    void aKernelWithoutNamespacesGetsContainersOffered() throws IOException {
+    void containersAreSuggestedIfNamespacesAreUnavailable() throws IOException {
         Path hosts = Files.createFile(folder.resolve("hosts"));
-        assertThatThrownBy(() -> ProgramLaunch.ownHosts("false", hosts)).hasMessageContaining("--runtime docker");
+        assertThatThrownBy(() -> ProgramLaunch.hostsWrapper("false", hosts)).hasMessageContaining("--runtime docker");
     }
 }

@@ -42,7 +42,7 @@ class ContainerAddressesTest {
                             new InetSocketAddress(addresses.hosts(from).get(to.name()), 10_000 + to.id());
                     LinkEndpoint link = links.get(from.id() + ">" + to.id());
                     assertEquals(reached, link.listen());
-                    assertEquals(new InetSocketAddress(addresses.own(to), reached.getPort()), link.upstream());
+                    assertEquals(new InetSocketAddress(addresses.bindAddress(to), reached.getPort()), link.upstream());
                 }
             }
         }
@@ -51,13 +51,14 @@ class ContainerAddressesTest {
     @Test
     void aNodesOwnNameLeadsToItself() {
         NODES.forEach(node -> assertEquals(
-                addresses.own(node).getHostAddress(), addresses.hosts(node).get(node.name())));
+                addresses.bindAddress(node).getHostAddress(),
+                addresses.hosts(node).get(node.name())));
     }
 
     @Test
     void noAddressIsGivenTwice() {
         Set<InetAddress> given = new HashSet<>(List.of(addresses.clientEngine()));
-        NODES.forEach(node -> assertTrue(given.add(addresses.own(node)) && given.add(addresses.engine(node))));
+        NODES.forEach(node -> assertTrue(given.add(addresses.bindAddress(node)) && given.add(addresses.engine(node))));
         assertEquals(2 * NODES.size() + 1, given.size());
     }
 
@@ -79,7 +80,7 @@ class ContainerAddressesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 7, 8})
-    void refusesPlacesThatAHostCannotHave(int place) {
+    void rejectsIndexesOutsideTheHostRange(int place) {
         Subnet subnet = Subnet.parse("10.0.0.0/29");
         assertEquals("10.0.0.6", subnet.address(6).getHostAddress());
         ClusterException refused = assertThrows(ClusterException.class, () -> subnet.address(place));
@@ -88,7 +89,7 @@ class ContainerAddressesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"fd00::/64", "10.0.0.0", "10.0.0.0/x", ""})
-    void refusesWhatIsNoIpv4Network(String text) {
+    void rejectsInvalidSubnets(String text) {
         assertThrows(ClusterException.class, () -> Subnet.parse(text));
     }
 
@@ -105,15 +106,15 @@ class ContainerAddressesTest {
 
     @Test
     void aConnectionToAnotherNodeItselfIsABypassSeenFromEitherEnd() {
-        var opened = seen(TWO, List.of(from(TWO, addresses.own(ONE), 10001)));
+        var opened = seen(TWO, List.of(from(TWO, addresses.bindAddress(ONE), 10001)));
         var refused = assertThrows(ClusterException.class, () -> check.check(opened));
         assertTrue(String.valueOf(refused.getMessage()).contains("broker-2"), refused.getMessage());
         assertTrue(String.valueOf(refused.getMessage()).contains("broker-1 itself"), refused.getMessage());
         var accepted = seen(
                 ONE,
                 List.of(new TcpConnection(
-                        new InetSocketAddress(addresses.own(ONE), 10001),
-                        new InetSocketAddress(addresses.own(TWO), 44444))));
+                        new InetSocketAddress(addresses.bindAddress(ONE), 10001),
+                        new InetSocketAddress(addresses.bindAddress(TWO), 44444))));
         assertThrows(ClusterException.class, () -> check.check(accepted));
     }
 
@@ -125,18 +126,19 @@ class ContainerAddressesTest {
     }
 
     @Test
-    void whatComesInThroughAnEngineOrGoesElsewhereIsHarmless() {
+    void proxiedAndExternalConnectionsAreAllowed() {
         var accepted = new TcpConnection(
-                new InetSocketAddress(addresses.own(ONE), 20001),
+                new InetSocketAddress(addresses.bindAddress(ONE), 20001),
                 new InetSocketAddress(addresses.clientEngine(), 50000));
-        var toItself = from(ONE, addresses.own(ONE), 10001);
+        var toItself = from(ONE, addresses.bindAddress(ONE), 10001);
         var elsewhere = from(ONE, InetAddress.getLoopbackAddress(), 9999);
         Map<LinkId, Integer> links = check.check(seen(ONE, List.of(accepted, toItself, elsewhere)));
         assertEquals(Map.of(), links);
     }
 
     private TcpConnection from(Node node, InetAddress to, int port) {
-        return new TcpConnection(new InetSocketAddress(addresses.own(node), 40000), new InetSocketAddress(to, port));
+        return new TcpConnection(
+                new InetSocketAddress(addresses.bindAddress(node), 40000), new InetSocketAddress(to, port));
     }
 
     private static List<MeshCheck.NodeConnections> seen(Node node, List<TcpConnection> connections) {

@@ -5,18 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.NodePlace;
+import io.sunder.harness.target.NodeLayout;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ContainerSetupTest {
     private static String script(String target, String userOption, boolean clocked) {
-        NodePlace place = new NodePlace(Node.broker(1), "/data", "10.0.0.2", List.of(), List.of(), 1);
+        NodeLayout place = new NodeLayout(Node.broker(1), "/data", "10.0.0.2", List.of(), List.of(), 1);
         return ContainerSetup.script(JvmTarget.parse(target), place, "abc", List.of(userOption), clocked);
     }
 
     @Test
-    void theTargetBrokerIsStartedWithoutFormatting() {
+    void theBuiltInBrokerIsStartedWithoutFormatting() {
         String script = script("target-broker", "-Xmx64m", false);
         assertTrue(script.contains(" -Xms48m -Xmx96m "), script);
         assertTrue(script.contains("/opt/target-broker/lib/*.jar"), script);
@@ -36,7 +36,7 @@ class ContainerSetupTest {
     }
 
     @Test
-    void aNodeWhoseClockCanBeSetTellsIt() {
+    void aNodeWithAnAdjustableClockReportsItsTime() {
         assertTrue(script("kafka", "-Xmx64m", true).contains(" -Dsunder.node.clock="));
         assertFalse(script("kafka", "-Xmx64m", false).contains(" -Dsunder.node.clock="));
     }

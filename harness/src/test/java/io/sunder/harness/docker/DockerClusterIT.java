@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One cluster of three brokers in containers serves all tests; each leaves it as it found it. Kafka is in the tests of faults. */
+/** All tests share one cluster of three built-in brokers in containers. The fault tests cover Kafka in containers. */
 @Tag("docker")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DockerClusterIT {
@@ -57,13 +57,13 @@ class DockerClusterIT {
         cluster = running.cluster();
     }
 
-    /** Whatever a failed test left. */
+    /** Restores nodes that a failed test left down. */
     @BeforeEach
     void bringAllUp() {
         running.mesh().resetAll();
         for (Node node : cluster.nodes()) {
-            cluster.resume(node.id());
-            cluster.start(node.id());
+            cluster.node(node.id()).resume();
+            cluster.node(node.id()).start();
         }
         cluster.nodes().stream()
                 .filter(node -> node.role() == Role.BROKER)
@@ -78,9 +78,10 @@ class DockerClusterIT {
                 RunningContainers.containers(running.daemon()).stream().noneMatch(one -> one.startsWith(name)),
                 "no container outlives its cluster");
         assertFalse(RunningContainers.networks(running.daemon()).contains(name), "nor does its network");
-        assertTrue(Files.exists(cluster.nodeDirectory(1).resolve("data/meta.properties")), "the data were copied out");
-        assertTrue(Files.readString(cluster.nodeDirectory(101).resolve("server.log"))
-                .contains("controller 101 of cluster"));
+        assertTrue(
+                Files.exists(cluster.node(1).files().directory().resolve("data/meta.properties")),
+                "the data were copied out");
+        assertTrue(Files.readString(cluster.node(101).files().log()).contains("controller 101 of cluster"));
     }
 
     @Test
@@ -91,7 +92,7 @@ class DockerClusterIT {
     }
 
     @Test
-    void aConnectionPastTheMeshIsFound() throws Exception {
+    void aConnectionThatBypassesTheMeshIsDetected() throws Exception {
         String container = containerOf(1);
         String file = "io/sunder/harness/docker/Intruder.class";
         try (InputStream in = Intruder.class.getClassLoader().getResourceAsStream(file)) {
@@ -116,9 +117,9 @@ class DockerClusterIT {
         running.daemon().client().execStartCmd(exec.getId()).exec(new ResultCallback.Adapter<Frame>());
         await().atMost(SOON).untilAsserted(() -> assertThrows(ClusterException.class, cluster::checkMesh));
         var refused = assertThrows(ClusterException.class, cluster::checkMesh);
-        assertTrue(String.valueOf(refused.getMessage()).contains("goes past the link mesh"), refused.getMessage());
-        cluster.kill(1);
-        cluster.start(1);
+        assertTrue(String.valueOf(refused.getMessage()).contains("bypasses the link mesh"), refused.getMessage());
+        cluster.node(1).kill();
+        cluster.node(1).start();
         cluster.awaitBrokerReady(1, SOON);
         assertTrue(!cluster.checkMesh().isEmpty());
     }
@@ -143,11 +144,11 @@ class DockerClusterIT {
         assertEquals(0, send("kept"));
         String container = containerId(1);
         InetSocketAddress direct = cluster.directAddress(1);
-        cluster.kill(1);
-        cluster.kill(1);
+        cluster.node(1).kill();
+        cluster.node(1).kill();
         assertEquals(NodeState.STOPPED, cluster.state(1));
-        cluster.start(1);
-        cluster.start(1);
+        cluster.node(1).start();
+        cluster.node(1).start();
         cluster.awaitBrokerReady(1, SOON);
         assertEquals(container, containerId(1));
         assertEquals(direct, cluster.directAddress(1));
@@ -155,12 +156,12 @@ class DockerClusterIT {
         assertTrue(!cluster.checkMesh().isEmpty());
     }
 
-    /** Clients wait for 30 s for an answer; one who happened to ask a killed broker would stand still for as long. */
+    /** Otherwise a client that sends a request to a killed broker would block for its 30 s request timeout. */
     @Test
     void aKilledBrokersLinkTurnsClientsAwaySoon() throws Exception {
         InetSocketAddress client = clientAddress(1);
         assertTrue(new BrokerProbe(client, 2000).knownBrokers().isPresent());
-        cluster.kill(1);
+        cluster.node(1).kill();
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(15_000);
             socket.connect(client);
@@ -179,47 +180,48 @@ class DockerClusterIT {
     }
 
     @Test
-    void aStoppedBrokerEndsInGoodOrder() throws Exception {
-        cluster.stop(2);
-        cluster.stop(2);
+    void aStoppedBrokerShutsDownGracefully() throws Exception {
+        cluster.node(2).stop();
+        cluster.node(2).stop();
         assertEquals(NodeState.STOPPED, cluster.state(2));
-        String log = Files.readString(cluster.nodeDirectory(2).resolve("server.log"));
+        String log = Files.readString(cluster.node(2).files().log());
         assertTrue(log.contains("broker 2 has stopped"), "the log shows an orderly shutdown");
     }
 
     @Test
-    void aPausedBrokerHoldsStillAndGoesOnAfterwards() {
+    void aPausedBrokerIsUnresponsiveUntilResumed() {
         BrokerProbe probe = new BrokerProbe(cluster.directAddress(3), 500);
-        cluster.pause(3);
-        cluster.pause(3);
+        cluster.node(3).pause();
+        cluster.node(3).pause();
         assertEquals(NodeState.PAUSED, cluster.state(3));
         assertEquals(Optional.empty(), probe.knownBrokers());
-        cluster.resume(3);
-        cluster.resume(3);
+        cluster.node(3).resume();
+        cluster.node(3).resume();
         assertEquals(NodeState.RUNNING, cluster.state(3));
         cluster.awaitBrokerReady(3, SOON);
     }
 
     @Test
     void aPausedBrokerCanBeKilled() {
-        cluster.pause(3);
-        cluster.kill(3);
+        cluster.node(3).pause();
+        cluster.node(3).kill();
         assertEquals(NodeState.STOPPED, cluster.state(3));
     }
 
     @Test
-    void aBrokerThatEndsByItselfIsNoticedAndCanBeStartedAgain() {
+    void aCrashedBrokerIsDetectedAndCanBeRestarted() {
         running.daemon().client().killContainerCmd(containerOf(3)).exec();
         await().atMost(SOON).until(() -> cluster.state(3) == NodeState.CRASHED);
         var refused = assertThrows(ClusterException.class, () -> cluster.awaitBrokerReady(3, SOON));
         assertTrue(
-                String.valueOf(refused.getMessage()).contains("broker-3 was ended by signal 9"), refused.getMessage());
-        assertThrows(ClusterException.class, () -> cluster.pause(3));
+                String.valueOf(refused.getMessage()).contains("broker-3 was terminated by signal 9"),
+                refused.getMessage());
+        assertThrows(ClusterException.class, () -> cluster.node(3).pause());
     }
 
     @Test
     void anUnknownNodeIsRefused() {
-        assertThrows(IllegalArgumentException.class, () -> cluster.kill(4));
+        assertThrows(IllegalArgumentException.class, () -> cluster.node(4).kill());
         assertThrows(IllegalArgumentException.class, () -> cluster.directAddress(101));
     }
 

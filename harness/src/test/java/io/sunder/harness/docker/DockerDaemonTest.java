@@ -42,7 +42,7 @@ class DockerDaemonTest {
         DockerDaemon.requireSocket(socket, path -> true);
         var refused = assertThrows(ClusterException.class, () -> DockerDaemon.requireSocket(socket, path -> false));
         assertEquals(
-                "no permission to use Docker: " + socket + " can't be opened by " + System.getProperty("user.name")
+                "no permission to use Docker: " + socket + " cannot be opened by " + System.getProperty("user.name")
                         + "; add this user to the group docker and log in again, or run with --runtime process",
                 refused.getMessage());
     }

@@ -15,12 +15,12 @@ class LeftoversTest {
     private final RunLabels own = RunLabels.of("run-1");
 
     @Test
-    void comeBackAsTheyWereWritten() {
+    void labelsRoundTrip() {
         assertEquals(Optional.of(own), RunLabels.parse(own.asMap()));
     }
 
     @Test
-    void incompleteOnesAreNobodys() {
+    void incompleteLabelsAreIgnored() {
         for (String key : own.asMap().keySet()) {
             Map<String, String> less = new HashMap<>(own.asMap());
             less.remove(key);
@@ -32,7 +32,8 @@ class LeftoversTest {
     void onlyADeadHarnessOfThisMachineHasAbandonedItsRun() {
         ProcessIdentity dead = new ProcessIdentity(own.harness().pid(), "another start");
         assertFalse(own.isAbandoned(), "this process lives");
-        assertTrue(new RunLabels("run-1", own.place(), dead).isAbandoned());
-        assertFalse(new RunLabels("run-1", "elsewhere", dead).isAbandoned(), "nobody here can tell");
+        assertTrue(new RunLabels("run-1", own.pidScope(), dead).isAbandoned());
+        assertFalse(
+                new RunLabels("run-1", "elsewhere", dead).isAbandoned(), "a harness on another host cannot be checked");
     }
 }

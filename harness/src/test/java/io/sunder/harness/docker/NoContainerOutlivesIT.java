@@ -74,6 +74,6 @@ class NoContainerOutlivesIT {
                 return line.substring("run ".length());
             }
         }
-        throw new IllegalStateException("the harness ended before its cluster was ready");
+        throw new IllegalStateException("the harness exited before its cluster was ready");
     }
 }

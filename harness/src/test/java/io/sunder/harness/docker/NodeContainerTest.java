@@ -9,35 +9,35 @@ import io.sunder.harness.target.ClusterException;
 import org.junit.jupiter.api.Test;
 
 class NodeContainerTest {
-    private int asked;
+    private int attempts;
 
-    /** A daemon that fails so often, in this way. */
-    private Runnable failing(int times, Exception how) {
+    /** Returns a request that fails the given number of times with the given cause. */
+    private Runnable failing(int times, Exception cause) {
         return () -> {
-            asked++;
-            if (asked <= times) {
-                throw new ClusterException("Docker can't pause broker-1", how);
+            attempts++;
+            if (attempts <= times) {
+                throw new ClusterException("Docker cannot pause broker-1", cause);
             }
         };
     }
 
     @Test
-    void aContainerThatCouldNotBeFrozenIsTriedAgain() {
-        NodeContainer.insist(failing(2, new InternalServerErrorException("unable to freeze")));
-        assertEquals(3, asked);
+    void aFailedPauseIsRetried() {
+        NodeContainer.retryPause(failing(2, new InternalServerErrorException("unable to freeze")));
+        assertEquals(3, attempts);
     }
 
     @Test
-    void oneThatCanNeverBeFrozenIsGivenUp() {
+    void retriesAreLimited() {
         Runnable never = failing(99, new InternalServerErrorException("unable to freeze"));
-        assertThrows(ClusterException.class, () -> NodeContainer.insist(never));
-        assertEquals(4, asked);
+        assertThrows(ClusterException.class, () -> NodeContainer.retryPause(never));
+        assertEquals(4, attempts);
     }
 
     @Test
-    void whatWillNotChangeIsNotTriedAgain() {
+    void aPermanentErrorIsNotRetried() {
         Runnable gone = failing(99, new NotFoundException("no such container"));
-        assertThrows(ClusterException.class, () -> NodeContainer.insist(gone));
-        assertEquals(1, asked);
+        assertThrows(ClusterException.class, () -> NodeContainer.retryPause(gone));
+        assertEquals(1, attempts);
     }
 }

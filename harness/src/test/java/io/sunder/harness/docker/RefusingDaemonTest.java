@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.shaded.com.github.dockerjava.core.DefaultDockerClientConfig;
 import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientImpl;
 
-/** What a user reads when the daemon refuses, from a server that answers as the Docker API documents its errors. */
+/** Tests the messages for daemon errors, with a fake server that responds as the Docker API documents. */
 class RefusingDaemonTest {
     private static final String FULL = "{\"message\":\"mkdir /var/lib/docker/overlay2/4f3k: no space left on device\"}";
     private static final String FORBIDDEN = "{\"message\":\"authorization denied by plugin: not your containers\"}";
@@ -52,15 +52,15 @@ class RefusingDaemonTest {
         server.stop(0);
     }
 
-    /** The daemon refuses to make containers in these words, and tells where its disk is. */
+    /** Makes the daemon reject requests with this response, and report its root directory. */
     private void refuses(int status, String body) {
         server.createContext("/", exchange -> {
             boolean info = exchange.getRequestURI().getPath().endsWith("/info");
-            answer(exchange, info ? 200 : status, info ? "{\"DockerRootDir\":\"" + dockerRoot + "\"}" : body);
+            respond(exchange, info ? 200 : status, info ? "{\"DockerRootDir\":\"" + dockerRoot + "\"}" : body);
         });
     }
 
-    private static void answer(HttpExchange exchange, int status, String body) throws IOException {
+    private static void respond(HttpExchange exchange, int status, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         exchange.getRequestBody().readAllBytes();
         exchange.getResponseHeaders().set("Content-Type", "application/json");
@@ -73,8 +73,8 @@ class RefusingDaemonTest {
         DockerDaemon daemon = new DockerDaemon(client, "Docker 29 (API 1.52)", scarceBytes);
         var refused = assertThrows(
                 ClusterException.class,
-                () -> daemon.ask(
-                        "make the container of broker-1",
+                () -> daemon.call(
+                        "create the container of broker-1",
                         () -> client.createContainerCmd("sunder/kafka:4.4.0")
                                 .exec()
                                 .getId()));
@@ -82,12 +82,12 @@ class RefusingDaemonTest {
     }
 
     @Test
-    void aFullDiskIsToldInTheDaemonsWordsWithWhatToDo() {
+    void aFullDiskIsReportedWithTheDaemonsMessageAndAHint() {
         refuses(500, FULL);
         String message = message(Long.MAX_VALUE);
-        assertTrue(message.startsWith("Docker can't make the container of broker-1: "), message);
+        assertTrue(message.startsWith("Docker cannot create the container of broker-1: "), message);
         assertTrue(message.contains("no space left on device"), message);
-        assertTrue(message.contains("; its folder " + dockerRoot + " has only "), message);
+        assertTrue(message.contains("; its directory " + dockerRoot + " has only "), message);
         assertTrue(message.endsWith(" MiB left: free some space; 'docker system df' shows what uses it"), message);
     }
 
@@ -96,6 +96,6 @@ class RefusingDaemonTest {
         refuses(403, FORBIDDEN);
         String message = message(0);
         assertTrue(message.contains("authorization denied by plugin: not your containers"), message);
-        assertFalse(message.contains("free space"), message);
+        assertFalse(message.contains("MiB left"), message);
     }
 }

@@ -12,21 +12,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A cluster in containers with the mesh that carries it. */
+/** A cluster in containers and its link mesh. */
 public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, LinkMesh mesh) implements AutoCloseable {
-    /** Of the target broker, all but started. The images are those that the environment names, or that are there. */
+    /** Prepares a cluster of the built-in broker without starting it. Uses the environment's images, or local ones. */
     static RunningContainers prepare(int brokers, Path runDirectory) {
         return prepare(ClusterSpec.of(Target.parse("target-broker")).withBrokers(brokers), runDirectory);
     }
 
-    /** The same for any cluster. */
+    /** Prepares any cluster without starting it. */
     public static RunningContainers prepare(ClusterSpec wanted, Path runDirectory) {
         DockerDaemon daemon = DockerDaemon.connect();
         ClusterSpec spec = wanted.withReadyTimeout(Duration.ofMinutes(3));
         Images images = new ImageFinder(daemon, System.out::println)
                 .find(
                         spec.target(),
-                        spec.faultSupport().furtherTargets(),
+                        spec.faultSupport().additionalTargets(),
                         Optional.empty(),
                         ImageSettings.of(System.getenv()));
         DockerCluster cluster = DockerCluster.create(daemon, spec, images, runDirectory, 7, System.out::println);
@@ -41,7 +41,7 @@ public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, Link
         return running;
     }
 
-    /** What is in a node's log directory now. */
+    /** Returns a copy of a node's log directory. */
     public Path copyOfData(int id) {
         String name = cluster.nodes().stream()
                 .filter(node -> node.id() == id)
@@ -49,7 +49,7 @@ public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, Link
                 .orElseThrow()
                 .name();
         try {
-            Path copy = Files.createTempDirectory(cluster.nodeDirectory(id), "copy-");
+            Path copy = Files.createTempDirectory(cluster.node(id).files().directory(), "copy-");
             new ContainerFiles(daemon, cluster.runName() + "-" + name).fetch(ContainerSetup.DATA, copy);
             return copy;
         } catch (IOException e) {
@@ -57,7 +57,7 @@ public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, Link
         }
     }
 
-    /** The names of all containers of all runs, without the leading slash. */
+    /** Returns the names of all runs' containers, without the leading slash. */
     static List<String> containers(DockerDaemon daemon) {
         return daemon
                 .client()
@@ -71,7 +71,7 @@ public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, Link
                 .toList();
     }
 
-    /** The names of all networks of all runs. */
+    /** Returns the names of all runs' networks. */
     static List<String> networks(DockerDaemon daemon) {
         return daemon.client().listNetworksCmd().withFilter("label", List.of(RunLabels.RUN)).exec().stream()
                 .map(network -> network.getName())

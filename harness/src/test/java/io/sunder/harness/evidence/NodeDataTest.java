@@ -38,7 +38,7 @@ class NodeDataTest {
     private Path partition;
     private Path segment;
 
-    /** Producer 7 aborts what it wrote at offset 1000, much later; 8 commits; 9 never ends. Epoch 1 begins at 3000. */
+    /** Producer 7 aborts its write at offset 1000 much later, 8 commits, and 9 stays open. Epoch 1 starts at 3000. */
     @BeforeEach
     void writeALog() throws IOException {
         partition = Files.createDirectories(run.resolve("nodes/broker-2/data/orders-0"));
@@ -83,7 +83,7 @@ class NodeDataTest {
     }
 
     @Test
-    void ofALargeLogWhatMattersIsKeptWithTheOutcomesOfItsTransactions() throws IOException {
+    void aLargeLogKeepsRelevantBatchesAndTheirTransactionOutcomes() throws IOException {
         ReplicaDump dump = condensed(false);
         assertFalse(Files.exists(partition));
         assertEquals("[0 from 0, 1 from 3000]", dump.epochs().toString());
@@ -120,7 +120,7 @@ class NodeDataTest {
     }
 
     @Test
-    void whoAsksKeepsAllButTheIndexes() throws IOException {
+    void keepingDataDeletesOnlyTheIndexes() throws IOException {
         assertEquals(BATCHES, condensed(true).batches().size());
         assertEquals(List.of(segment, partition.resolve("leader-epoch-checkpoint")), NodeData.list(partition));
     }
@@ -142,7 +142,7 @@ class NodeDataTest {
     }
 
     @Test
-    void damageIsToldAndTheRestIsRead() throws IOException {
+    void corruptionIsReportedAndTheRestIsRead() throws IOException {
         byte[] bytes = Files.readAllBytes(segment);
         bytes[501 * batch(0).sizeInBytes() - 2] ^= 1;
         Files.write(segment, Arrays.copyOf(bytes, bytes.length - 5));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ServerLogsTest {
-    /** As Kafka 3.9.0 wrote them. */
+    /** Log lines of Kafka 3.9.0. */
     private static final String LOG = """
             [2026-12-25T05:00:01.519Z] INFO [Broker id=3] Leader orders-0 with topic id Some(UmYYyZ8LTDGq1h365xrIuQ) starts at leader epoch 2 from offset 109 with partition epoch 3, high watermark 105, ISR [2,3], adding replicas [] and removing replicas [] . (logger)
             [2026-12-25T05:00:01.524Z] INFO [Broker id=3] Follower orders-0 starts at leader epoch 3 from offset 109 with partition epoch 5 and high watermark 109. Current leader is 2. (logger)
@@ -37,12 +37,12 @@ class ServerLogsTest {
     private final List<String> rows = new ArrayList<>();
 
     @Test
-    void electionsAndTruncationsBecomeRowsOnceTheirLinesAreWhole() throws IOException {
+    void electionsAndTruncationsBecomeEventsOnceTheirLinesAreComplete() throws IOException {
         ServerLogs logs = logs("2026-12-25T05:00:00Z", false);
         print(LOG.substring(0, LOG.indexOf("6 (UnifiedLog)")));
-        logs.look(Duration.ofSeconds(3));
+        logs.poll(Duration.ofSeconds(3));
         print(LOG);
-        logs.look(Duration.ofSeconds(4));
+        logs.poll(Duration.ofSeconds(4));
         assertEquals(
                 List.of(
                         "orders-0 {replica=3, at=1519000000, role=leader, epoch=2, leo=109, hw=105}",
@@ -55,9 +55,9 @@ class ServerLogsTest {
     }
 
     @Test
-    void theTimeOfANodeWhoseClockWasSetIsNotBelieved() throws IOException {
+    void timestampsOfASkewedNodeAreReplaced() throws IOException {
         print(LOG);
-        logs("2026-12-25T04:00:00Z", true).look(Duration.ofSeconds(3));
+        logs("2026-12-25T04:00:00Z", true).poll(Duration.ofSeconds(3));
         assertEquals(
                 List.of(3000L),
                 ServerLogs.kept(run).stream().map(LogLine::ms).distinct().toList());

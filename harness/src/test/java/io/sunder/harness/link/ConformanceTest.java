@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The same claims on the embedded engine and on a real Toxiproxy; where they differ on purpose, each one's own. */
+/** Runs the same assertions against the embedded engine and the real Toxiproxy, except where they differ by design. */
 @ParameterizedClass
 @EnumSource(Kind.class)
 class ConformanceTest {
@@ -34,39 +34,39 @@ class ConformanceTest {
     }
 
     @Test
-    void everyCallHasTheSameAnswer() throws IOException {
+    void everyCallHasTheSameResponse() throws IOException {
         String a = "{\"name\":\"a\",\"listen\":\"127.0.9.3:PORT\",\"upstream\":\"u:1\",\"enabled\":true,\"toxics\":[]}";
         try (EngineUnderTest engine = new EngineUnderTest(kind)) {
-            String version = engine.answer("GET", "/version", "");
-            // A Toxiproxy that Go built without its release script calls itself "git".
+            String version = engine.call("GET", "/version", "");
+            // A Toxiproxy built without its release script reports the version "git".
             assertTrue(
                     version.matches("200 \\{\"version\": ?\"("
                             + (kind == Kind.EMBEDDED ? "2\\.12\\.0\\+sunder" : "2\\.12\\.0|git") + ")\"}"),
                     version);
-            assertEquals("200 {}", engine.answer("GET", "/proxies", ""));
+            assertEquals("200 {}", engine.call("GET", "/proxies", ""));
             String create = "{\"name\":\"a\",\"listen\":\"127.0.9.3:0\",\"upstream\":\"u:1\"}";
-            assertEquals("201 " + a, EngineUnderTest.plain(engine.answer("POST", "/proxies", create)));
-            assertEquals(error(409, "proxy already exists"), engine.answer("POST", "/proxies", create));
-            assertEquals("200 " + a, EngineUnderTest.plain(engine.answer("GET", "/proxies/a", "")));
-            assertEquals("200 {\"a\":" + a + "}", EngineUnderTest.plain(engine.answer("GET", "/proxies", "")));
+            assertEquals("201 " + a, EngineUnderTest.normalize(engine.call("POST", "/proxies", create)));
+            assertEquals(error(409, "proxy already exists"), engine.call("POST", "/proxies", create));
+            assertEquals("200 " + a, EngineUnderTest.normalize(engine.call("GET", "/proxies/a", "")));
+            assertEquals("200 {\"a\":" + a + "}", EngineUnderTest.normalize(engine.call("GET", "/proxies", "")));
             assertEquals(
                     "200 " + a.replace("true", "false"),
-                    EngineUnderTest.plain(engine.answer("POST", "/proxies/a", "{\"enabled\":false}")));
-            assertEquals("204", engine.answer("POST", "/reset", ""));
-            assertEquals("200 " + a, EngineUnderTest.plain(engine.answer("GET", "/proxies/a", "")));
-            assertEquals("200 []", engine.answer("GET", "/proxies/a/toxics", ""));
-            assertEquals(error(404, "proxy not found"), engine.answer("GET", "/proxies/z", ""));
-            assertEquals(error(404, "toxic not found"), engine.answer("GET", "/proxies/a/toxics/t", ""));
-            assertEquals(error(400, "missing required field: name"), engine.answer("POST", "/proxies", "{}"));
-            assertEquals(error(400, "bad request body: EOF"), engine.answer("POST", "/proxies", ""));
+                    EngineUnderTest.normalize(engine.call("POST", "/proxies/a", "{\"enabled\":false}")));
+            assertEquals("204", engine.call("POST", "/reset", ""));
+            assertEquals("200 " + a, EngineUnderTest.normalize(engine.call("GET", "/proxies/a", "")));
+            assertEquals("200 []", engine.call("GET", "/proxies/a/toxics", ""));
+            assertEquals(error(404, "proxy not found"), engine.call("GET", "/proxies/z", ""));
+            assertEquals(error(404, "toxic not found"), engine.call("GET", "/proxies/a/toxics/t", ""));
+            assertEquals(error(400, "missing required field: name"), engine.call("POST", "/proxies", "{}"));
+            assertEquals(error(400, "bad request body: EOF"), engine.call("POST", "/proxies", ""));
             assertEquals(
-                    error(400, "invalid toxic type"), engine.answer("POST", "/proxies/a/toxics", "{\"type\":\"x\"}"));
+                    error(400, "invalid toxic type"), engine.call("POST", "/proxies/a/toxics", "{\"type\":\"x\"}"));
             assertEquals(
                     error(400, "stream was invalid, can be either upstream or downstream"),
-                    engine.answer("POST", "/proxies/a/toxics", "{\"type\":\"latency\",\"stream\":\"x\"}"));
-            assertEquals("204", engine.answer("DELETE", "/proxies/a", ""));
-            assertEquals(error(404, "proxy not found"), engine.answer("DELETE", "/proxies/a", ""));
-            String populated = EngineUnderTest.plain(engine.answer(
+                    engine.call("POST", "/proxies/a/toxics", "{\"type\":\"latency\",\"stream\":\"x\"}"));
+            assertEquals("204", engine.call("DELETE", "/proxies/a", ""));
+            assertEquals(error(404, "proxy not found"), engine.call("DELETE", "/proxies/a", ""));
+            String populated = EngineUnderTest.normalize(engine.call(
                     "POST",
                     "/populate",
                     "[" + create + ",{\"name\":\"b\",\"listen\":\"127.0.9.3:0\",\"upstream\":\"u:2\"}]"));
@@ -91,24 +91,24 @@ class ConformanceTest {
                 String shown = "{\"attributes\":{" + toxic[1] + "},\"name\":\"" + name + "\",\"type\":\"" + toxic[0]
                         + "\",\"stream\":\"downstream\",\"toxicity\":1}";
                 String create = "{\"type\":\"" + toxic[0] + "\"}";
-                assertEquals("200 " + shown, engine.answer("POST", "/proxies/a/toxics", create));
-                assertEquals(error(409, "toxic already exists"), engine.answer("POST", "/proxies/a/toxics", create));
+                assertEquals("200 " + shown, engine.call("POST", "/proxies/a/toxics", create));
+                assertEquals(error(409, "toxic already exists"), engine.call("POST", "/proxies/a/toxics", create));
                 assertEquals(
                         "200 " + shown.replace("\"toxicity\":1", "\"toxicity\":0.5"),
-                        engine.answer("POST", "/proxies/a/toxics/" + name, "{\"toxicity\":0.5}"));
-                assertEquals("204", engine.answer("DELETE", "/proxies/a/toxics/" + name, ""));
+                        engine.call("POST", "/proxies/a/toxics/" + name, "{\"toxicity\":0.5}"));
+                assertEquals("204", engine.call("DELETE", "/proxies/a/toxics/" + name, ""));
             }
         }
     }
 
     private static void toxic(EngineUnderTest engine, String type, String stream, String attributes)
             throws IOException {
-        String answer = engine.answer(
+        String response = engine.call(
                 "POST",
                 "/proxies/a/toxics",
                 "{\"name\":\"t\",\"type\":\"" + type + "\",\"stream\":\"" + stream + "\",\"attributes\":{" + attributes
                         + "}}");
-        assertTrue(answer.startsWith("200"), answer);
+        assertTrue(response.startsWith("200"), response);
     }
 
     private static void assertPasses(Socket from, Socket to, int... bytes) throws IOException {
@@ -127,14 +127,14 @@ class ConformanceTest {
             toxic(engine, "latency", "upstream", "\"latency\":100000000");
             client.getOutputStream().write(new byte[] {2, 3});
             assertPasses(server, client, 9);
-            assertEquals("204", engine.answer("DELETE", "/proxies/a/toxics/t", ""));
+            assertEquals("204", engine.call("DELETE", "/proxies/a/toxics/t", ""));
             assertArrayEquals(new byte[] {2, 3}, server.getInputStream().readNBytes(2));
             assertPasses(client, server, 4);
         }
     }
 
     @Test
-    void latencyActsOnEitherDirectionAlone() throws IOException {
+    void latencyAffectsOnlyItsDirection() throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
                 Socket client = EngineUnderTest.connect(engine.proxy("a"));
                 Socket server = engine.accept()) {
@@ -142,12 +142,13 @@ class ConformanceTest {
             long start = System.nanoTime();
             assertPasses(server, client, 1);
             Timing.assertAtLeast(Duration.ofMillis(120), start);
+            engine.call("POST", "/proxies/a/toxics/t", "{\"attributes\":{\"latency\":100000000}}");
             assertPasses(client, server, 2);
         }
     }
 
     @Test
-    void timeoutSwallowsAndClosesWhenRemoved() throws IOException {
+    void timeoutDropsBytesAndClosesWhenRemoved() throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
                 Socket client = EngineUnderTest.connect(engine.proxy("a"));
                 Socket server = engine.accept()) {
@@ -155,13 +156,13 @@ class ConformanceTest {
             toxic(engine, "timeout", "upstream", "\"timeout\":0");
             client.getOutputStream().write(2);
             assertPasses(server, client, 3);
-            assertEquals("204", engine.answer("DELETE", "/proxies/a/toxics/t", ""));
+            assertEquals("204", engine.call("DELETE", "/proxies/a/toxics/t", ""));
             assertEquals(-1, server.getInputStream().read());
         }
     }
 
     @Test
-    void limitDataPassesSoManyBytesAndCloses() throws IOException {
+    void limitDataClosesAtItsLimit() throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
                 Socket client = EngineUnderTest.connect(engine.proxy("a"));
                 Socket server = engine.accept()) {
@@ -189,7 +190,7 @@ class ConformanceTest {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
                 Socket client = EngineUnderTest.connect(engine.proxy("a"));
                 Socket server = engine.accept()) {
-            engine.answer(
+            engine.call(
                     "POST",
                     "/proxies/a/toxics",
                     "{\"type\":\"timeout\",\"stream\":\"upstream\",\"toxicity\":0,\"attributes\":{\"timeout\":0}}");
@@ -220,12 +221,12 @@ class ConformanceTest {
             try (Socket client = EngineUnderTest.connect(proxy);
                     Socket server = engine.accept()) {
                 assertPasses(client, server, 1);
-                engine.answer("POST", "/proxies/a", "{\"enabled\":false}");
+                engine.call("POST", "/proxies/a", "{\"enabled\":false}");
                 assertEquals(-1, client.getInputStream().read());
                 assertThrows(
                         IOException.class, () -> EngineUnderTest.connect(proxy).close());
             }
-            engine.answer("POST", "/proxies/a", "{\"enabled\":true}");
+            engine.call("POST", "/proxies/a", "{\"enabled\":true}");
             try (Socket client = EngineUnderTest.connect(proxy);
                     Socket server = engine.accept()) {
                 assertPasses(client, server, 2);
@@ -234,7 +235,7 @@ class ConformanceTest {
     }
 
     @Test
-    void aLargeTransferArrivesWhole() throws Exception {
+    void aLargeTransferArrivesIntact() throws Exception {
         for (String slices : List.of("", "\"average_size\":20000,\"size_variation\":5000,\"delay\":0")) {
             try (EngineUnderTest engine = new EngineUnderTest(kind);
                     Socket client = EngineUnderTest.connect(engine.proxy("a"));

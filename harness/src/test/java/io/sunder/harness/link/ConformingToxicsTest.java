@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,24 +19,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What each toxic does, in either direction, to connections that are open and to new ones: the same on both engines. */
+/** Tests that each toxic behaves the same on both engines, in both directions, on established and new connections. */
 @ParameterizedClass
 @EnumSource(Kind.class)
 class ConformingToxicsTest {
-    private static final Duration LONG_ENOUGH = Duration.ofMillis(120);
+    private static final Duration MIN_DELAY = Duration.ofMillis(120);
 
     @Parameter
     private Kind kind;
 
-    /** A connection through a proxy, seen in the direction in which a toxic acts. */
-    private static final class Way implements AutoCloseable {
+    /** A proxied connection, oriented in the toxic's direction. */
+    private static final class Connection implements AutoCloseable {
         private final EngineUnderTest engine;
         private final Socket client;
         private final Socket server;
         private final Socket from;
         private final Socket to;
 
-        private Way(EngineUnderTest engine, InetSocketAddress proxy, String stream) throws IOException {
+        private Connection(EngineUnderTest engine, InetSocketAddress proxy, String stream) throws IOException {
             this.engine = engine;
             client = EngineUnderTest.connect(proxy);
             server = engine.accept();
@@ -48,7 +49,7 @@ class ConformingToxicsTest {
             assertArrayEquals(bytes, to.getInputStream().readNBytes(bytes.length));
         }
 
-        void assertWayBackPasses() throws IOException {
+        void assertReversePasses() throws IOException {
             to.getOutputStream().write(77);
             assertEquals(77, from.getInputStream().read());
         }
@@ -60,58 +61,59 @@ class ConformingToxicsTest {
         }
     }
 
-    /** Adds the toxic before or after the connection is made. */
-    private Way way(EngineUnderTest engine, String when, String stream, String type, String attributes)
+    /** Adds the toxic before ("new") or after ("live") the connection is opened. */
+    private Connection connection(EngineUnderTest engine, String when, String stream, String type, String attributes)
             throws IOException {
         InetSocketAddress proxy = engine.proxy("a");
         if (when.equals("new")) {
             toxic(engine, stream, type, attributes, 1);
-            return new Way(engine, proxy, stream);
+            return new Connection(engine, proxy, stream);
         }
-        Way way = new Way(engine, proxy, stream);
-        way.assertPasses((byte) 1);
-        way.assertWayBackPasses();
+        Connection connection = new Connection(engine, proxy, stream);
+        connection.assertPasses((byte) 1);
+        connection.assertReversePasses();
         toxic(engine, stream, type, attributes, 1);
-        return way;
+        return connection;
     }
 
     private static void toxic(EngineUnderTest engine, String stream, String type, String attributes, int toxicity)
             throws IOException {
-        String answer = engine.answer(
+        String response = engine.call(
                 "POST",
                 "/proxies/a/toxics",
                 "{\"name\":\"t\",\"type\":\"" + type + "\",\"stream\":\"" + stream + "\",\"toxicity\":" + toxicity
                         + ",\"attributes\":{" + attributes + "}}");
-        assertTrue(answer.startsWith("200"), answer);
+        assertTrue(response.startsWith("200"), response);
     }
 
-    private static void remove(Way way) throws IOException {
-        assertEquals("204", way.engine.answer("DELETE", "/proxies/a/toxics/t", ""));
+    private static void remove(Connection connection) throws IOException {
+        assertEquals("204", connection.engine.call("DELETE", "/proxies/a/toxics/t", ""));
     }
 
     @ParameterizedTest
     @CsvSource({"live, upstream", "live, downstream", "new, upstream", "new, downstream"})
-    void latencyComesLateAndLeavesTheWayBackAlone(String when, String stream) throws IOException {
+    void latencyDelaysOnlyItsDirection(String when, String stream) throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
-                Way way = way(engine, when, stream, "latency", "\"latency\":120")) {
+                Connection connection = connection(engine, when, stream, "latency", "\"latency\":120")) {
             long start = System.nanoTime();
-            way.assertPasses((byte) 2, (byte) 3);
-            Timing.assertAtLeast(LONG_ENOUGH, start);
-            way.assertWayBackPasses();
+            connection.assertPasses((byte) 2, (byte) 3);
+            Timing.assertAtLeast(MIN_DELAY, start);
+            engine.call("POST", "/proxies/a/toxics/t", "{\"attributes\":{\"latency\":100000000}}");
+            connection.assertReversePasses();
         }
     }
 
     @ParameterizedTest
     @CsvSource({"live, upstream", "live, downstream", "new, upstream", "new, downstream"})
-    void bandwidthTakesTheTimeOfItsRate(String when, String stream) throws IOException {
+    void bandwidthLimitsTheRate(String when, String stream) throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
-                Way way = way(engine, when, stream, "bandwidth", "\"rate\":100")) {
+                Connection connection = connection(engine, when, stream, "bandwidth", "\"rate\":100")) {
             byte[] sent = new byte[20_000];
             new SplittableRandom(2).nextBytes(sent);
             long start = System.nanoTime();
-            way.assertPasses(sent);
-            Timing.assertAtLeast(LONG_ENOUGH, start);
-            way.assertWayBackPasses();
+            connection.assertPasses(sent);
+            Timing.assertAtLeast(MIN_DELAY, start);
+            connection.assertReversePasses();
         }
     }
 
@@ -119,46 +121,49 @@ class ConformingToxicsTest {
     @CsvSource({"live, upstream", "live, downstream", "new, upstream", "new, downstream"})
     void slicerPausesBetweenSlicesAndLosesNothing(String when, String stream) throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
-                Way way = way(engine, when, stream, "slicer", "\"average_size\":2,\"delay\":60000")) {
+                Connection connection =
+                        connection(engine, when, stream, "slicer", "\"average_size\":2,\"delay\":60000")) {
             long start = System.nanoTime();
-            way.assertPasses(new byte[] {1, 2, 3, 4, 5, 6, 7, 8});
-            Timing.assertAtLeast(LONG_ENOUGH, start);
-            way.assertWayBackPasses();
+            connection.assertPasses(new byte[] {1, 2, 3, 4, 5, 6, 7, 8});
+            Timing.assertAtLeast(MIN_DELAY, start);
+            connection.assertReversePasses();
         }
     }
 
     @ParameterizedTest
     @CsvSource({"live, upstream", "live, downstream", "new, upstream", "new, downstream"})
-    void limitDataEndsTheConnectionAfterSoManyBytes(String when, String stream) throws IOException {
+    void limitDataClosesTheConnectionAtItsLimit(String when, String stream) throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
-                Way way = way(engine, when, stream, "limit_data", "\"bytes\":3")) {
-            way.from.getOutputStream().write(new byte[] {5, 6, 7, 8});
-            assertArrayEquals(new byte[] {5, 6, 7}, way.to.getInputStream().readAllBytes());
+                Connection connection = connection(engine, when, stream, "limit_data", "\"bytes\":3")) {
+            connection.from.getOutputStream().write(new byte[] {5, 6, 7, 8});
+            assertArrayEquals(
+                    new byte[] {5, 6, 7}, connection.to.getInputStream().readAllBytes());
         }
     }
 
     @ParameterizedTest
     @CsvSource({"live, upstream", "live, downstream", "new, upstream", "new, downstream"})
-    void timeoutSwallowsAndEndsTheConnectionInTime(String when, String stream) throws IOException {
+    @Tag("timing") // The write must follow the toxic's creation within 280 ms.
+    void timeoutDropsBytesAndClosesTheConnection(String when, String stream) throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
-                Way way = way(engine, when, stream, "timeout", "\"timeout\":400")) {
+                Connection connection = connection(engine, when, stream, "timeout", "\"timeout\":400")) {
             long start = System.nanoTime();
-            way.from.getOutputStream().write(2);
-            assertEquals(-1, way.to.getInputStream().read(), "swallowed, then ended");
-            Timing.assertAtLeast(LONG_ENOUGH, start);
+            connection.from.getOutputStream().write(2);
+            assertEquals(-1, connection.to.getInputStream().read(), "dropped, then closed");
+            Timing.assertAtLeast(MIN_DELAY, start);
         }
     }
 
     @ParameterizedTest
     @CsvSource({"live, upstream", "live, downstream", "new, upstream", "new, downstream"})
-    void slowCloseEndsLate(String when, String stream) throws IOException {
+    void slowCloseDelaysTheClose(String when, String stream) throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
-                Way way = way(engine, when, stream, "slow_close", "\"delay\":120")) {
-            way.assertPasses((byte) 2);
+                Connection connection = connection(engine, when, stream, "slow_close", "\"delay\":120")) {
+            connection.assertPasses((byte) 2);
             long start = System.nanoTime();
-            way.from.close();
-            assertEquals(-1, way.to.getInputStream().read());
-            Timing.assertAtLeast(LONG_ENOUGH, start);
+            connection.from.close();
+            assertEquals(-1, connection.to.getInputStream().read());
+            Timing.assertAtLeast(MIN_DELAY, start);
         }
     }
 
@@ -166,10 +171,10 @@ class ConformingToxicsTest {
     @ValueSource(strings = {"upstream", "downstream"})
     void resetPeerResetsNewConnections(String stream) throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
-                Way way = way(engine, "new", stream, "reset_peer", "\"timeout\":0")) {
-            way.from.getOutputStream().write(1);
+                Connection connection = connection(engine, "new", stream, "reset_peer", "\"timeout\":0")) {
+            connection.from.getOutputStream().write(1);
             assertThrows(IOException.class, () -> {
-                int read = way.from.getInputStream().read();
+                int read = connection.from.getInputStream().read();
                 throw new AssertionError("read " + read + " instead of a reset");
             });
         }
@@ -185,18 +190,18 @@ class ConformingToxicsTest {
             slicer     | "average_size":1,"delay":100000000
             limit_data | "bytes":1
             """)
-    void ofToxicityZeroNothingHappens(String type, String attributes) throws IOException {
+    void toxicityZeroHasNoEffect(String type, String attributes) throws IOException {
         for (String stream : new String[] {"upstream", "downstream"}) {
             try (EngineUnderTest engine = new EngineUnderTest(kind)) {
                 InetSocketAddress proxy = engine.proxy("a");
                 toxic(engine, stream, type, attributes, 0);
-                try (Way way = new Way(engine, proxy, stream)) {
-                    way.assertPasses((byte) 1, (byte) 2, (byte) 3);
-                    way.assertWayBackPasses();
-                    // A real Toxiproxy ends every connection under a reset_peer with a reset, whatever its toxicity.
+                try (Connection connection = new Connection(engine, proxy, stream)) {
+                    connection.assertPasses((byte) 1, (byte) 2, (byte) 3);
+                    connection.assertReversePasses();
+                    // The real Toxiproxy resets every connection under a reset_peer toxic, regardless of toxicity.
                     if (kind == Kind.EMBEDDED || !type.equals("reset_peer")) {
-                        way.from.close();
-                        assertEquals(-1, way.to.getInputStream().read());
+                        connection.from.close();
+                        assertEquals(-1, connection.to.getInputStream().read());
                     }
                 }
             }
@@ -212,31 +217,30 @@ class ConformingToxicsTest {
             upstream   | slicer    | "average_size":100,"delay":1000000000
             downstream | slicer    | "average_size":100,"delay":1000000000
             """)
-    void whatAToxicHeldFlowsWholeAndInOrderWhenItIsRemoved(String stream, String type, String attributes)
-            throws IOException {
+    void heldBytesArriveInOrderWhenTheToxicIsRemoved(String stream, String type, String attributes) throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
-                Way way = way(engine, "live", stream, type, attributes)) {
+                Connection connection = connection(engine, "live", stream, type, attributes)) {
             byte[] sent = new byte[300_000];
             new SplittableRandom(3).nextBytes(sent);
-            Thread sender = Writing.start(way.from, sent);
-            way.assertWayBackPasses();
-            remove(way);
-            assertArrayEquals(sent, way.to.getInputStream().readNBytes(sent.length));
+            Thread sender = Writing.start(connection.from, sent);
+            connection.assertReversePasses();
+            remove(connection);
+            assertArrayEquals(sent, connection.to.getInputStream().readNBytes(sent.length));
             Writing.await(sender);
-            way.assertPasses((byte) 9);
+            connection.assertPasses((byte) 9);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"upstream", "downstream"})
-    void whatWasHeldFlowsAfterAResetOfTheServer(String stream) throws IOException {
+    void heldBytesArriveAfterAServerReset(String stream) throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
-                Way way = way(engine, "live", stream, "latency", "\"latency\":100000000")) {
-            way.from.getOutputStream().write(new byte[] {4, 5});
-            way.assertWayBackPasses();
-            assertEquals("204", engine.answer("POST", "/reset", ""));
-            assertArrayEquals(new byte[] {4, 5}, way.to.getInputStream().readNBytes(2));
-            assertEquals("200 []", engine.answer("GET", "/proxies/a/toxics", ""));
+                Connection connection = connection(engine, "live", stream, "latency", "\"latency\":100000000")) {
+            connection.from.getOutputStream().write(new byte[] {4, 5});
+            connection.assertReversePasses();
+            assertEquals("204", engine.call("POST", "/reset", ""));
+            assertArrayEquals(new byte[] {4, 5}, connection.to.getInputStream().readNBytes(2));
+            assertEquals("200 []", engine.call("GET", "/proxies/a/toxics", ""));
         }
     }
 
@@ -244,24 +248,24 @@ class ConformingToxicsTest {
     @ValueSource(strings = {"upstream", "downstream"})
     void anUpdateActsOnLiveConnections(String stream) throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
-                Way way = way(engine, "live", stream, "latency", "\"latency\":1")) {
-            way.assertPasses((byte) 2);
-            String answer = engine.answer("POST", "/proxies/a/toxics/t", "{\"attributes\":{\"latency\":120}}");
-            assertTrue(answer.startsWith("200"), answer);
+                Connection connection = connection(engine, "live", stream, "latency", "\"latency\":1")) {
+            connection.assertPasses((byte) 2);
+            String response = engine.call("POST", "/proxies/a/toxics/t", "{\"attributes\":{\"latency\":120}}");
+            assertTrue(response.startsWith("200"), response);
             long start = System.nanoTime();
-            way.assertPasses((byte) 3);
-            Timing.assertAtLeast(LONG_ENOUGH, start);
+            connection.assertPasses((byte) 3);
+            Timing.assertAtLeast(MIN_DELAY, start);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"upstream", "downstream"})
-    void limitDataCountsFromTheConnectionsBeginningAndLiftsWhenRemoved(String stream) throws IOException {
+    void removingLimitDataLiftsTheLimit(String stream) throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind);
-                Way way = way(engine, "live", stream, "limit_data", "\"bytes\":10")) {
-            way.assertPasses((byte) 2, (byte) 3);
-            remove(way);
-            way.assertPasses(new byte[50]);
+                Connection connection = connection(engine, "live", stream, "limit_data", "\"bytes\":10")) {
+            connection.assertPasses((byte) 2, (byte) 3);
+            remove(connection);
+            connection.assertPasses(new byte[50]);
         }
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What changing, replacing and disabling proxies does while bytes flow, and that none is lost: the same on both engines. */
+/** Tests that both engines behave the same when proxies are changed, replaced or disabled under traffic. */
 @ParameterizedClass
 @EnumSource(Kind.class)
 class ConformingTrafficTest {
@@ -38,17 +38,17 @@ class ConformingTrafficTest {
             slow_close | "delay":10
             limit_data | "bytes":100000000
             """)
-    void transfersBothWaysAtOnceArriveWhole(String type, String attributes) throws IOException {
+    void concurrentTransfersInBothDirectionsArriveIntact(String type, String attributes) throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind)) {
             InetSocketAddress proxy = engine.proxy("a");
             for (String stream : List.of("upstream", "downstream")) {
                 if (!type.equals("none")) {
-                    String answer = engine.answer(
+                    String reply = engine.call(
                             "POST",
                             "/proxies/a/toxics",
                             "{\"type\":\"" + type + "\",\"stream\":\"" + stream + "\",\"attributes\":{" + attributes
                                     + "}}");
-                    assertTrue(answer.startsWith("200"), answer);
+                    assertTrue(reply.startsWith("200"), reply);
                 }
             }
             try (Socket client = EngineUnderTest.connect(proxy);
@@ -114,14 +114,14 @@ class ConformingTrafficTest {
                         writers.add(Writing.start(client, new byte[4 << 20]));
                         sockets.add(engine.accept());
                     }
-                    engine.answer("POST", "/proxies/a", "{\"enabled\":false}");
+                    engine.call("POST", "/proxies/a", "{\"enabled\":false}");
                     for (Socket socket : sockets) {
                         assertEnds(socket);
                     }
                     assertThrows(
                             IOException.class,
                             () -> EngineUnderTest.connect(proxy).close());
-                    engine.answer("POST", "/proxies/a", "{\"enabled\":true}");
+                    engine.call("POST", "/proxies/a", "{\"enabled\":true}");
                 } finally {
                     for (Socket socket : sockets) {
                         socket.close();
@@ -134,12 +134,12 @@ class ConformingTrafficTest {
         }
     }
 
-    /** By its end or a reset, after whatever was on its way. */
+    /** Asserts that the connection is closed or reset, after any bytes in flight. */
     private static void assertEnds(Socket socket) {
         byte[] buffer = new byte[64 << 10];
         try {
             while (socket.getInputStream().read(buffer) >= 0) {
-                // What was on its way.
+                // Discard the bytes in flight.
             }
         } catch (java.net.SocketTimeoutException e) {
             throw new AssertionError("still open", e);
@@ -156,11 +156,11 @@ class ConformingTrafficTest {
                     + engine.upstreamAddress() + "\"}]";
             try (Socket client = EngineUnderTest.connect(proxy);
                     Socket server = engine.accept()) {
-                assertTrue(engine.answer("POST", "/populate", same).startsWith("201"));
+                assertTrue(engine.call("POST", "/populate", same).startsWith("201"));
                 client.getOutputStream().write(7);
                 assertEquals(7, server.getInputStream().read());
                 String other = same.replace(engine.upstreamAddress(), "127.0.8.3:1");
-                assertTrue(engine.answer("POST", "/populate", other).startsWith("201"));
+                assertTrue(engine.call("POST", "/populate", other).startsWith("201"));
                 assertEnds(client);
                 assertEnds(server);
             }
@@ -173,11 +173,11 @@ class ConformingTrafficTest {
             InetSocketAddress proxy = engine.proxy("a");
             try (Socket client = EngineUnderTest.connect(proxy);
                     Socket server = engine.accept()) {
-                assertEquals("204", engine.answer("DELETE", "/proxies/a", ""));
+                assertEquals("204", engine.call("DELETE", "/proxies/a", ""));
                 assertEnds(client);
                 assertEnds(server);
             }
-            String again = engine.answer(
+            String again = engine.call(
                     "POST",
                     "/proxies",
                     "{\"name\":\"b\",\"listen\":\"127.0.9.3:" + proxy.getPort() + "\",\"upstream\":\""

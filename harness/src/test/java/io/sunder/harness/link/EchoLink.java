@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 
 /** A mesh with one link, {@code 2>1}, to an echo server. */
 final class EchoLink implements AutoCloseable {
-    /** A thread for each task: they block, and the common pool may have but one. */
+    /** Uses a thread per task, because the tasks block and the common pool may have only one thread. */
     static final Executor BACKGROUND = task -> {
         Thread thread = new Thread(task, "background");
         thread.setDaemon(true);
@@ -37,7 +37,7 @@ final class EchoLink implements AutoCloseable {
         mesh.add(List.of(new LinkEndpoint(ID, new InetSocketAddress("127.0.9.1", 0), server.address())));
     }
 
-    /** A connection through the link; a read on it that waits too long fails the test. */
+    /** Opens a connection through the link, with a read timeout. */
     Socket connect() throws IOException {
         Socket socket = new Socket();
         socket.setTcpNoDelay(true);
@@ -46,7 +46,7 @@ final class EchoLink implements AutoCloseable {
         return socket;
     }
 
-    /** A connection that has carried bytes both ways already. */
+    /** Opens a connection and completes one round trip on it. */
     Socket establish() throws IOException {
         Socket socket = connect();
         roundTrip(socket, "established");
@@ -67,7 +67,6 @@ final class EchoLink implements AutoCloseable {
         expect(socket, text);
     }
 
-    /** The engine's counters. */
     EngineMetrics metrics() {
         try {
             return mesh.link(ID).metrics();
@@ -86,7 +85,7 @@ final class EchoLink implements AutoCloseable {
         }
     }
 
-    /** Bytes without a pattern, so that any that are lost, doubled or moved show. */
+    /** Returns pseudo-random bytes, so that loss, duplication and reordering are detected. */
     static byte[] noise(int bytes) {
         byte[] noise = new byte[bytes];
         new Random(7).nextBytes(noise);

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Sends back what it gets, on loopback; passes the end of the stream back as well. */
+/** A loopback server that echoes all bytes and the end of the stream. */
 final class EchoServer implements AutoCloseable {
     private final ServerSocket listener;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -68,12 +68,12 @@ final class EchoServer implements AutoCloseable {
         return (InetSocketAddress) listener.getLocalSocketAddress();
     }
 
-    /** Bytes that arrived, over all connections. */
+    /** Returns the bytes received on all connections. */
     long received() {
         return received.get();
     }
 
-    /** Connections that came to an end, in whatever way. */
+    /** Returns the number of connections that were closed or reset. */
     long ended() {
         return ended.get();
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What is told of a link by the operating system's counts, from lines as {@code ss -tinHO} prints them. */
+/** Tests the byte counts derived from the output of {@code ss -tinHO}. */
 class EngineSocketsTest {
     private static final LinkEndpoint LINK = new LinkEndpoint(
             LinkId.parse("2>1"), new InetSocketAddress("127.7.2.1", 9092), new InetSocketAddress("127.7.1.1", 9092));
@@ -33,29 +33,29 @@ class EngineSocketsTest {
     }
 
     @Test
-    void whatCameInAndDidNotGoOutIsInside() {
+    void receivedButUnforwardedBytesAreHeld() {
         SocketTable table = table(accepted(224, 50, 0), opened(57, 101, 0));
         assertEquals(new Bytes(224, 100), table.of(LINK, Direction.REQUEST));
-        assertEquals(124, table.of(LINK, Direction.REQUEST).inside());
+        assertEquals(124, table.of(LINK, Direction.REQUEST).held());
         assertEquals(new Bytes(57, 50), table.of(LINK, Direction.RESPONSE));
     }
 
     @Test
-    void whatWaitsForTheReceiverHasLeftTheEngine() {
+    void unacknowledgedBytesCountAsForwarded() {
         assertEquals(
                 0,
                 table(accepted(224, 50, 7), opened(57, 101, 124))
                         .of(LINK, Direction.REQUEST)
-                        .inside());
+                        .held());
         assertEquals(
                 0,
                 table(accepted(224, 50, 7), opened(57, 101, 124))
                         .of(LINK, Direction.RESPONSE)
-                        .inside());
+                        .held());
     }
 
     @Test
-    void aConnectionThatLostOneEndSaysNothing() {
+    void aConnectionWithOneClosedSideIsIgnored() {
         assertEquals(new Bytes(0, 0), table(accepted(224, 50, 0)).of(LINK, Direction.REQUEST));
         assertEquals(new Bytes(0, 0), table(opened(57, 101, 0)).of(LINK, Direction.RESPONSE));
     }
@@ -69,12 +69,12 @@ class EngineSocketsTest {
                 line("127.0.0.1:52001", "127.7.3.1:9092", 1000, 0, 0),
                 "Netid State Recv-Q",
                 "");
-        assertEquals(124, table.of(LINK, Direction.REQUEST).inside());
-        assertEquals(7, table.of(LINK, Direction.RESPONSE).inside());
+        assertEquals(124, table.of(LINK, Direction.REQUEST).held());
+        assertEquals(7, table.of(LINK, Direction.RESPONSE).held());
     }
 
     @Test
-    void onlyWhatCameSinceCounts() {
+    void onlyBytesSinceTheSnapshotCount() {
         SocketTable before = table(accepted(200, 50, 0), opened(57, 101, 0));
         SocketTable now = table(accepted(224, 50, 0), opened(57, 101, 0));
         assertEquals(24, now.enteredSince(before, LINK, Direction.REQUEST));
@@ -83,15 +83,15 @@ class EngineSocketsTest {
     }
 
     @Test
-    void anAddressInIpv6ClothesIsTheSame() {
+    void ipv4MappedAddressesAreNormalized() {
         SocketTable table =
                 table(line("[::ffff:127.7.2.1]:9092", "[::ffff:127.0.0.1]:41000", 24, 0, 0), opened(0, 1, 0));
-        assertEquals(24, table.of(LINK, Direction.REQUEST).inside());
+        assertEquals(24, table.of(LINK, Direction.REQUEST).held());
     }
 
     @Test
-    void whereNobodyCanLookNothingIsSeen() {
-        assertEquals(Optional.empty(), EngineSockets.UNSEEN.read());
+    void aFailingCommandYieldsNoTable() {
+        assertEquals(Optional.empty(), EngineSockets.UNAVAILABLE.read());
         assertEquals(Optional.empty(), new EngineSockets(List.of("no-such-program-here"), "").read());
         assertEquals(Optional.empty(), new EngineSockets(List.of("false"), "").read());
         assertEquals(Optional.of(SocketTable.EMPTY), new EngineSockets(List.of("true"), "").read());

@@ -14,14 +14,13 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
-/** The engine that a conformance test runs against, and a listening socket to proxy to. */
+/** The engine of a conformance test, and a listening socket as its upstream. */
 final class EngineUnderTest implements AutoCloseable {
-    /** Names the program of the real server; without it what is about that server is skipped. */
+    /** The variable with the path of the real server. Tests of that server are skipped if it is unset. */
     static final String VARIABLE = "SUNDER_TOXIPROXY";
 
     private static final int DEADLINE_MS = 20_000;
 
-    /** Which engine. */
     enum Kind {
         EMBEDDED,
         TOXIPROXY
@@ -53,8 +52,8 @@ final class EngineUnderTest implements AutoCloseable {
         return "127.0.8.3:" + upstream.getLocalPort();
     }
 
-    /** Status and body. */
-    String answer(String method, String path, String body) throws IOException {
+    /** Sends a request and returns the status and body. */
+    String call(String method, String path, String body) throws IOException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(api.root() + path.substring(1)))
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build();
@@ -67,16 +66,16 @@ final class EngineUnderTest implements AutoCloseable {
         }
     }
 
-    /** An answer with picked ports hidden, and without what only the real one shows. */
-    static String plain(String answer) {
-        return answer.replaceAll("(127\\.0\\.9\\.[34]):[1-9]\\d*", "$1:PORT")
+    /** Masks ephemeral ports in a response, and removes the field that only the real Toxiproxy returns. */
+    static String normalize(String call) {
+        return call.replaceAll("(127\\.0\\.9\\.[34]):[1-9]\\d*", "$1:PORT")
                 .replaceAll(",\"Logger\":\\{[^}]*\\}", "")
                 .strip();
     }
 
-    /** Makes a proxy to the listening socket; gives its address. */
+    /** Creates a proxy to the listening socket and returns its address. */
     InetSocketAddress proxy(String name) throws IOException {
-        String shown = answer(
+        String shown = call(
                 "POST",
                 "/proxies",
                 "{\"name\":\"" + name + "\",\"listen\":\"127.0.9.3:0\",\"upstream\":\"" + upstreamAddress() + "\"}");

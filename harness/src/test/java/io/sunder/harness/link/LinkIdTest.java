@@ -15,13 +15,13 @@ class LinkIdTest {
     }
 
     @Test
-    void blanksAroundTheEndsDoNotMatter() {
+    void whitespaceIsIgnored() {
         assertEquals(new LinkId("2", "1"), LinkId.parse(" 2 > 1 "));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "2", "2>", ">1", "2>1>3", "2/1", "a b>1"})
-    void refusesWhatIsNoLink(String text) {
+    void rejectsMalformedIds(String text) {
         assertThrows(IllegalArgumentException.class, () -> LinkId.parse(text));
     }
 }

@@ -68,7 +68,7 @@ class LinkMeshTest {
     }
 
     @Test
-    void anOpenConnectionWithoutTrafficWitnessesNothingButACut() throws IOException {
+    void anIdleConnectionProducesNoWitness() throws IOException {
         try (Socket idle = link.establish()) {
             for (LinkEffect effect : everyEffect().subList(1, 9)) {
                 if (!(effect instanceof Blackhole)) {
@@ -107,10 +107,10 @@ class LinkMeshTest {
             first.heal();
             first.heal();
             assertThrows(ConnectException.class, link::connect);
-            assertTrue(socket.isConnected());
+            assertThrows(IOException.class, () -> socket.getInputStream().read());
             second.heal();
             link.assertNewConnectionsWork();
-            assertEquals(Optional.of("1 connection cut, no byte passed since"), second.witness());
+            assertEquals(Optional.of("1 connection cut, no bytes passed since"), second.witness());
         }
     }
 
@@ -131,7 +131,7 @@ class LinkMeshTest {
     }
 
     @Test
-    void resetAllHealsWhateverIsInForce() throws IOException {
+    void resetAllHealsEveryActiveEffect() throws IOException {
         try (Socket socket = link.establish()) {
             AppliedEffect stall = link.apply(new Stall(), Direction.REQUEST);
             link.apply(new Delay(Duration.ofHours(1)), Direction.RESPONSE);
@@ -197,7 +197,7 @@ class LinkMeshTest {
                 new LinkEndpoint(LinkId.parse("3>1"), new InetSocketAddress("127.0.9.3", 0), link.server.address());
         LinkEndpoint clash = new LinkEndpoint(LinkId.parse("3>2"), taken, link.server.address());
         LinkException error = assertThrows(LinkException.class, () -> link.mesh.add(List.of(free, clash)));
-        assertTrue(error.getMessage().contains("cannot make link 3>2"), error.getMessage());
+        assertTrue(error.getMessage().contains("cannot create link 3>2"), error.getMessage());
         assertEquals(Set.of(EchoLink.ID), link.mesh.links());
         link.mesh.add(List.of(free));
         assertEquals(Set.of(EchoLink.ID, free.id()), link.mesh.links());
@@ -212,7 +212,7 @@ class LinkMeshTest {
             LinkEndpoint endpoint =
                     new LinkEndpoint(EchoLink.ID, new InetSocketAddress("127.0.9.2", 0), echo.address());
             mesh.add(List.of(endpoint));
-            // The response toxic's name is taken, so the second half of the effect is refused.
+            // The response toxic's name is already in use, so the second half of the effect is rejected.
             var api = server.address().client();
             var proxy = api.getProxy("2-to-1");
             proxy.toxics().bandwidth("stall-0-downstream", ToxicDirection.DOWNSTREAM, 1);
@@ -223,7 +223,7 @@ class LinkMeshTest {
     }
 
     @Test
-    void whoeverIsToldOfTheEngineCanAskItByHand() throws IOException {
+    void theEngineUrlGivesAccessToItsApi() throws IOException {
         URI engine = link.mesh.engines().get(0);
         try (InputStream answer = engine.resolve("proxies").toURL().openStream()) {
             String proxies = new String(answer.readAllBytes(), StandardCharsets.UTF_8);
@@ -232,7 +232,7 @@ class LinkMeshTest {
     }
 
     @Test
-    void healAfterTheEngineIsGoneSaysSo() throws IOException {
+    void healFailsAfterTheEngineHasStopped() throws IOException {
         try (EchoServer echo = new EchoServer()) {
             ToxiproxyServer server =
                     ToxiproxyServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);

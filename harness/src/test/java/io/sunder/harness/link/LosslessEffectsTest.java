@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Effects after which an established connection goes on with nothing lost. */
+/** Tests effects that an established connection survives without data loss. */
 class LosslessEffectsTest {
     private EchoLink link;
     private Socket established;
@@ -37,7 +37,7 @@ class LosslessEffectsTest {
         link.close();
     }
 
-    private static int ways(Direction direction) {
+    private static int directionCount(Direction direction) {
         return direction == Direction.BOTH ? 2 : 1;
     }
 
@@ -67,8 +67,8 @@ class LosslessEffectsTest {
 
         long start = System.nanoTime();
         EchoLink.roundTrip(established, "slow");
-        Timing.assertAtLeast(Duration.ofMillis(60L * ways(direction)), start);
-        assertEquals(Optional.of(4 * ways(direction) + " bytes delayed by about 60 ms"), delay.witness());
+        Timing.assertAtLeast(Duration.ofMillis(60L * directionCount(direction)), start);
+        assertEquals(Optional.of(4 * directionCount(direction) + " bytes delayed by about 60 ms"), delay.witness());
 
         delay.heal();
         EchoLink.roundTrip(established, "and on it goes");
@@ -84,7 +84,9 @@ class LosslessEffectsTest {
         long start = System.nanoTime();
         assertArrayEquals(noise, echoed(established, noise));
         Timing.assertAtLeast(Duration.ofMillis(250), start);
-        assertEquals(Optional.of(noise.length * ways(direction) + " bytes passed at <= 400 KB/s"), throttle.witness());
+        assertEquals(
+                Optional.of(noise.length * directionCount(direction) + " bytes passed at <= 400 KB/s"),
+                throttle.witness());
 
         throttle.heal();
         EchoLink.roundTrip(established, "and on it goes");
@@ -99,10 +101,10 @@ class LosslessEffectsTest {
         byte[] noise = EchoLink.noise(3_000);
         long start = System.nanoTime();
         assertArrayEquals(noise, echoed(established, noise));
-        // At most 150 bytes a segment: at least 20 segments, and a pause between each two.
+        // At most 150 bytes per segment gives at least 20 segments, with a pause between them.
         Timing.assertAtLeast(Duration.ofMillis(19 * 5), start);
         assertEquals(
-                Optional.of(3_000 * ways(direction) + " bytes sliced into segments of about 100 bytes"),
+                Optional.of(3_000 * directionCount(direction) + " bytes sliced into segments of about 100 bytes"),
                 slice.witness());
 
         slice.heal();
@@ -111,7 +113,7 @@ class LosslessEffectsTest {
 
     @ParameterizedTest
     @EnumSource
-    void slowClosePutsTheEndOff(Direction direction) throws IOException {
+    void slowCloseDelaysTheEndOfTheStream(Direction direction) throws IOException {
         AppliedEffect slowClose = link.apply(new SlowClose(Duration.ofMillis(120)), direction);
         EchoLink.roundTrip(established, "bytes are not affected");
         assertEquals(Optional.empty(), slowClose.witness());
@@ -119,9 +121,9 @@ class LosslessEffectsTest {
         long start = System.nanoTime();
         established.shutdownOutput();
         assertEquals(-1, established.getInputStream().read());
-        Timing.assertAtLeast(Duration.ofMillis(120L * ways(direction)), start);
+        Timing.assertAtLeast(Duration.ofMillis(120L * directionCount(direction)), start);
         String ends = direction == Direction.BOTH ? "the ends of 2 streams" : "the end of 1 stream";
-        assertEquals(Optional.of(ends + " put off by 120 ms"), slowClose.witness());
+        assertEquals(Optional.of(ends + " delayed by 120 ms"), slowClose.witness());
 
         slowClose.heal();
         link.assertNewConnectionsWork();
@@ -147,7 +149,7 @@ class LosslessEffectsTest {
 
     @ParameterizedTest
     @MethodSource("effectsThatLoseNothing")
-    void megabytesArriveWholeAndInOrderWhileTheEffectComesAndGoes(LinkEffect effect) throws Exception {
+    void megabytesArriveIntactWhileTheEffectIsAppliedAndHealed(LinkEffect effect) throws Exception {
         byte[] noise = EchoLink.noise(6 << 20);
         CompletableFuture<byte[]> echo =
                 CompletableFuture.supplyAsync(() -> echoedUnchecked(established, noise), EchoLink.BACKGROUND);
@@ -178,18 +180,18 @@ class LosslessEffectsTest {
         try {
             return echoed(socket, bytes);
         } catch (Exception e) {
-            throw new AssertionError("the echo broke off", e);
+            throw new AssertionError("the echo failed", e);
         }
     }
 
-    /** Sends while it reads, as an echo of more than the sockets' buffers needs. */
+    /** Sends and reads concurrently, because the data exceeds the socket buffers. */
     private static byte[] echoed(Socket socket, byte[] bytes) throws Exception {
         CompletableFuture<Void> sent = CompletableFuture.runAsync(
                 () -> {
                     try {
                         socket.getOutputStream().write(bytes);
                     } catch (IOException e) {
-                        throw new AssertionError("sending broke off", e);
+                        throw new AssertionError("sending failed", e);
                     }
                 },
                 EchoLink.BACKGROUND);

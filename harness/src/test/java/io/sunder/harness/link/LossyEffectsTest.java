@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Effects that end connections or lose bytes: each on a connection that was established before. */
+/** Tests effects that close connections or lose bytes, each on an established connection. */
 class LossyEffectsTest {
     private EchoLink link;
     private Socket established;
@@ -40,11 +40,11 @@ class LossyEffectsTest {
 
         assertThrows(SocketException.class, () -> established.getInputStream().read());
         assertThrows(ConnectException.class, link::connect);
-        assertEquals(Optional.of("1 connection cut, no byte passed since"), cut.witness());
+        assertEquals(Optional.of("1 connection cut, no bytes passed since"), cut.witness());
 
         cut.heal();
         link.assertNewConnectionsWork();
-        assertEquals(Optional.of("1 connection cut, no byte passed since"), cut.witness());
+        assertEquals(Optional.of("1 connection cut, no bytes passed since"), cut.witness());
     }
 
     @ParameterizedTest
@@ -71,13 +71,13 @@ class LossyEffectsTest {
 
     @ParameterizedTest
     @EnumSource
-    void blackholeSwallowsAndClosesConnectionsAtHeal(Direction direction) throws IOException {
+    void blackholeDropsBytesAndClosesConnectionsAtHeal(Direction direction) throws IOException {
         AppliedEffect blackhole = link.apply(new Blackhole(), direction);
         assertEquals(Optional.empty(), blackhole.witness());
 
         long before = link.server.received();
         EchoLink.send(established, "into nothing");
-        await().until(() -> blackhole.witness().equals(Optional.of("12 bytes swallowed")));
+        await().until(() -> blackhole.witness().equals(Optional.of("12 bytes dropped")));
         assertEquals(direction == Direction.RESPONSE ? 12 : 0, link.server.received() - before);
         established.setSoTimeout(100);
         assertThrows(
@@ -87,7 +87,7 @@ class LossyEffectsTest {
         established.setSoTimeout(20_000);
         assertEquals(-1, established.getInputStream().read());
         link.assertNewConnectionsWork();
-        assertEquals(Optional.of("12 bytes swallowed"), blackhole.witness());
+        assertEquals(Optional.of("12 bytes dropped"), blackhole.witness());
     }
 
     @ParameterizedTest
@@ -112,7 +112,7 @@ class LossyEffectsTest {
     }
 
     @Test
-    void limitCountsBothDirectionsByThemselves() throws IOException {
+    void limitCountsEachDirectionSeparately() throws IOException {
         AppliedEffect limit = link.apply(new Limit(4), Direction.BOTH);
         EchoLink.send(established, "01234567");
         await().until(() -> limit.witness().isPresent());
@@ -126,7 +126,7 @@ class LossyEffectsTest {
         try {
             assertEquals(-1, established.getInputStream().read());
         } catch (SocketException reset) {
-            // Bytes that were still under way make the end a reset; over it is either way.
+            // Bytes still in flight turn the close into a reset, which also ends the stream.
         }
     }
 
@@ -149,7 +149,7 @@ class LossyEffectsTest {
     }
 
     @Test
-    void connectionsThatAResetDidNotReachGoOnAfterHeal() throws IOException {
+    void idleConnectionsSurviveAReset() throws IOException {
         AppliedEffect reset = link.apply(new Reset(Duration.ZERO), Direction.REQUEST);
         reset.heal();
         EchoLink.roundTrip(established, "nothing happened to me");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A real Toxiproxy counts nothing of connections that stay open; a stall is witnessed by the operating system there. */
+/** The real Toxiproxy has no counters for open connections, so a stall's witness comes from the operating system. */
 class StallOnToxiproxyTest {
     private static final int DEADLINE_SECONDS = 20;
 
@@ -44,7 +44,7 @@ class StallOnToxiproxyTest {
 
     @ParameterizedTest
     @EnumSource(Direction.class)
-    void bytesOfAnOpenConnectionThatWaitAreTheWitness(Direction direction) throws IOException {
+    void heldBytesOfAnOpenConnectionAreTheWitness(Direction direction) throws IOException {
         try (Socket socket = link.establish()) {
             AppliedEffect stall = link.mesh.apply(EchoLink.ID, new Stall(), direction);
             EchoLink.send(socket, "a dozen byte");
@@ -56,7 +56,7 @@ class StallOnToxiproxyTest {
     }
 
     @Test
-    void bytesOfANewConnectionThatWaitAreTheWitness() throws IOException {
+    void heldBytesOfANewConnectionAreTheWitness() throws IOException {
         AppliedEffect stall = link.mesh.apply(EchoLink.ID, new Stall(), Direction.REQUEST);
         try (Socket socket = link.connect()) {
             EchoLink.send(socket, "a dozen byte");
@@ -73,7 +73,7 @@ class StallOnToxiproxyTest {
 
     @ParameterizedTest
     @EnumSource(Direction.class)
-    void aStallWithoutTrafficHasNone(Direction direction) throws IOException {
+    void aStallWithoutTrafficHasNoWitness(Direction direction) throws IOException {
         try (Socket idle = link.establish()) {
             AppliedEffect stall = link.mesh.apply(EchoLink.ID, new Stall(), direction);
             assertEquals(Optional.empty(), stall.witness());
@@ -85,7 +85,7 @@ class StallOnToxiproxyTest {
     }
 
     @Test
-    void trafficOfALinkThatIsNotStalledHasNone() throws IOException {
+    void aLinkThatIsNotStalledHoldsNoBytes() throws IOException {
         try (Socket socket = link.establish()) {
             SocketTable before = sockets();
             EchoLink.roundTrip(socket, "bytes pass");
@@ -94,7 +94,7 @@ class StallOnToxiproxyTest {
                 LinkEndpoint endpoint = link.mesh.endpoint(EchoLink.ID);
                 for (Direction way : List.of(Direction.REQUEST, Direction.RESPONSE)) {
                     assertEquals(10, now.enteredSince(before, endpoint, way));
-                    assertEquals(0, now.of(endpoint, way).inside());
+                    assertEquals(0, now.of(endpoint, way).held());
                 }
             });
         }
@@ -105,7 +105,7 @@ class StallOnToxiproxyTest {
     }
 
     @Test
-    void aStallWhoseToxicsAreGoneHasNone() throws IOException {
+    void aStallWhoseToxicsWereRemovedHasNoWitness() throws IOException {
         try (Socket socket = link.establish()) {
             AppliedEffect stall = link.mesh.apply(EchoLink.ID, new Stall(), Direction.BOTH);
             link.mesh.link(EchoLink.ID).remove(Set.of("stall-0-upstream", "stall-0-downstream"));

@@ -25,22 +25,22 @@ class ToxiproxyProcessTest {
 
     @Test
     void theProcessIsTheProgramItself() throws Exception {
-        process = ToxiproxyProcess.startTied(SLEEP, List.of("300"));
+        process = ToxiproxyProcess.startGuarded(SLEEP, List.of("300"));
         await().atMost(SOON).until(() -> command().endsWith("sleep"));
         assertTrue(process.isAlive());
     }
 
     @Test
-    void theProgramEndsWhenThePipeCloses() throws Exception {
-        process = ToxiproxyProcess.startTied(SLEEP, List.of("300"));
+    void theProgramIsKilledWhenThePipeCloses() throws Exception {
+        process = ToxiproxyProcess.startGuarded(SLEEP, List.of("300"));
         await().atMost(SOON).until(() -> command().endsWith("sleep"));
         process.getOutputStream().close();
         assertTrue(process.waitFor(SOON.toSeconds(), TimeUnit.SECONDS));
     }
 
     @Test
-    void nothingWatchesAProgramThatHasEnded() throws Exception {
-        process = ToxiproxyProcess.startTied(SLEEP, List.of("300"));
+    void theWatcherExitsWithTheProgram() throws Exception {
+        process = ToxiproxyProcess.startGuarded(SLEEP, List.of("300"));
         await().atMost(SOON).until(() -> command().endsWith("sleep"));
         List<ProcessHandle> watching = process.descendants().toList();
         assertTrue(!watching.isEmpty());
@@ -50,8 +50,8 @@ class ToxiproxyProcessTest {
     }
 
     @Test
-    void aProgramThatIsNotThereEndsAtOnce() throws Exception {
-        process = ToxiproxyProcess.startTied(Path.of("/nowhere/toxiproxy-server"), List.of());
+    void aMissingProgramExitsWithCode127() throws Exception {
+        process = ToxiproxyProcess.startGuarded(Path.of("/nowhere/toxiproxy-server"), List.of());
         assertTrue(process.waitFor(SOON.toSeconds(), TimeUnit.SECONDS));
         assertEquals(127, process.exitValue());
     }

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The sentences that effects make of what they did, also on an engine that counts when connections end. */
+/** Tests the witness texts, including those for an engine that counts bytes only when connections close. */
 class WitnessTest {
-    private static final Impact NONE = new Impact(0, 0, 0, 0, 0, Impact.Ended.NOTHING);
-    /** Two connections have ended with 100 bytes received, 30 of which were not handed on. */
-    private static final Impact ENDED = new Impact(0, 0, 0, 0, 0, new Impact.Ended(100, 30));
+    private static final Impact NONE = new Impact(0, 0, 0, 0, 0, Impact.ClosedConnections.NONE);
+    /** Closed connections received 100 bytes, of which 30 were not forwarded. */
+    private static final Impact ENDED = new Impact(0, 0, 0, 0, 0, new Impact.ClosedConnections(100, 30));
 
     private static void assertWitness(String expected, LinkEffect effect, Impact impact, Direction direction) {
         assertEquals(Optional.of(expected), effect.witness(impact, direction));
@@ -18,16 +18,16 @@ class WitnessTest {
     }
 
     @Test
-    void anEffectThatEndsConnectionsIsProvedByTheirEnd() {
+    void closedConnectionsWitnessEffectsThatCloseThem() {
         assertWitness("connections that had carried 100 bytes cut", new Cut(), ENDED, Direction.BOTH);
         assertWitness("30 request bytes lost with their connections", new Cut(), ENDED, Direction.REQUEST);
-        assertWitness("30 bytes swallowed", new Blackhole(), ENDED, Direction.RESPONSE);
+        assertWitness("30 bytes dropped", new Blackhole(), ENDED, Direction.RESPONSE);
         assertWitness("30 bytes beyond the limit lost", new Limit(70), ENDED, Direction.RESPONSE);
         assertWitness("30 bytes lost in resets", new Reset(Duration.ZERO), ENDED, Direction.RESPONSE);
     }
 
     @Test
-    void theEndOfConnectionsProvesNothingOfEffectsThatKeepThemOpen() {
+    void closedConnectionsDoNotWitnessOtherEffects() {
         assertEquals(Optional.empty(), new Stall().witness(ENDED, Direction.BOTH));
         assertEquals(Optional.empty(), new Delay(Duration.ofMillis(5)).witness(ENDED, Direction.BOTH));
         assertEquals(Optional.empty(), new Throttle(5).witness(ENDED, Direction.BOTH));
@@ -37,54 +37,55 @@ class WitnessTest {
 
     @Test
     void bytesThatPassedACutAreNotHidden() {
-        Impact leaky = new Impact(0, 0, 0, 2, 17, Impact.Ended.NOTHING);
+        Impact leaky = new Impact(0, 0, 0, 2, 17, Impact.ClosedConnections.NONE);
         assertWitness("2 connections cut, 17 bytes passed since", new Cut(), leaky, Direction.BOTH);
     }
 
     @Test
-    void whatAThrottleStillHoldsHasNotPassed() {
-        Impact half = new Impact(100, 40, 0, 0, 60, Impact.Ended.NOTHING);
+    void throttleDoesNotCountHeldBytesAsPassed() {
+        Impact half = new Impact(100, 40, 0, 0, 60, Impact.ClosedConnections.NONE);
         assertWitness("60 bytes passed at <= 9 KB/s", new Throttle(9), half, Direction.REQUEST);
-        Impact nothingYet = new Impact(40, 40, 0, 0, 0, Impact.Ended.NOTHING);
+        Impact nothingYet = new Impact(40, 40, 0, 0, 0, Impact.ClosedConnections.NONE);
         assertWitness("40 bytes held back at 9 KB/s", new Throttle(9), nothingYet, Direction.REQUEST);
     }
 
     @Test
-    void framesAreCountedAndTheirWaitIsTold() {
-        Impact one = new Impact(0, 0, 0, 0, 0, Impact.Ended.NOTHING, new Impact.Frames(1, 0, 10_049));
-        Impact three = new Impact(0, 0, 0, 0, 0, Impact.Ended.NOTHING, new Impact.Frames(3, 2, 250));
-        assertWitness("1 Fetch request held 10.0 s", onFrames(OnFrames.Action.HOLD), one, Direction.REQUEST);
+    void frameWitnessesReportCountAndWait() {
+        Impact one = new Impact(0, 0, 0, 0, 0, Impact.ClosedConnections.NONE, new Impact.Frames(1, 0, 10_049));
+        Impact three = new Impact(0, 0, 0, 0, 0, Impact.ClosedConnections.NONE, new Impact.Frames(3, 2, 250));
+        assertWitness("1 Fetch request held 10.0 s", onFrames(FrameEffect.Action.HOLD), one, Direction.REQUEST);
         assertWitness(
-                "3 Fetch responses delayed up to 0.3 s, 2 given up on by the receiver",
-                onFrames(OnFrames.Action.DELAY),
+                "3 Fetch responses delayed up to 0.3 s, 2 abandoned by the receiver",
+                onFrames(FrameEffect.Action.DELAY),
                 three,
                 Direction.RESPONSE);
-        assertWitness("3 Fetch responses dropped", onFrames(OnFrames.Action.DROP), three, Direction.RESPONSE);
+        assertWitness("3 Fetch responses dropped", onFrames(FrameEffect.Action.DROP), three, Direction.RESPONSE);
         assertWitness(
-                "1 Fetch request swallowed, and the connection closed",
-                onFrames(OnFrames.Action.CLOSE),
+                "1 Fetch request dropped, and the connection closed",
+                onFrames(FrameEffect.Action.CLOSE),
                 one,
                 Direction.REQUEST);
     }
 
     @Test
-    void anAnswerTellsItsError() {
-        Impact two = new Impact(90, 0, 0, 0, 0, Impact.Ended.NOTHING, new Impact.Frames(2, 0, 0));
+    void anInjectedErrorIsNamed() {
+        Impact two = new Impact(90, 0, 0, 0, 0, Impact.ClosedConnections.NONE, new Impact.Frames(2, 0, 0));
         assertWitness(
-                "2 Produce requests answered with NOT_LEADER_OR_FOLLOWER",
-                OnFrames.answer(new OnFrames.Choice("Produce", 1, 0, "", ""), "not_leader_or_follower"),
+                "2 Produce requests rejected with NOT_LEADER_OR_FOLLOWER",
+                FrameEffect.errorResponse(
+                        new FrameEffect.FrameFilter("Produce", 1, 0, "", ""), "not_leader_or_follower"),
                 two,
                 Direction.REQUEST);
     }
 
-    private static OnFrames onFrames(OnFrames.Action action) {
-        return new OnFrames(action, new OnFrames.Choice("Fetch", 1, 0, "", ""), Duration.ZERO);
+    private static FrameEffect onFrames(FrameEffect.Action action) {
+        return new FrameEffect(action, new FrameEffect.FrameFilter("Fetch", 1, 0, "", ""), Duration.ZERO);
     }
 
     @Test
     void jitterIsPartOfTheSentence() {
         Delay delay = new Delay(Duration.ofMillis(50), Duration.ofMillis(10));
-        Impact some = new Impact(7, 7, 0, 0, 0, Impact.Ended.NOTHING);
+        Impact some = new Impact(7, 7, 0, 0, 0, Impact.ClosedConnections.NONE);
         assertWitness("7 bytes delayed by about 50 +/- 10 ms", delay, some, Direction.BOTH);
     }
 }

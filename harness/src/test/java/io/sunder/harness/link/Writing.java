@@ -3,7 +3,7 @@ package io.sunder.harness.link;
 import java.io.IOException;
 import java.net.Socket;
 
-/** Writes from a thread of its own, since whoever writes more than buffers hold has to wait for the reader. */
+/** Writes from a separate thread, because a write that exceeds the socket buffers blocks until the peer reads. */
 final class Writing {
     private static final long DEADLINE_MS = 60_000;
 

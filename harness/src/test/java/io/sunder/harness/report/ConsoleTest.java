@@ -27,37 +27,37 @@ class ConsoleTest {
     }
 
     @Test
-    void aLogHearsOfWorkEveryFewSeconds() {
+    void aLogGetsProgressEveryFewSeconds() {
         Console console = console(false);
-        console.working("downloading 1 of 40");
-        console.working("downloading 2 of 40");
+        console.progress("downloading 1 of 40");
+        console.progress("downloading 2 of 40");
         now.addAndGet(Duration.ofSeconds(5).toNanos());
-        console.working("downloading 9 of 40");
+        console.progress("downloading 9 of 40");
 
         assertEquals("          downloading 1 of 40\n          downloading 9 of 40\n", printed());
     }
 
     @Test
-    void aTerminalSeesWorkInOneLineThatFitsAndGoesAway() {
+    void aTerminalShowsProgressInOneTruncatedTemporaryLine() {
         Console console = console(true);
-        console.working("resolving what Kafka needs, all of it");
-        console.say("ready");
+        console.progress("resolving what Kafka needs, all of it");
+        console.print("ready");
 
         assertFalse(printed().contains("all of it"), printed());
         assertTrue(printed().endsWith("\u001b[2Kready\n"), printed());
     }
 
     @Test
-    void aScreenFitsTheTerminalAndIsWipedWhole() {
+    void theStatusAreaFitsTheTerminalAndIsFullyErased() {
         Console console = console(true);
         console.screen(
                 Stream.of("a\u001b[2J", "b", "c", "d", "e").map(Colour.RED::of).toList());
-        console.say("over");
+        console.print("over");
         assertEquals("a\\u001b[2J\nb\nc\nand 2 more\r\u001b[2K" + "\u001b[A\u001b[2K".repeat(3) + "over\n", printed());
     }
 
     @Test
-    void aLogGetsNoScreen() {
+    void aLogGetsNoStatusArea() {
         console(false).screen(List.of(Colour.RED.of("a")));
         assertEquals("", printed());
     }

@@ -3,8 +3,8 @@ package io.sunder.harness.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.report.Console.ScreenLine;
-import io.sunder.harness.report.LiveStatus.FaultNow;
-import io.sunder.harness.report.LiveStatus.PartitionNow;
+import io.sunder.harness.report.LiveStatus.ActiveFault;
+import io.sunder.harness.report.LiveStatus.PartitionStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -40,8 +40,8 @@ class LiveStatusTest {
                 new LiveStatus.Tally(acknowledged, 1, 2),
                 new LiveStatus.Tally(9, 0, 0),
                 List.of(
-                        new PartitionNow("orders-0", OptionalInt.of(2), 1, List.of(2, 3), 3),
-                        new PartitionNow("orders-1", OptionalInt.empty(), 4, List.of(1), 3)),
-                List.of(new FaultNow("f1", "kill", List.of("broker-1"), Duration.ofSeconds(9), true)));
+                        new PartitionStatus("orders-0", OptionalInt.of(2), 1, List.of(2, 3), 3),
+                        new PartitionStatus("orders-1", OptionalInt.empty(), 4, List.of(1), 3)),
+                List.of(new ActiveFault("f1", "kill", List.of("broker-1"), Duration.ofSeconds(9), true)));
     }
 }

@@ -20,17 +20,18 @@ class ClusterAdminTest {
     }
 
     @Test
-    void aNameThatKafkaDoesNotKnowIsToldWithTheOneThatWasMeant() {
+    void anUnknownPropertyIsReportedWithASuggestion() {
         assertEquals(
                 List.of("Kafka has no setting 'replica.lag.time.mx.ms'; did you mean 'replica.lag.time.max.ms'?"
-                        + " nothing reads it, unless a plug-in does"),
-                ClusterAdmin.ignored(
+                        + " it is ignored unless a plug-in reads it"),
+                ClusterAdmin.unknownPropertyWarnings(
                         List.of("replica.lag.time.mx.ms", "replica.lag.time.max.ms@3"), List.of(LAG, MISSPELT)));
     }
 
     @Test
-    void aBrokerThatTellsNoTypesIsBelieved() {
-        assertEquals(List.of(), ClusterAdmin.ignored(List.of("replica.lag.time.mx.ms"), List.of(MISSPELT)));
+    void aBrokerThatReportsNoTypesCausesNoWarnings() {
+        assertEquals(
+                List.of(), ClusterAdmin.unknownPropertyWarnings(List.of("replica.lag.time.mx.ms"), List.of(MISSPELT)));
     }
 
     @Test

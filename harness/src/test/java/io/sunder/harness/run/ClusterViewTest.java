@@ -19,60 +19,60 @@ class ClusterViewTest {
     }
 
     @Test
-    void believesTheLargestEpochEvenFromOneBrokerAgainstTwo() {
+    void prefersTheHighestEpochOverAMajority() {
         ClusterView view =
                 ClusterView.merge(Map.of(1, says(1, 4, 1, 2, 3), 2, says(2, 5, 2, 3), 3, says(1, 4, 1, 2, 3)));
 
         assertEquals(OptionalInt.of(2), view.partition("orders-0").orElseThrow().leader());
-        assertEquals(List.of(2), view.partitions().get("orders-0").by());
+        assertEquals(List.of(2), view.partitions().get("orders-0").reporters());
     }
 
     @Test
-    void believesTheMajorityWithinAnEpoch() {
+    void prefersTheMajorityWithinAnEpoch() {
         ClusterView view = ClusterView.merge(Map.of(1, says(1, 4, 1, 2, 3), 2, says(1, 4, 1, 2), 3, says(1, 4, 1, 2)));
 
         assertEquals(List.of(1, 2), view.partition("orders-0").orElseThrow().isr());
-        assertEquals(List.of(2, 3), view.partitions().get("orders-0").by());
+        assertEquals(List.of(2, 3), view.partitions().get("orders-0").reporters());
     }
 
     @Test
-    void believesTheLeaderInATie() {
+    void prefersTheLeaderInATie() {
         ClusterView view = ClusterView.merge(Map.of(2, says(3, 4, 1, 2, 3), 3, says(3, 4, 3)));
 
         assertEquals(List.of(3), view.partition("orders-0").orElseThrow().isr());
     }
 
     @Test
-    void ordersTheIsrSoThatEqualAnswersAreEqual() {
+    void sortsTheIsrSoThatEqualResponsesAreEqual() {
         assertEquals(says(1, 4, 3, 1, 2), says(1, 4, 1, 2, 3));
     }
 
     @Test
-    void aPartitionIsWholeWithALeaderAndEveryReplicaInSync() {
-        assertTrue(says(1, 4, 1, 2, 3).get("orders-0").isWhole());
-        assertFalse(says(1, 4, 1, 2).get("orders-0").isWhole());
-        assertFalse(new PartitionView(OptionalInt.empty(), 4, ALL, ALL).isWhole());
+    void aPartitionIsFullyReplicatedWithALeaderAndAFullIsr() {
+        assertTrue(says(1, 4, 1, 2, 3).get("orders-0").isFullyReplicated());
+        assertFalse(says(1, 4, 1, 2).get("orders-0").isFullyReplicated());
+        assertFalse(new PartitionView(OptionalInt.empty(), 4, ALL, ALL).isFullyReplicated());
     }
 
     @Test
-    void knowsNothingWithoutAnswers() {
+    void isEmptyWithoutResponses() {
         assertEquals(Map.of(), ClusterView.merge(Map.of()).partitions());
         assertEquals(Optional.empty(), ClusterView.merge(Map.of(1, says(1, 4, 1)), "other-0"));
     }
 
     @Test
-    void anObserverEventTellsLeaderEpochIsrAndWhoSaidSo() {
+    void anObserverEventHasLeaderEpochIsrAndReporters() {
         ClusterView view = ClusterView.merge(Map.of(
                 2, Map.of("a-0", new PartitionView(OptionalInt.of(2), 5, List.of(3, 2), List.of(1, 2, 3))),
                 3, Map.of("a-0", new PartitionView(OptionalInt.of(2), 5, List.of(2, 3), List.of(1, 2, 3)))));
 
         assertEquals(
-                "{a-0={leader=2, epoch=5, isr=[2, 3], said-by=[2, 3]}}",
+                "{a-0={leader=2, epoch=5, isr=[2, 3], reported-by=[2, 3]}}",
                 view.toEvent().toString());
     }
 
     @Test
-    void aMissingLeaderIsWrittenDownToo() {
+    void aMissingLeaderIsRecorded() {
         ClusterView view = ClusterView.merge(
                 Map.of(1, Map.of("a-0", new PartitionView(OptionalInt.empty(), 6, List.of(1), List.of(1)))));
 

@@ -2,7 +2,7 @@ package io.sunder.harness.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.sunder.harness.run.ContainerPlan.EngineNeed;
+import io.sunder.harness.run.ContainerPlan.EngineRequirement;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import org.junit.jupiter.api.Test;
@@ -17,9 +17,9 @@ class ContainerPlanTest {
         "alter-partition-held, KAFKA_FRAMES",
         "produce-response-lost, KAFKA_FRAMES",
     })
-    void followsFromTheScenariosFaults(String scenario, EngineNeed need) {
+    void followsFromTheScenariosFaults(String scenario, EngineRequirement need) {
         String text = ScenarioLibrary.text(scenario).orElseThrow();
-        assertEquals(need, EngineNeed.of(ScenarioFile.parse(scenario, text)));
+        assertEquals(need, EngineRequirement.of(ScenarioFile.parse(scenario, text)));
     }
 
     @Test
@@ -30,7 +30,7 @@ class ContainerPlanTest {
                   - {at: 1s, hold: {link: 2>101, api: AlterPartition, message: request}}
                   - {at: 2s, isolate: {node: 1, effect: cut}}
                 """;
-        assertEquals(EngineNeed.KAFKA_FRAMES, EngineNeed.of(ScenarioFile.parse("x", faults)));
-        assertEquals(EngineNeed.NOTHING, EngineNeed.of(ScenarioFile.parse("x", "name: x")));
+        assertEquals(EngineRequirement.KAFKA_FRAMES, EngineRequirement.of(ScenarioFile.parse("x", faults)));
+        assertEquals(EngineRequirement.NOTHING, EngineRequirement.of(ScenarioFile.parse("x", "name: x")));
     }
 }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.cluster.NeverReadyException;
 import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.nemesis.InjectedFault;
 import io.sunder.harness.nemesis.StartFaults;
-import io.sunder.harness.nemesis.StruckFault;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.yaml.ScenarioException;
@@ -33,7 +33,7 @@ class FailedStartTest {
     private Path store;
 
     private RunSettings settings(Duration readyTimeout) {
-        return new RunSettings(ScenarioFile.parse("s", TEXT), TEXT, store, new LinkEngine.Fitting(), readyTimeout);
+        return new RunSettings(ScenarioFile.parse("s", TEXT), TEXT, store, new LinkEngine.Auto(), readyTimeout);
     }
 
     @Test
@@ -49,7 +49,7 @@ class FailedStartTest {
 
         Verdict verdict = HistoryCheck.examine(directory.history()).verdict();
         assertEquals(Outcome.UNKNOWN, verdict.outcome());
-        assertEquals(List.of("broker-3 doesn't answer"), verdict.unknown());
+        assertEquals(List.of("broker-3 doesn't answer"), verdict.unknownMessages());
         assertTrue(printed.toString(StandardCharsets.UTF_8).contains("Unable to register"));
     }
 
@@ -57,7 +57,7 @@ class FailedStartTest {
     void isReplayedWithItsFaultsAtTheStart() {
         RunSettings settings = settings(Duration.ofSeconds(60));
         FaultSpec planned = settings.scenario().faults().get(0);
-        StruckFault struck = new StruckFault(
+        InjectedFault struck = new InjectedFault(
                 "f1",
                 "cut",
                 Optional.empty(),

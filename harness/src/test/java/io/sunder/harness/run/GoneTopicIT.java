@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.report.Console;
-import io.sunder.harness.run.Script.LiveRun;
+import io.sunder.harness.run.RunListener.LiveRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
-import io.sunder.histories.history.Keys;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.histories.history.ValueNumbers;
+import io.sunder.histories.history.PartitionIds;
+import io.sunder.histories.history.ValueIds;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.client.Clock;
 import java.io.ByteArrayOutputStream;
@@ -31,12 +31,14 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** A topic that somebody deletes while clients work. */
+/** Tests a run whose topic is deleted by another client. */
 @ResourceLock("Kafka clients of this JVM")
+@Tag("ci")
 class GoneTopicIT {
     private static final String SCENARIO = """
             name: gone-topic
@@ -51,15 +53,15 @@ class GoneTopicIT {
     @TempDir
     private Path store;
 
-    /** Deletes a topic once enough is written, however long that takes, and lets the run go on for a while. */
-    private static final class Deletion implements Script {
+    /** Deletes a topic once enough records are written, and then lets the run continue briefly. */
+    private static final class Deletion implements RunListener {
         private static final Duration AFTERWARDS = Duration.ofSeconds(3);
 
         private @Nullable LiveRun run;
         private @Nullable Duration deleted;
 
         @Override
-        public void begun(LiveRun live) {
+        public void started(LiveRun live) {
             run = live;
         }
 
@@ -74,7 +76,7 @@ class GoneTopicIT {
             return at != null && elapsed.minus(at).compareTo(AFTERWARDS) >= 0;
         }
 
-        /** How long the run went on after that, by its last row. */
+        /** Returns how long the run continued after the deletion, given the time of its last event. */
         Duration until(long lastRow) {
             return Duration.ofNanos(lastRow).minus(Objects.requireNonNull(deleted));
         }
@@ -90,39 +92,41 @@ class GoneTopicIT {
     }
 
     @Test
-    void isToldAsGoneAndTheOthersAreReadToTheEnd() throws InterruptedException {
+    void isReportedAsMissingAndOtherTopicsAreReadToTheEnd() throws InterruptedException {
         Scenario scenario = ScenarioFile.parse("gone-topic", SCENARIO);
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         Console console = new Console(new PrintStream(printed, true, StandardCharsets.UTF_8), false, false, 80);
         RunSettings settings =
-                new RunSettings(scenario, SCENARIO, store, new LinkEngine.Fitting(), Duration.ofSeconds(60));
+                new RunSettings(scenario, SCENARIO, store, new LinkEngine.Auto(), Duration.ofSeconds(60));
         Deletion deletion = new Deletion();
         ScenarioRun.Result result =
                 new ScenarioRun(settings, console, new Interruption(), Clock.system()).execute(Instant.now(), deletion);
 
         String output = printed.toString(StandardCharsets.UTF_8);
         Rows rows = new Rows();
-        HistoryReader.read(result.directory().history(), new Keys(), new ValueNumbers(), rows);
+        HistoryReader.read(result.directory().history(), new PartitionIds(), new ValueIds(), rows);
         assertEquals(
                 List.of("{\"orders-0\":{\"exists\":false}}", "{\"orders-1\":{\"exists\":false}}"), rows.gone, output);
-        assertTrue(output.contains("read complete but for what is gone: audit-0 "), output);
-        assertTrue(rows.replicasReadWhole, output);
+        assertTrue(output.contains("read complete except for deleted partitions: audit-0 "), output);
+        assertTrue(rows.replicasReadFully, output);
         assertNotEquals(Outcome.VALID, result.verdict().outcome(), output);
         assertTrue(
                 deletion.until(rows.lastTime).compareTo(scenario.limits().recovery()) < 0,
-                "it waited for what is gone: " + output);
+                "the run waited for the deleted topic: " + output);
     }
 
-    /** What the observer says of existence, whether replicas were read whole, and when the last row was written. */
+    /**
+     * Collects the observer's reports of missing partitions, the full replica reads, and the time of the last event.
+     */
     private static final class Rows implements HistoryVisitor {
         final List<String> gone = new ArrayList<>();
-        boolean replicasReadWhole;
+        boolean replicasReadFully;
         long lastTime;
 
         @Override
         public void invoked(Event event, OpenOperation operation) {
-            // Only a whole read asks for one log at a time.
-            replicasReadWhole |= event.kind() == OperationKind.REPLICA_READ && event.keys() == 1;
+            // Only a full read requests one log at a time.
+            replicasReadFully |= event.kind() == OperationKind.REPLICA_READ && event.partitionCount() == 1;
             lastTime = event.time();
         }
 

@@ -39,7 +39,7 @@ class RunDirectoryTest {
         assertFalse(Files.exists(folder.resolve("a,b")));
     }
 
-    /** A replay removes most of the runs that it makes; whoever asks for the latest afterwards means one that is there. */
+    /** A replay deletes most of its runs, and {@code latest} must still point to an existing one. */
     @Test
     void bothLatestLinksLeadToTheNewestThatIsLeft(@TempDir Path store) throws IOException {
         RunDirectory first = RunDirectory.create(store, "quickstart", NOW);
@@ -66,7 +66,7 @@ class RunDirectoryTest {
         assertFalse(Files.exists(store.resolve("quickstart")));
     }
 
-    /** As tests do that run in parallel: the folder that one is about to use is the one that another leaves empty. */
+    /** Parallel tests do this: one run is created in the directory that another has just left empty. */
     @Test
     void runsComeAndGoAtTheSameTime(@TempDir Path store) {
         IntStream.range(0, 400)
@@ -82,7 +82,7 @@ class RunDirectoryTest {
         Path file = Files.writeString(folder.resolve("store"), "a file, not a folder");
 
         RunException error = assertThrows(RunException.class, () -> RunDirectory.create(file, "quickstart", NOW));
-        assertTrue(error.getMessage().contains("can't be written"), error.getMessage());
+        assertTrue(error.getMessage().contains("cannot be written"), error.getMessage());
         assertTrue(error.getMessage().contains("--store"), error.getMessage());
     }
 }

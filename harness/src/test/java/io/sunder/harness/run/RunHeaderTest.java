@@ -32,18 +32,18 @@ class RunHeaderTest {
     }
 
     @Test
-    void tellsWhetherTheClusterKeepsEligibleLeaders() {
+    void recordsWhetherEligibleLeaderReplicasAreEnabled() {
         assertTrue(header("").contract().eligibleLeaderReplicas());
         keepsEligibleLeaders = false;
         assertFalse(header("").contract().eligibleLeaderReplicas());
     }
 
     @Test
-    void tellsTheContractThatTheConfigurationReallyGives() {
+    void recordsTheEffectiveContract() {
         HistoryHeader header = header("workload: {producer: {acks: 1}}");
 
         assertEquals(Acks.LEADER, header.contract().acks());
-        assertFalse(header.contract().idempotence(), "acks=1 switches idempotence off without a word");
+        assertFalse(header.contract().idempotence(), "acks=1 silently disables idempotence");
         assertEquals(2, header.contract().minInsyncReplicas());
         assertTrue(header.claim().isEmpty());
     }
@@ -58,14 +58,14 @@ class RunHeaderTest {
     }
 
     @Test
-    void refusesAClaimOfNonsense() {
+    void rejectsAnInvalidClaim() {
         RunException error = assertThrows(RunException.class, () -> header("claim: {acks: most}"));
 
         assertTrue(error.getMessage().contains("acks must be one of"), error.getMessage());
     }
 
     @Test
-    void refusesTopicsThatPromiseDifferentThings() {
+    void rejectsTopicsWithDifferentGuarantees() {
         Map<String, Map<String, String>> inForce = Map.of(
                 "orders", Map.of("min.insync.replicas", "2"),
                 "audit", Map.of("min.insync.replicas", "2", "unclean.leader.election.enable", "true"));
@@ -73,7 +73,7 @@ class RunHeaderTest {
         RunException error =
                 assertThrows(RunException.class, () -> header("topics: [{name: orders}, {name: audit}]", inForce));
 
-        assertTrue(error.getMessage().contains("promise different things"), error.getMessage());
+        assertTrue(error.getMessage().contains("have different guarantees"), error.getMessage());
     }
 
     @Test
@@ -85,7 +85,7 @@ class RunHeaderTest {
     }
 
     @Test
-    void settingsThatAFaultChangesCountWhereTheyPromiseLess() {
+    void aConfigFaultCanWeakenTheContract() {
         HistoryHeader weaker = header("""
                 faults:
                   - {at: 1s, config: {topic: orders, set: {unclean.leader.election.enable: "true"}}}

@@ -25,11 +25,11 @@ class RunSettingsTest {
     private static final Scenario WRITTEN = ScenarioFile.parse("calm.yaml", TEXT);
 
     private static RunSettings settings(Scenario scenario, String text) {
-        return new RunSettings(scenario, text, Path.of("store"), new LinkEngine.Fitting(), Duration.ofSeconds(60));
+        return new RunSettings(scenario, text, Path.of("store"), new LinkEngine.Auto(), Duration.ofSeconds(60));
     }
 
     @Test
-    void aFileThatSaysAllIsKeptAsItIs() {
+    void aFileWithoutOverridesIsSavedUnchanged() {
         assertEquals(TEXT, settings(WRITTEN, TEXT).scenarioFile());
         assertEquals(TEXT, settings(WRITTEN.withTarget("kafka:4.4.0"), TEXT).scenarioFile());
     }
@@ -47,7 +47,7 @@ class RunSettingsTest {
     }
 
     @Test
-    void secretsStayOutOfTheFileThatSaysAllElse() {
+    void secretsAreOmittedFromTheSavedFile() {
         String secret = TEXT + "properties: {ssl.key.password: hunter2, num.io.threads: 3}\n";
         Scenario scenario = ScenarioFile.parse("calm.yaml", secret);
         String text = settings(scenario, secret).scenarioFile();
@@ -60,7 +60,7 @@ class RunSettingsTest {
     }
 
     @Test
-    void aFileThatIsWholeOnlyWithTheCommandLineIsMadeWhole() {
+    void aFileThatIsValidOnlyWithOverridesIsRewritten() {
         String four = TEXT.replace("kill: 1", "kill: 4");
         Scenario changed = ScenarioFile.parse(
                 "calm.yaml",

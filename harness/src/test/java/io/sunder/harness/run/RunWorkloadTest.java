@@ -13,7 +13,7 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
-import io.sunder.workloads.client.EffectiveContract.TopicPromise;
+import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import io.sunder.workloads.workload.RunningWorkload.BrokerAddress;
 import io.sunder.workloads.workload.RunningWorkload.ClusterAddresses;
 import io.sunder.workloads.workload.Workload;
@@ -32,11 +32,12 @@ class RunWorkloadTest {
     void shareGroupsNeedABrokerThatHasThem() {
         ScenarioException refused = assertThrows(
                 ScenarioException.class,
-                () -> RunWorkload.requireServed(scenario("target: target-broker", "{name: share}")));
+                () -> RunWorkload.requireWorkloadSupported(scenario("target: target-broker", "{name: share}")));
         assertTrue(
                 refused.getMessage().contains("share") && refused.getMessage().contains("--target kafka"));
-        assertDoesNotThrow(() -> RunWorkload.requireServed(scenario("target: kafka", "{name: share}")));
-        assertDoesNotThrow(() -> RunWorkload.requireServed(scenario("target: target-broker", "{name: txn}")));
+        assertDoesNotThrow(() -> RunWorkload.requireWorkloadSupported(scenario("target: kafka", "{name: share}")));
+        assertDoesNotThrow(
+                () -> RunWorkload.requireWorkloadSupported(scenario("target: target-broker", "{name: txn}")));
     }
 
     @Test
@@ -54,7 +55,7 @@ class RunWorkloadTest {
             cleanup.policy: delete            | {name: log}                 | 0
             cleanup.policy: delete            | {name: log, record-keys: 7} | 7
             """)
-    void recordsOfACompactedTopicHaveKeysUnlessTheScenarioSaysHowMany(String policy, String workload, int keys) {
+    void recordsOfACompactedTopicHaveKeysByDefault(String policy, String workload, int keys) {
         String topics = "topics: [{name: orders, config: {" + policy + "}}]";
         assertEquals(keys, keys(of(topics + "\nworkload: " + workload)));
     }
@@ -67,7 +68,7 @@ class RunWorkloadTest {
     }
 
     @Test
-    void theContractTellsOfGroupsOfFollowersAndOfTheWeakestProducer() {
+    void theContractReflectsGroupsFollowerReadsAndTheWeakestProducer() {
         assertEquals(Assignment.SUBSCRIBE, contract("{name: group}").assignment());
         assertEquals(Assignment.ASSIGN, contract("{name: log}").assignment());
         assertEquals(Assignment.SHARE, contract("{name: share}").assignment());
@@ -81,7 +82,7 @@ class RunWorkloadTest {
 
     private static Contract contract(String workload, String... more) {
         Scenario scenario = scenario("brokers: 2", workload, more);
-        return scenario.workload().contract(Racks.of(scenario), TopicPromise.of(2, Map.of()));
+        return scenario.workload().contract(Racks.of(scenario), TopicGuarantees.of(2, Map.of()));
     }
 
     private static int keys(Scenario scenario) {

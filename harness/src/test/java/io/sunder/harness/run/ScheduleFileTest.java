@@ -11,7 +11,7 @@ import io.sunder.harness.fault.PauseFault;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.nemesis.Anchor;
 import io.sunder.harness.nemesis.FaultSpec;
-import io.sunder.harness.nemesis.StruckFault;
+import io.sunder.harness.nemesis.InjectedFault;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -40,10 +40,10 @@ class ScheduleFileTest {
               - {id: f4, at: 19s, pause: any}
             """);
 
-    private static final List<StruckFault> STRUCK = List.of(
-            struck("f1", pause(3), 5_001, 7_002, Optional.of("stood still")),
-            struck("f2", new KillFault(new Selector.ById(2)), 5_010, 11_110, Optional.of("gone")),
-            new StruckFault(
+    private static final List<InjectedFault> STRUCK = List.of(
+            injected("f1", pause(3), 5_001, 7_002, Optional.of("was paused")),
+            injected("f2", new KillFault(new Selector.ById(2)), 5_010, 11_110, Optional.of("gone")),
+            new InjectedFault(
                     "f3",
                     "pause",
                     Optional.empty(),
@@ -53,7 +53,7 @@ class ScheduleFileTest {
                     Optional.of(Duration.ofSeconds(20)),
                     Optional.empty(),
                     Optional.of("its trigger never came")),
-            struck("f4", pause(1), 20_100, 20_200, Optional.empty()));
+            injected("f4", pause(1), 20_100, 20_200, Optional.empty()));
 
     private static RunSettings settings(LinkEngine engine) {
         return new RunSettings(SCENARIO, "name: s", Path.of("store"), engine, Duration.ofSeconds(33));
@@ -63,25 +63,25 @@ class ScheduleFileTest {
         return written(engine, STRUCK, SCENARIO.limits().time());
     }
 
-    private static RecordedSchedule written(LinkEngine engine, List<StruckFault> struck, Duration length) {
+    private static RecordedSchedule written(LinkEngine engine, List<InjectedFault> injected, Duration length) {
         return RecordedSchedule.read(
-                "schedule.yaml", new ScheduleFile(settings(engine), key -> List.of(2, 3, 1)).text(struck, length));
+                "schedule.yaml", new ScheduleFile(settings(engine), key -> List.of(2, 3, 1)).text(injected, length));
     }
 
     @Test
-    void aRunThatSomebodyEndedIsAsLongAsItWas() {
-        List<StruckFault> byHand = List.of(struck("t1", pause(2), 25_000, 26_000, Optional.of("stood still")));
-        Scenario concrete = written(new LinkEngine.Embedded(), byHand, Duration.ofMillis(27_300))
+    void aManuallyEndedRunRecordsItsActualDuration() {
+        List<InjectedFault> manual = List.of(injected("t1", pause(2), 25_000, 26_000, Optional.of("was paused")));
+        Scenario concrete = written(new LinkEngine.Embedded(), manual, Duration.ofMillis(27_300))
                 .concrete();
 
         assertEquals(Duration.ofMillis(27_300), concrete.limits().time());
         assertEquals(List.of(at("t1", 25_000, 1_000, pause(2), false)), concrete.faults());
     }
 
-    /** What it had waited for might have come later than the run's end, which is no time limit to be read back. */
+    /** A trigger's timeout may extend past the early end, and such a schedule could not be read back. */
     @Test
-    void aRunThatSomebodyEndedEarlyWaitsForEventsNoLongerThanItLasted() {
-        List<StruckFault> early = STRUCK.subList(0, 2);
+    void anEarlyEndCapsTheTimeoutsOfTriggers() {
+        List<InjectedFault> early = STRUCK.subList(0, 2);
         Duration length = Duration.ofMillis(11_200);
         Anchor planned = written(new LinkEngine.Embedded(), early, length)
                 .planned()
@@ -93,7 +93,7 @@ class ScheduleFileTest {
     }
 
     @Test
-    void tellsWhatReallyStruckAndLeavesOutWhatDidNot() {
+    void listsOnlyTheFaultsThatWereInjected() {
         Scenario concrete = written(new LinkEngine.Embedded()).concrete();
 
         assertEquals(
@@ -105,7 +105,7 @@ class ScheduleFileTest {
     }
 
     @Test
-    void keepsTheWordsInWhichAFaultWasPlanned() {
+    void keepsThePlannedFormOfAFault() {
         Scenario planned = written(new LinkEngine.Embedded()).planned();
 
         FaultSpec f2 = SCENARIO.faults().get(1);
@@ -115,20 +115,20 @@ class ScheduleFileTest {
     }
 
     @Test
-    void settlesTargetPlacementAndSettings() {
+    void recordsTargetReplicaAssignmentAndSettings() {
         RecordedSchedule schedule = written(new LinkEngine.Program(Path.of("/opt/toxiproxy-server")));
 
         assertEquals("kafka:4.4.0", schedule.concrete().target());
         assertEquals(
                 List.of(List.of(2, 3, 1)), schedule.concrete().topics().get(0).replicas());
         assertEquals("KIP-101", schedule.concrete().cluster().properties().get("sunder.defect"));
-        RunSettings again = ScheduleFile.like(schedule.run(), schedule.concrete(), "text", Path.of("store"));
+        RunSettings again = ScheduleFile.replaySettings(schedule.run(), schedule.concrete(), "text", Path.of("store"));
         assertEquals(new LinkEngine.Program(Path.of("/opt/toxiproxy-server")), again.engine());
         assertEquals(Duration.ofSeconds(33), again.readyTimeout());
         assertEquals(RunSettings.RuntimeKind.PROCESS, again.containers().runtime());
     }
 
-    /** Neither of the scenario nor of a fault, as it was planned and as it was. */
+    /** Covers secrets in the scenario and in faults, both as planned and as injected. */
     @Test
     void secretsStayOutOfIt() {
         Scenario scenario = ScenarioFile.parse("s", """
@@ -137,21 +137,26 @@ class ScheduleFileTest {
                 workload: {producer: {sasl.jaas.config: hunter2}}
                 faults: [{id: f1, at: 1s, config: {brokers: any, set: {ssl.keystore.password: hunter2}}}]
                 """);
-        Fault struck =
+        Fault injected =
                 ConfigFault.ofBrokers(Optional.of(new Selector.ById(1)), Map.of("ssl.keystore.password", "hunter2"));
         RunSettings settings = new RunSettings(
                 scenario, "name: s", Path.of("store"), new LinkEngine.Embedded(), Duration.ofSeconds(33));
         String text = new ScheduleFile(settings, key -> List.of())
-                .text(List.of(struck("f1", struck, 1_000, 2_000, Optional.empty())), Duration.ofSeconds(9));
+                .text(List.of(injected("f1", injected, 1_000, 2_000, Optional.empty())), Duration.ofSeconds(9));
 
         assertFalse(text.contains("hunter2"), text);
         assertEquals(4, text.split("\\[hidden]", -1).length - 1, text);
     }
 
     @Test
+    void theOldNameOfTheAutomaticEngineIsRead() {
+        assertEquals(new LinkEngine.Auto(), LinkEngine.of("fitting"));
+    }
+
+    @Test
     void everyEngineIsReadBack() {
         for (LinkEngine engine : List.of(
-                new LinkEngine.Fitting(),
+                new LinkEngine.Auto(),
                 new LinkEngine.Embedded(),
                 new LinkEngine.Container(),
                 new LinkEngine.Running(new InetSocketAddress(InetAddress.getLoopbackAddress(), 8474)))) {
@@ -159,17 +164,17 @@ class ScheduleFileTest {
 
             assertEquals(
                     engine,
-                    ScheduleFile.like(schedule.run(), schedule.concrete(), "text", Path.of("store"))
+                    ScheduleFile.replaySettings(schedule.run(), schedule.concrete(), "text", Path.of("store"))
                             .engine());
         }
     }
 
     @Test
-    void aScenarioIsNoScheduleOfARun() {
+    void aPlainScenarioIsRejectedAsASchedule() {
         ScenarioException refused =
                 Assertions.assertThrows(ScenarioException.class, () -> RecordedSchedule.read("my.yaml", "name: s"));
 
-        assertTrue(String.valueOf(refused.getMessage()).contains("no schedule of a run"), refused.getMessage());
+        assertTrue(String.valueOf(refused.getMessage()).contains("not a recorded schedule"), refused.getMessage());
     }
 
     private static Fault pause(int id) {
@@ -180,10 +185,10 @@ class ScheduleFileTest {
         return new FaultSpec(id, new Anchor.At(Duration.ofMillis(at)), Duration.ofMillis(lasts), fault, optional);
     }
 
-    private static StruckFault struck(String id, Fault fault, long began, long ended, Optional<String> witness) {
-        return new StruckFault(
+    private static InjectedFault injected(String id, Fault fault, long began, long ended, Optional<String> witness) {
+        return new InjectedFault(
                 id,
-                fault.word(),
+                fault.name(),
                 Optional.empty(),
                 Optional.of(fault),
                 List.of("broker-1"),

@@ -8,12 +8,14 @@ import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Without a controller nobody leaves the ISR, so a broker that hangs leaves its partitions looking whole. */
+/** The ISR cannot shrink without a controller, so the partitions of a hung broker appear fully replicated. */
 @ResourceLock("Kafka clients of this JVM")
+@Tag("ci")
 class SilentReplicaIT {
     private static final String SCENARIO = """
             name: silent-replica
@@ -23,30 +25,31 @@ class SilentReplicaIT {
             """;
 
     @Test
-    void isToldFromOneThatIsBack(@TempDir Path store) throws InterruptedException {
+    void isDistinguishedFromAResponsiveReplica(@TempDir Path store) throws InterruptedException {
         RunSettings settings = new RunSettings(
                 ScenarioFile.parse("silent-replica", SCENARIO),
                 SCENARIO,
                 store,
-                new LinkEngine.Fitting(),
+                new LinkEngine.Auto(),
                 Duration.ofSeconds(60));
         new ScenarioRun(settings, OngoingRuns.silent(), new Interruption(), Clock.system())
-                .execute(Instant.now(), new Script() {
+                .execute(Instant.now(), new RunListener() {
                     @Override
-                    public void begun(LiveRun live) {
+                    public void started(LiveRun live) {
                         Observer observer = live.observer();
                         await().atMost(Duration.ofSeconds(30))
                                 .until(() -> observer.view().partitions().values().stream()
-                                        .anyMatch(said -> said.by().contains(3)));
-                        live.cluster().pause(101);
-                        live.cluster().pause(3);
+                                        .anyMatch(said -> said.reporters().contains(3)));
+                        live.cluster().node(101).pause();
+                        live.cluster().node(3).pause();
                         await().atMost(Duration.ofSeconds(30))
-                                .untilAsserted(() -> assertThat(observer.silentInSync("orders-0"))
+                                .untilAsserted(() -> assertThat(observer.unresponsiveIsrMembers("orders-0"))
                                         .containsExactly(3));
-                        live.cluster().resume(3);
+                        live.cluster().node(3).resume();
                         await().atMost(Duration.ofSeconds(30))
-                                .until(() ->
-                                        observer.silentInSync("orders-0").isEmpty() && observer.isWhole("orders-0"));
+                                .until(() -> observer.unresponsiveIsrMembers("orders-0")
+                                                .isEmpty()
+                                        && observer.isRecovered("orders-0"));
                     }
 
                     @Override

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Who did nothing for a while, by two clocks of the test's own. */
+/** Tests suspension detection with fake monotonic and wall clocks. */
 class SuspensionDetectorTest {
     private static final long MS = 1_000_000;
 
@@ -36,14 +36,14 @@ class SuspensionDetectorTest {
     }
 
     @Test
-    void itsRowSaysFromWhenToWhenAndWhy() {
+    void itsEventHasThePeriodAndTheCause() {
         assertEquals(
                 "{\"id\":\"harness\",\"phase\":\"note\",\"targets\":[],\"from\":1,\"to\":5,\"by\":\"the machine slept\"}",
-                new JsonMapper().writeValueAsString(new Gap(1, 5, "the machine slept", Duration.ofHours(1)).row()));
+                new JsonMapper().writeValueAsString(new Gap(1, 5, "the machine slept", Duration.ofHours(1)).event()));
     }
 
     @Test
-    void whileAMachineSleepsOnlyTheTimeOfDayGoesOn() {
+    void duringSystemSleepOnlyTheWallClockAdvances() {
         assertEquals(
                 Optional.of(new Gap(5_000 * MS, 5_300 * MS, "the machine slept", Duration.ofMinutes(1))),
                 after(300, 60_000));
@@ -51,7 +51,7 @@ class SuspensionDetectorTest {
     }
 
     @Test
-    void aLoadedMachineAndAClockThatIsSetRightAreNoStandstill() {
+    void loadAndClockCorrectionsAreNotSuspensions() {
         List<Optional<Gap>> looks = new ArrayList<>();
         looks.add(after(2_250, 2_250));
         looks.add(after(250, 2_250));

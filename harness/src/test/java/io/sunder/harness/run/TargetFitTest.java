@@ -24,19 +24,19 @@ class TargetFitTest {
             kfake         | faults: [{at: 1s, lose-unflushed: 1}]  | needs 'lose-unflushed' among the target's faults
             redpanda      | faults: [{at: 1s, kill: 101}]          | needs the node 101
             kafka         | faults: [{at: 1s, cut: 1>s3}]          | needs the node service(s3)
-            kfake         | properties: {num.io.threads: 1}        | nothing would read the property num.io.threads
-            tansu         | brokers: 3                             | the target at most 1
-            kafka         | topics: [{name: t, given: true}]       | only a cluster that runs already
-            bootstrap:b:1 | faults: [{at: 1s, kill: 1}]            | needs a cluster that Sunder has started
-            bootstrap:b:1 | features: {transaction.version: 1}     | would change a cluster that is not the run's
-            {bootstrap: "b:1", client: {security.protocol: SSL}} | faults: [{at: 1s, cut: client>1}] | neither TLS nor Kerberos
+            kfake         | properties: {num.io.threads: 1}        | the target does not support the property num.io.threads
+            tansu         | brokers: 3                             | the target supports at most 1
+            kafka         | topics: [{name: t, existing: true}]       | require an existing cluster
+            bootstrap:b:1 | faults: [{at: 1s, kill: 1}]            | needs a cluster started by Sunder
+            bootstrap:b:1 | features: {transaction.version: 1}     | would modify an existing cluster
+            {bootstrap: "b:1", client: {security.protocol: SSL}} | faults: [{at: 1s, cut: client>1}] | do not support TLS or Kerberos
             """)
-    void whatATargetLacksIsRefusedByName(String target, String rest, String message) {
+    void missingCapabilitiesAreNamedInTheError(String target, String rest, String message) {
         assertThatThrownBy(new TargetFit(scenario(target, rest))::require).hasMessageContaining(message);
     }
 
     @Test
-    void adaptingMovesFaultsToClientsLinksOrLeavesThemOutAndSaysSo() {
+    void adaptingMovesOrOmitsFaultsAndReportsEachChange() {
         List<String> told = new ArrayList<>();
         Scenario adapted = new TargetFit(
                         scenario("tansu", "faults: [{at: 1s, cut: 2>1}, {at: 1s, kill: 3}, {after: f2, pause: 1}]"))
@@ -48,9 +48,9 @@ class TargetFitTest {
         assertThat(told)
                 .containsExactly(
                         "brokers: 1, not 3",
-                        "f1 strikes clients' links: it needs links between brokers",
-                        "f2 is left out: it needs the node 3",
-                        "f3 is left out: it waits for f2");
+                        "f1 is applied to client links: it needs links between brokers",
+                        "f2 is omitted: it needs the node 3",
+                        "f3 is omitted: it waits for f2");
     }
 
     @Test
@@ -61,7 +61,7 @@ class TargetFitTest {
     }
 
     @Test
-    void whatOnlyTheClusterKnowsIsRefusedWhenItHasBeenAsked() {
+    void missingApisAndReplicationAreRejectedAfterStartup() {
         TargetFit fit = new TargetFit(
                 scenario(
                         "automq",

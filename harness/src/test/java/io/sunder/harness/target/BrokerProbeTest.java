@@ -10,11 +10,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BrokerProbeTest {
-    private static Optional<Integer> blamed(Map<Integer, Set<Integer>> answers) {
-        return BrokerProbe.missingBroker(
+    private static Optional<Integer> blamed(Map<Integer, Set<Integer>> metadata) {
+        return BrokerProbe.checkBrokers(
                         List.of(Node.broker(1), Node.broker(2)),
                         node -> new InetSocketAddress(9092),
-                        node -> Optional.ofNullable(answers.get(node.id())))
+                        node -> Optional.ofNullable(metadata.get(node.id())))
                 .map(missing -> missing.node().id());
     }
 
@@ -25,7 +25,7 @@ class BrokerProbeTest {
     }
 
     @Test
-    void waitsUntilAllKnowEachOther() {
+    void waitsUntilAllBrokersListEachOther() {
         assertEquals(Optional.of(1), blamed(Map.of(1, Set.of(1), 2, Set.of(1, 2))));
         assertEquals(Optional.empty(), blamed(Map.of(1, Set.of(1, 2), 2, Set.of(1, 2))));
     }

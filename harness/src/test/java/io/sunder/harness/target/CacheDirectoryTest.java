@@ -26,7 +26,7 @@ class CacheDirectoryTest {
 
     private Path home;
     private Path temporary;
-    private final List<String> said = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
 
     @BeforeEach
     void makeFolders() throws IOException {
@@ -35,7 +35,7 @@ class CacheDirectoryTest {
     }
 
     private Path find(Map<String, String> environment) {
-        return CacheDirectory.find(environment, home.toString(), temporary, said::add);
+        return CacheDirectory.find(environment, home.toString(), temporary, messages::add);
     }
 
     private static String mode(Path folder) throws IOException {
@@ -47,7 +47,7 @@ class CacheDirectoryTest {
         return Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
     }
 
-    /** Only root can give a folder away; anybody can have a link to one of root's. */
+    /** Only root can change a directory's owner. Other users get a link to a directory that root owns. */
     private static void ofAnotherUser(Path folder) throws IOException {
         Files.createDirectories(folder);
         try {
@@ -69,14 +69,14 @@ class CacheDirectoryTest {
     }
 
     @Test
-    void nobodyElseCanEnterIt() throws IOException {
+    void isAccessibleOnlyToItsOwner() throws IOException {
         Path made = Files.createDirectories(home.resolve(".cache/sunder"));
         Files.setPosixFilePermissions(made, PosixFilePermissions.fromString("rwxr-xr-x"));
         assertEquals("rwx------", mode(find(Map.of())));
     }
 
     @Test
-    void aHomeThatIsNoneLeavesTheTemporaryFiles() throws IOException {
+    void fallsBackToATemporaryDirectory() throws IOException {
         Files.delete(home);
         Files.createFile(home);
         Path found = find(Map.of());
@@ -86,27 +86,27 @@ class CacheDirectoryTest {
     }
 
     @Test
-    void takesNoFolderThatOthersCanWrite() throws IOException {
+    void rejectsADirectoryThatOthersCanWrite() throws IOException {
         writableByAll(home.resolve(".cache/sunder"));
         Path forged = writableByAll(temporary.resolve("sunder-cache-1"));
         Path found = find(Map.of());
         assertEquals(temporary, found.getParent());
         assertNotEquals(forged, found);
-        assertTrue(said.get(0).contains("can be written by others"), said.toString());
+        assertTrue(messages.get(0).contains("is writable by other users"), messages.toString());
     }
 
     @Test
-    void takesNoFolderOfAnotherUser() throws IOException {
+    void rejectsADirectoryOfAnotherUser() throws IOException {
         ofAnotherUser(home.resolve(".cache/sunder"));
         ofAnotherUser(temporary.resolve("sunder-cache-1"));
         Path found = find(Map.of());
         assertEquals(temporary, found.getParent());
         assertNotEquals(temporary.resolve("sunder-cache-1"), found);
-        assertTrue(said.get(0).contains("belongs to another user"), said.toString());
+        assertTrue(messages.get(0).contains("belongs to another user"), messages.toString());
     }
 
     @Test
-    void whatKilledProcessesLeftIsRemoved() throws Exception {
+    void staleNativeLibrariesAreDeleted() throws Exception {
         Path folder = CacheDirectory.nativeLibrariesIn(directory);
         Path left = Files.createFile(folder.resolve("libzstd-jni-1.so"));
         Files.setLastModifiedTime(left, FileTime.from(Instant.now().minus(Duration.ofHours(2))));

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.target.NodePlace.ControllerAddress;
-import io.sunder.harness.target.NodePlace.NodeListener;
-import io.sunder.harness.target.NodePlace.Purpose;
+import io.sunder.harness.target.NodeLayout.ControllerAddress;
+import io.sunder.harness.target.NodeLayout.NodeListener;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ class KafkaConfigurationTest {
     }
 
     @Test
-    void theTextIsReadBackAsItWasMeant() throws Exception {
+    void specialCharactersRoundTrip() throws Exception {
         Map<String, String> odd =
                 Map.of("a key=with:all", " leading space, back\\slash, #!=: and \u00fc\u20ac\n\tend ");
         Properties read = new Properties();
@@ -63,7 +63,7 @@ class KafkaConfigurationTest {
         return KafkaConfiguration.properties(place(node, brokers));
     }
 
-    private static NodePlace place(Node node, int brokers) {
+    private static NodeLayout place(Node node, int brokers) {
         List<NodeListener> listeners = node.isBroker()
                 ? List.of(
                         new NodeListener(Purpose.INTERNAL, 9192, node + ":9192"),
@@ -71,11 +71,11 @@ class KafkaConfigurationTest {
                         new NodeListener(Purpose.DIRECT, 9195, "127.5.2.2:9195"))
                 : List.of(new NodeListener(Purpose.CONTROLLER, 9193, node + ":9193"));
         String address = node.isBroker() ? "127.5.2.2" : "127.5.101.101";
-        return new NodePlace(node, "/data", address, listeners, CONTROLLERS, brokers);
+        return new NodeLayout(node, "/data", address, listeners, CONTROLLERS, brokers);
     }
 
     @Test
-    void kafkaReadsEachOfThemAndNoneBeginsWithADash() {
+    void idsAreValidKafkaUuidsWithoutALeadingDash() {
         for (int i = 0; i < 10_000; i++) {
             String id = KafkaConfiguration.id("run " + i);
             assertEquals(id, Uuid.fromString(id).toString());
@@ -84,7 +84,7 @@ class KafkaConfigurationTest {
     }
 
     @Test
-    void theyDifferAsTheirTextsDo() {
+    void idsAreDeterministic() {
         assertNotEquals(KafkaConfiguration.id("a"), KafkaConfiguration.id("b"));
         assertEquals(KafkaConfiguration.id("a"), KafkaConfiguration.id("a"));
     }

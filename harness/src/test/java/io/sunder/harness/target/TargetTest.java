@@ -26,12 +26,12 @@ class TargetTest {
     }
 
     @Test
-    void ourOwnBrokerIsATarget() {
+    void theBuiltInBrokerIsATarget() {
         assertEquals("target-broker", Target.parse("target-broker").toString());
     }
 
     @Test
-    void itsTextIsReadBack(@TempDir Path home) throws Exception {
+    void toStringRoundTrips(@TempDir Path home) throws Exception {
         Files.createDirectory(home.resolve("libs"));
         Target target = new ApacheKafka.Home(home);
         assertEquals(target, Target.parse(target.toString()));
@@ -63,14 +63,14 @@ class TargetTest {
     Path directory;
 
     @Test
-    void aRememberedReleaseNeedsNoResolver() throws Exception {
+    void aCachedReleaseNeedsNoResolver() throws Exception {
         Path jar = Files.createFile(directory.resolve("kafka.jar"));
         new ClassPathCache(directory).write("99.0.0", List.of(jar));
         assertEquals(List.of(jar), jars(Target.parse("kafka:99.0.0")));
     }
 
     @Test
-    void aRememberedReleaseWithAMissingFileIsForgotten() throws Exception {
+    void aCachedReleaseWithAMissingJarCountsAsAbsent() throws Exception {
         Path jar = Files.createFile(directory.resolve("kafka.jar"));
         ClassPathCache cache = new ClassPathCache(directory);
         cache.write("99.0.0", List.of(jar));

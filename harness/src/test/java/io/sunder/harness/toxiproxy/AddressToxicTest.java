@@ -51,8 +51,8 @@ class AddressToxicTest {
 
     @ParameterizedTest
     @MethodSource("answers")
-    void changesTheAddressAndNothingElse(ApiMessage answer) {
-        assertRewritten(answer, answer.highestSupportedVersion());
+    void changesTheAddressAndNothingElse(ApiMessage response) {
+        assertRewritten(response, response.highestSupportedVersion());
     }
 
     @Test
@@ -60,17 +60,17 @@ class AddressToxicTest {
         assertRewritten(new FindCoordinatorResponseData().setHost("far").setPort(1), (short) 2);
     }
 
-    private static void assertRewritten(ApiMessage answer, short version) {
-        RequestHeader header = new RequestHeader(ApiKeys.forId(answer.apiKey()), version, "", 7);
-        var request = new Conversation.RequestHead(answer.apiKey(), version, 7, "");
-        ByteBuffer frame = ErrorAnswer.framed(RequestUtils.serialize(
-                header.toResponseHeader().data(), header.toResponseHeader().headerVersion(), answer, version));
+    private static void assertRewritten(ApiMessage response, short version) {
+        RequestHeader header = new RequestHeader(ApiKeys.forId(response.apiKey()), version, "", 7);
+        var request = new ProtocolState.RequestHead(response.apiKey(), version, 7, "");
+        ByteBuffer frame = InjectedError.withSizePrefix(RequestUtils.serialize(
+                header.toResponseHeader().data(), header.toResponseHeader().headerVersion(), response, version));
 
         assertSame(frame, new AddressToxic("far:11=nearer:2").rewritten(request, frame));
         ByteBuffer rewritten = new AddressToxic("far:11=other:3,far:1=nearer:2").rewritten(request, frame);
         assertEquals(rewritten.getInt(), rewritten.remaining());
         assertThat(AbstractResponse.parseResponse(rewritten, header).data().toString())
                 .contains("nearer")
-                .isEqualTo(answer.toString().replace("'far', port=1", "'nearer', port=2"));
+                .isEqualTo(response.toString().replace("'far', port=1", "'nearer', port=2"));
     }
 }

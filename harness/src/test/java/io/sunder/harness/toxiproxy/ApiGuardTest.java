@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.toxiproxy.ToxiproxyServer.Reach;
+import io.sunder.harness.toxiproxy.ToxiproxyServer.BindScope;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Everybody on the machine reaches the engine's port; TOKEN and PORT stand for its own. */
+/** Every local user can reach the engine's port. TOKEN and PORT are replaced by the engine's values. */
 class ApiGuardTest {
     private static final String OWN_HOST = "Host: 127.0.0.1:PORT";
     private static final String DISABLE = "{\"enabled\":false}";
@@ -35,7 +35,7 @@ class ApiGuardTest {
         fixture.close();
     }
 
-    /** Asks, as any program can, for the proxy to be disabled; gives the answer's first line. */
+    /** Sends a raw request to disable the proxy, and returns the status line. */
     private String disable(String path, String headers) throws IOException {
         EngineAddress engine = fixture.server.address();
         String request = ("POST " + path + " HTTP/1.1\r\n" + headers + "\r\nConnection: close\r\nContent-Length: "
@@ -45,8 +45,8 @@ class ApiGuardTest {
         try (Socket socket =
                 new Socket(InetAddress.getLoopbackAddress(), engine.socket().getPort())) {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return answer.lines().findFirst().orElse("");
+            String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return response.lines().findFirst().orElse("");
         }
     }
 
@@ -57,7 +57,7 @@ class ApiGuardTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/TOKEN/proxies/p", "/TOKEN:8474/proxies/p", "/TOKEN/proxies/p?pretty"})
-    void whoKnowsTheTokenIsObeyed(String path) throws IOException {
+    void aRequestWithTheTokenIsAccepted(String path) throws IOException {
         assertEquals("HTTP/1.1 200 OK", disable(path, OWN_HOST));
         assertFalse(fixture.client.getProxy("p").isEnabled());
     }
@@ -78,7 +78,7 @@ class ApiGuardTest {
         assertRefused(path, OWN_HOST);
     }
 
-    /** A page whose own name was made to lead here still asks for that name. */
+    /** After DNS rebinding, a web page's requests still carry its own host name. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -103,12 +103,12 @@ class ApiGuardTest {
     }
 
     @Test
-    void everyEngineHasATokenOfItsOwnThatNoMessageTells() throws IOException {
+    void tokensAreUniqueAndOmittedFromToString() throws IOException {
         EngineAddress engine = fixture.server.address();
         try (ServerFixture other = new ServerFixture()) {
             assertNotEquals(engine.token(), other.server.address().token());
         }
         assertFalse(engine.toString().contains(engine.token()));
-        assertThrows(IllegalArgumentException.class, () -> new ApiGuard("", Reach.LOOPBACK));
+        assertThrows(IllegalArgumentException.class, () -> new ApiGuard("", BindScope.LOOPBACK));
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The HTTP API by hand: status codes and bodies as a Toxiproxy 2.12 server gives them. */
+/** Tests the status codes and bodies of the raw HTTP API against those of Toxiproxy 2.12. */
 class ApiTest {
     private static final String A = "{\"name\":\"a\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"127.0.0.1:1\"}";
 
@@ -28,12 +28,12 @@ class ApiTest {
         fixture.close();
     }
 
-    private void assertAnswer(String method, String path, String body, String expected) throws IOException {
-        assertEquals(expected, fixture.answer(method, path, body), method + " " + path + " " + body);
+    private void assertResponse(String method, String path, String body, String expected) throws IOException {
+        assertEquals(expected, fixture.statusAndBody(method, path, body), method + " " + path + " " + body);
     }
 
     private void createA() throws IOException {
-        assertAnswer("POST", "/proxies", A, "201 " + shown("a", "127.0.0.1:1", true, ""));
+        assertResponse("POST", "/proxies", A, "201 " + shown("a", "127.0.0.1:1", true, ""));
     }
 
     private static String shown(String name, String upstream, boolean enabled, String toxics) {
@@ -47,26 +47,26 @@ class ApiTest {
 
     @Test
     void proxiesAreCreatedShownListedUpdatedAndDeleted() throws IOException {
-        assertAnswer("GET", "/proxies", "", "200 {}");
+        assertResponse("GET", "/proxies", "", "200 {}");
         createA();
-        assertAnswer("GET", "/proxies/a", "", "200 " + shown("a", "127.0.0.1:1", true, ""));
-        assertAnswer("GET", "/proxies", "", "200 {\"a\":" + shown("a", "127.0.0.1:1", true, "") + "}");
+        assertResponse("GET", "/proxies/a", "", "200 " + shown("a", "127.0.0.1:1", true, ""));
+        assertResponse("GET", "/proxies", "", "200 {\"a\":" + shown("a", "127.0.0.1:1", true, "") + "}");
         for (String method : List.of("POST", "PATCH")) {
-            assertAnswer(method, "/proxies/a", "{\"enabled\":false}", "200 " + shown("a", "127.0.0.1:1", false, ""));
-            assertAnswer(method, "/proxies/a", "{\"enabled\":true}", "200 " + shown("a", "127.0.0.1:1", true, ""));
-            assertAnswer(
+            assertResponse(method, "/proxies/a", "{\"enabled\":false}", "200 " + shown("a", "127.0.0.1:1", false, ""));
+            assertResponse(method, "/proxies/a", "{\"enabled\":true}", "200 " + shown("a", "127.0.0.1:1", true, ""));
+            assertResponse(
                     method,
                     "/proxies/a",
                     "{\"upstream\":\"127.0.0.1:2\"}",
                     "200 " + shown("a", "127.0.0.1:2", true, ""));
-            assertAnswer(
+            assertResponse(
                     method,
                     "/proxies/a",
                     "{\"upstream\":\"127.0.0.1:1\"}",
                     "200 " + shown("a", "127.0.0.1:1", true, ""));
         }
-        assertAnswer("DELETE", "/proxies/a", "", "204");
-        assertAnswer("DELETE", "/proxies/a", "", error(404, "proxy not found"));
+        assertResponse("DELETE", "/proxies/a", "", "204");
+        assertResponse("DELETE", "/proxies/a", "", error(404, "proxy not found"));
     }
 
     @ParameterizedTest
@@ -82,16 +82,16 @@ class ApiTest {
                     {"name":"b","enabled":"x"}                           | 400 | bad request body: enabled must be true or false, not \\"x\\"
                     []                                                   | 400 | bad request body: expected an object, not a list
                     """)
-    void proxiesThatCannotBeMadeAreRefused(String body, int status, String message) throws IOException {
+    void invalidProxiesAreRejected(String body, int status, String message) throws IOException {
         createA();
-        assertAnswer("POST", "/proxies", body, error(status, message));
-        assertAnswer("GET", "/proxies", "", "200 {\"a\":" + shown("a", "127.0.0.1:1", true, "") + "}");
+        assertResponse("POST", "/proxies", body, error(status, message));
+        assertResponse("GET", "/proxies", "", "200 {\"a\":" + shown("a", "127.0.0.1:1", true, "") + "}");
     }
 
     @Test
     void anAddressInUseIsNamed() throws IOException {
         String taken = fixture.upstreamAddress();
-        assertAnswer(
+        assertResponse(
                 "POST",
                 "/proxies",
                 "{\"name\":\"b\",\"listen\":\"" + taken + "\",\"upstream\":\"u:1\"}",
@@ -102,7 +102,7 @@ class ApiTest {
     void malformedBodiesAreRefused() throws IOException {
         createA();
         for (String path : List.of("/proxies", "/proxies/a", "/proxies/a/toxics")) {
-            assertAnswer("POST", path, "", error(400, "bad request body: EOF"));
+            assertResponse("POST", path, "", error(400, "bad request body: EOF"));
             HttpResponse<String> bogus = fixture.call("POST", path, "bogus");
             assertEquals(400, bogus.statusCode());
             assertTrue(bogus.body().startsWith("{\"error\":\"bad request body: "), bogus.body());
@@ -114,15 +114,15 @@ class ApiTest {
     }
 
     @Test
-    void fieldNamesInAnyCaseAndWhateverFollowsTheObjectAreTakenAsToxiproxyTakesThem() throws IOException {
+    void fieldCaseAndTrailingContentAreIgnored() throws IOException {
         String body = "{\"NAME\":\"a&b\",\"Listen\":\"127.0.9.1:0\",\"upstream\":\"u:1\",\"more\":[1]} trailing";
-        assertAnswer("POST", "/proxies", body, "201 " + shown("a\\u0026b", "u:1", true, ""));
-        assertAnswer("GET", "/proxies/a%26b", "", "200 " + shown("a\\u0026b", "u:1", true, ""));
+        assertResponse("POST", "/proxies", body, "201 " + shown("a\\u0026b", "u:1", true, ""));
+        assertResponse("GET", "/proxies/a%26b", "", "200 " + shown("a\\u0026b", "u:1", true, ""));
     }
 
     @Test
     void aDisabledProxyShowsTheAddressItWasGiven() throws IOException {
-        assertAnswer(
+        assertResponse(
                 "POST",
                 "/proxies",
                 "{\"name\":\"off\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"u:1\",\"enabled\":false}",
@@ -144,8 +144,8 @@ class ApiTest {
         for (String stream : List.of("downstream", "upstream")) {
             String toxic = toxic(attributes, type + "_" + stream, type, stream, "1");
             String wanted = stream.equals("downstream") ? "" : ",\"stream\":\"upstream\"";
-            assertAnswer("POST", "/proxies/a/toxics", "{\"type\":\"" + type + "\"" + wanted + "}", "200 " + toxic);
-            assertAnswer("GET", "/proxies/a/toxics/" + type + "_" + stream, "", "200 " + toxic);
+            assertResponse("POST", "/proxies/a/toxics", "{\"type\":\"" + type + "\"" + wanted + "}", "200 " + toxic);
+            assertResponse("GET", "/proxies/a/toxics/" + type + "_" + stream, "", "200 " + toxic);
         }
     }
 
@@ -157,32 +157,32 @@ class ApiTest {
     @Test
     void toxicsAreCreatedListedUpdatedAndDeleted() throws IOException {
         createA();
-        assertAnswer("GET", "/proxies/a/toxics", "", "200 []");
+        assertResponse("GET", "/proxies/a/toxics", "", "200 []");
         String down = toxic("\"latency\":7,\"jitter\":0", "d", "latency", "downstream", "0.001");
-        assertAnswer(
+        assertResponse(
                 "POST",
                 "/proxies/a/toxics",
                 "{\"name\":\"d\",\"type\":\"latency\",\"toxicity\":1e-3,\"attributes\":{\"Latency\":7,\"other\":\"x\"}}",
                 "200 " + down);
         String up = toxic("\"rate\":0", "u", "bandwidth", "UPSTREAM", "0.5");
-        assertAnswer(
+        assertResponse(
                 "POST",
                 "/proxies/a/toxics",
                 "{\"name\":\"u\",\"type\":\"bandwidth\",\"stream\":\"UPSTREAM\",\"toxicity\":0.5,\"attributes\":null}",
                 "200 " + up);
-        assertAnswer("GET", "/proxies/a/toxics", "", "200 [" + up + "," + down + "]");
-        assertAnswer("GET", "/proxies/a", "", "200 " + shown("a", "127.0.0.1:1", true, up + "," + down));
+        assertResponse("GET", "/proxies/a/toxics", "", "200 [" + up + "," + down + "]");
+        assertResponse("GET", "/proxies/a", "", "200 " + shown("a", "127.0.0.1:1", true, up + "," + down));
         for (String method : List.of("POST", "PATCH")) {
-            assertAnswer(
+            assertResponse(
                     method,
                     "/proxies/a/toxics/d",
                     "{\"name\":\"n\",\"type\":\"timeout\",\"stream\":\"upstream\",\"attributes\":{\"jitter\":5}}",
                     "200 " + toxic("\"latency\":7,\"jitter\":5", "d", "latency", "downstream", "0.001"));
         }
-        assertAnswer("DELETE", "/proxies/a/toxics/d", "", "204");
-        assertAnswer("DELETE", "/proxies/a/toxics/d", "", error(404, "toxic not found"));
-        assertAnswer("POST", "/reset", "", "204");
-        assertAnswer("GET", "/proxies/a/toxics", "", "200 []");
+        assertResponse("DELETE", "/proxies/a/toxics/d", "", "204");
+        assertResponse("DELETE", "/proxies/a/toxics/d", "", error(404, "toxic not found"));
+        assertResponse("POST", "/reset", "", "204");
+        assertResponse("GET", "/proxies/a/toxics", "", "200 []");
     }
 
     @ParameterizedTest
@@ -194,12 +194,12 @@ class ApiTest {
                     {"type":"latency","name":"b","attributes":{"latency":1.5}} | 400 | bad request body: attributes.latency must be a whole number, not 1.5
                     {"type":"latency","name":"b","toxicity":"x"}           | 400 | bad request body: toxicity must be a number, not \\"x\\"
                     """)
-    void toxicsThatCannotBeMadeAreRefused(String body, int status, String message) throws IOException {
+    void invalidToxicsAreRejected(String body, int status, String message) throws IOException {
         createA();
         fixture.call("POST", "/proxies/a/toxics", "{\"type\":\"latency\"}");
-        assertAnswer("POST", "/proxies/a/toxics", body, error(status, message));
+        assertResponse("POST", "/proxies/a/toxics", body, error(status, message));
         String existing = toxic("\"latency\":0,\"jitter\":0", "latency_downstream", "latency", "downstream", "1");
-        assertAnswer("GET", "/proxies/a/toxics", "", "200 [" + existing + "]");
+        assertResponse("GET", "/proxies/a/toxics", "", "200 [" + existing + "]");
     }
 
     @ParameterizedTest
@@ -214,9 +214,9 @@ class ApiTest {
         "POST,/proxies/a/toxics/t,404,toxic not found",
         "DELETE,/proxies/a/toxics/t,404,toxic not found"
     })
-    void whatIsNotThereIsNotFound(String method, String path, int status, String message) throws IOException {
+    void unknownProxiesAndToxicsAreNotFound(String method, String path, int status, String message) throws IOException {
         createA();
-        assertAnswer(method, path, "{}", error(status, message));
+        assertResponse(method, path, "{}", error(status, message));
     }
 
     @ParameterizedTest
@@ -239,31 +239,31 @@ class ApiTest {
         String p2 = "{\"name\":\"p2\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"u:1\",\"enabled\":false}";
         String off =
                 "{\"name\":\"p2\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"u:1\",\"enabled\":false,\"toxics\":[]}";
-        assertAnswer(
+        assertResponse(
                 "POST",
                 "/populate",
                 "[" + p1 + "," + p2 + "]",
                 "201 {\"proxies\":[" + shown("p1", "u:1", true, "") + "," + off + "]}");
-        assertAnswer("POST", "/populate", "[" + p2.replace("false", "true") + "]", "201 {\"proxies\":[" + off + "]}");
-        assertAnswer(
+        assertResponse("POST", "/populate", "[" + p2.replace("false", "true") + "]", "201 {\"proxies\":[" + off + "]}");
+        assertResponse(
                 "POST",
                 "/populate",
                 "[" + p2.replace("u:1", "u:2").replace("false", "true") + "]",
                 "201 {\"proxies\":[" + shown("p2", "u:2", true, "") + "]}");
-        assertAnswer("POST", "/populate", "[]", "201 {\"proxies\":null}");
+        assertResponse("POST", "/populate", "[]", "201 {\"proxies\":null}");
     }
 
     @Test
-    void populateChecksAllBeforeItMakesAnyAndReportsThoseThatStand() throws IOException {
+    void populateValidatesFirstAndReportsPartialSuccess() throws IOException {
         String good = "{\"name\":\"g\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"u:1\"}";
-        assertAnswer(
+        assertResponse(
                 "POST",
                 "/populate",
                 "[" + good + ",{\"listen\":\"127.0.9.1:0\"}]",
                 "400 {\"error\":\"missing required field: name at proxy 2\",\"status\":400,\"proxies\":null}");
-        assertAnswer("GET", "/proxies", "", "200 {}");
+        assertResponse("GET", "/proxies", "", "200 {}");
         String taken = fixture.upstreamAddress();
-        assertAnswer(
+        assertResponse(
                 "POST",
                 "/populate",
                 "[" + good + ",{\"name\":\"b\",\"listen\":\"" + taken + "\",\"upstream\":\"u:1\"}]",
@@ -276,13 +276,13 @@ class ApiTest {
     void resetEnablesEveryProxy() throws IOException {
         createA();
         fixture.call("POST", "/proxies/a", "{\"enabled\":false}");
-        assertAnswer("POST", "/reset", "", "204");
-        assertAnswer("GET", "/proxies/a", "", "200 " + shown("a", "127.0.0.1:1", true, ""));
+        assertResponse("POST", "/reset", "", "204");
+        assertResponse("GET", "/proxies/a", "", "200 " + shown("a", "127.0.0.1:1", true, ""));
     }
 
     @Test
     void versionAndMetricsAreServed() throws IOException {
-        assertAnswer("GET", "/version", "", "200 {\"version\": \"2.12.0+sunder\"}");
+        assertResponse("GET", "/version", "", "200 {\"version\": \"2.12.0+sunder\"}");
         createA();
         assertTrue(fixture.call("GET", "/metrics", "")
                 .body()

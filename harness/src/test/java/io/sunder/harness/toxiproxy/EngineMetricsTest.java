@@ -8,7 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class EngineMetricsTest {
-    private static final String PAGE = """
+    private static final String TEXT = """
             # HELP toxiproxy_proxy_received_bytes_total
             # TYPE toxiproxy_proxy_received_bytes_total counter
             toxiproxy_proxy_received_bytes_total{direction="upstream",listener="127.0.0.1:1",proxy="a",upstream="u:1"} 1.5e+06
@@ -20,7 +20,7 @@ class EngineMetricsTest {
 
     @Test
     void addsUpTheAddressesThatAProxyHasHad() {
-        EngineMetrics metrics = EngineMetrics.parse(PAGE);
+        EngineMetrics metrics = EngineMetrics.parse(TEXT);
         assertEquals(1_500_007, metrics.received("a", "upstream"));
         assertEquals(3, metrics.received("a", "downstream"));
         assertEquals(5, metrics.received("b\"c", "upstream"));
@@ -28,19 +28,21 @@ class EngineMetricsTest {
     }
 
     @Test
-    void tellsEnginesThatCountLiveFromThoseThatDoNot() {
-        assertFalse(EngineMetrics.parse(PAGE).countsLive("a"));
+    void detectsEnginesThatCountOpenConnections() {
+        assertFalse(EngineMetrics.parse(TEXT).countsLive("a"));
         assertTrue(EngineMetrics.parse("sunder_proxy_connections_open{proxy=\"a\"} 0\n")
                 .countsLive("a"));
         assertTrue(EngineMetrics.parse("").isEmpty());
     }
 
     @Test
-    void aPageIsReadAsItWasWritten() {
-        EngineMetrics metrics = EngineMetrics.parse(PAGE);
+    void prometheusTextRoundTrips() {
+        EngineMetrics metrics = EngineMetrics.parse(TEXT);
         assertEquals(
                 Set.copyOf(metrics.samples()),
-                Set.copyOf(EngineMetrics.parse(metrics.page()).samples()));
-        assertTrue(metrics.page().startsWith("# TYPE toxiproxy_proxy_received_bytes_total counter\n"), metrics.page());
+                Set.copyOf(EngineMetrics.parse(metrics.toPrometheusText()).samples()));
+        assertTrue(
+                metrics.toPrometheusText().startsWith("# TYPE toxiproxy_proxy_received_bytes_total counter\n"),
+                metrics.toPrometheusText());
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The API as the Java client uses it. */
+/** Tests the API through Toxiproxy's Java client. */
 class JavaClientTest {
     private ServerFixture fixture;
     private Proxy proxy;

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Kafka-aware toxics between a client and a server that are sockets of this test. */
+/** Tests the Kafka-aware toxics between raw client and server sockets. */
 class KafkaFramesTest {
     private static final Uuid ORDERS = new Uuid(7, 8);
 
@@ -160,7 +160,7 @@ class KafkaFramesTest {
 
     @Test
     void holdsTheNthRequestOfAnApiOnAnOldConnectionAndDeliversItInOrder() throws IOException {
-        // The toxic comes in the middle of a frame, which passes, as do others before the second of its API.
+        // The toxic is added in the middle of a frame. That frame passes, as do all before the second Metadata request.
         byte[] begun = metadata(1, "c");
         send(client, Arrays.copyOf(begun, 9));
         assertArrives(server, Arrays.copyOf(begun, 9));
@@ -176,11 +176,11 @@ class KafkaFramesTest {
     }
 
     @Test
-    void holdsAResponseByItsRequestAndPassesOverRequestsThatHaveNone() throws IOException {
+    void matchesResponsesToRequestsAndSkipsRequestsWithoutOne() throws IOException {
         send(client, metadata(1, "c"), fetch(2, 0), metadata(3, "c"));
         assertArrives(server, metadata(1, "c"), fetch(2, 0), metadata(3, "c"));
         add("kafka_hold", "downstream", "'api':'Metadata','count':1");
-        // Request 1 is never answered.
+        // Request 1 never gets a response.
         send(server, response(2, 10), response(3, 20));
         assertArrives(client, response(2, 10));
         awaitCounter("frames_waiting", 1);
@@ -190,6 +190,9 @@ class KafkaFramesTest {
 
     @Test
     void aFrameInManySmallPiecesIsHeldAsOne() throws IOException {
+        // An incomplete first header is forwarded after a timeout, so establish the protocol first.
+        send(client, fetch(0, 0));
+        assertArrives(server, fetch(0, 0));
         add("kafka_hold", "upstream", "'api':'Metadata'");
         for (byte one : metadata(1, "client")) {
             client.getOutputStream().write(one);
@@ -205,8 +208,8 @@ class KafkaFramesTest {
         add("kafka_hold", "upstream", "'api':'metadata','client_id':'two'");
         send(client, metadata(1, "one"), metadata(2, "two"));
         assertArrives(server, metadata(1, "one"));
-        awaitCounter("frames_met_total", 1);
-        awaitCounter("frames_struck_total", 1);
+        awaitCounter("frames_matched_total", 1);
+        awaitCounter("frames_affected_total", 1);
     }
 
     @Test
@@ -227,7 +230,7 @@ class KafkaFramesTest {
     }
 
     @Test
-    void aFrameThatIsNotWhatItsHeadSaysPasses() throws IOException {
+    void aMalformedFramePasses() throws IOException {
         add("kafka_hold", "upstream", "'api':'Fetch','partition':'orders-1'");
         byte[] broken = fetch(1, 1);
         Arrays.fill(broken, 20, broken.length, (byte) 0x7f);
@@ -243,18 +246,18 @@ class KafkaFramesTest {
         assertArrives(server, metadata(1, "c"), fetch(2, 0));
         assertTrue(System.nanoTime() - start >= 148_000_000L);
         assertTrue(counter("frame_longest_wait_milliseconds") >= 148);
-        awaitCounter("frames_struck_total", 1);
+        awaitCounter("frames_affected_total", 1);
     }
 
     @Test
-    void strikesAsManyFramesAsItsChanceSaysAndKeepsTheirOrder() throws IOException {
+    void affectsTheConfiguredPercentageOfFramesAndKeepsTheirOrder() throws IOException {
         add("kafka_delay", "upstream", "'api':'Metadata','latency':1,'percent':25");
         byte[][] frames =
                 IntStream.rangeClosed(1, 400).mapToObj(n -> metadata(n, "c")).toArray(byte[][]::new);
         send(client, frames);
         assertArrives(server, frames);
-        // Six standard deviations.
-        assertTrue(Math.abs(counter("frames_struck_total") - 100) < 52);
+        // Six standard deviations. The engine's seed is fixed.
+        assertTrue(Math.abs(counter("frames_affected_total") - 100) < 52);
     }
 
     @Test
@@ -275,7 +278,7 @@ class KafkaFramesTest {
         assertArrives(server, fetch(1, 0), metadata(2, "c"), fetch(3, 0));
         send(server, response(1, 5), response(2, 5), response(3, 5));
         assertArrives(client, response(1, 5));
-        awaitCounter("frames_struck_total", 1);
+        awaitCounter("frames_affected_total", 1);
         awaitCounter("entered_bytes_total", 26);
         assertEquals(0, client.getInputStream().available());
         remove();
@@ -289,7 +292,7 @@ class KafkaFramesTest {
         assertArrives(server, metadata(1, "c"));
         assertEquals(-1, server.getInputStream().read());
         assertEquals(-1, client.getInputStream().read());
-        awaitCounter("struck_connections_total", 1);
+        awaitCounter("affected_connections_total", 1);
     }
 
     @Test
@@ -323,7 +326,7 @@ class KafkaFramesTest {
                 "\u0000\u0000\u0000\u0010",
                 "\u0000\u0000\u0000\u0010\u0007\u0007\u0007\u0007"
             })
-    void bytesThatAreNoKafkaPassUntouchedAndWithoutEnd(String text) throws IOException {
+    void otherProtocolsPassUnchanged(String text) throws IOException {
         for (String api : List.of("Metadata", "Produce")) {
             String name = "t" + api;
             fixture.call(
@@ -350,7 +353,7 @@ class KafkaFramesTest {
     }
 
     @Test
-    void aServerThatSpeaksFirstIsNoKafka() throws IOException {
+    void aServerThatSendsFirstIsNotKafka() throws IOException {
         add("kafka_hold", "downstream", "'api':'Metadata'");
         send(server, new byte[] {0, 0, 0, 8, 0, 0, 0, 1});
         assertArrives(client, new byte[] {0, 0, 0, 8, 0, 0, 0, 1});
@@ -358,17 +361,17 @@ class KafkaFramesTest {
     }
 
     @Test
-    void aVersionThatNobodyKnowsYetPasses() throws IOException {
+    void anUnknownApiVersionPasses() throws IOException {
         add("kafka_hold", "upstream", "'api':'Metadata'");
         byte[] future = metadata(1, "c");
         future[7] = 90;
         send(client, future);
         assertArrives(server, future);
-        assertEquals(0, counter("frames_met_total"));
+        assertEquals(0, counter("frames_matched_total"));
     }
 
     @Test
-    void afterARawSaslHandshakeNothingIsTakenForAFrame() throws IOException {
+    void parsingStopsAfterARawSaslHandshake() throws IOException {
         add("kafka_hold", "upstream", "'api':'Metadata'");
         byte[] handshake = metadata(1, "c");
         handshake[5] = (byte) ApiKeys.SASL_HANDSHAKE.id;
@@ -379,15 +382,15 @@ class KafkaFramesTest {
     }
 
     @Test
-    void whatIsHeldIsBoundedAndArrivesWhole() throws Exception {
+    void heldBytesAreBoundedAndArriveIntact() throws Exception {
         add("kafka_hold", "downstream", "'api':'Fetch','count':1");
         send(client, fetch(1, 0));
         assertArrives(server, fetch(1, 0));
         int large = 40 << 20;
-        byte[] answer = response(1, large);
+        byte[] reply = response(1, large);
         Thread sender = new Thread(() -> {
             try {
-                send(server, answer);
+                send(server, reply);
             } catch (IOException seenByTheReader) {
                 return;
             }
@@ -397,7 +400,7 @@ class KafkaFramesTest {
         assertTrue(counter("held_bytes") < 8 << 20, "held " + counter("held_bytes"));
         remove();
         InputStream in = new DataInputStream(client.getInputStream());
-        assertArrayEquals(answer, in.readNBytes(answer.length));
+        assertArrayEquals(reply, in.readNBytes(reply.length));
         sender.join();
     }
 
@@ -415,10 +418,10 @@ class KafkaFramesTest {
         remove();
         send(server, Arrays.copyOfRange(replaced, 6, replaced.length), response(3, 1));
         DataInputStream atClient = new DataInputStream(client.getInputStream());
-        AbstractResponse answer = AbstractResponse.parseResponse(
+        AbstractResponse reply = AbstractResponse.parseResponse(
                 ByteBuffer.wrap(atClient.readNBytes(atClient.readInt())),
                 new RequestHeader(ApiKeys.FETCH, (short) 17, "c", 2));
-        assertEquals(Map.of(Errors.NOT_LEADER_OR_FOLLOWER, 1), answer.errorCounts());
+        assertEquals(Map.of(Errors.NOT_LEADER_OR_FOLLOWER, 1), reply.errorCounts());
         assertArrives(client, response(3, 1));
     }
 
@@ -426,14 +429,14 @@ class KafkaFramesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {}                                         | the field 'api' is missing
             {"api":"Fish"}                             | Kafka has no API 'Fish'
-            {"api":"Metadata","partition":"orders-0"}  | only frames of Fetch and Produce tell their partitions
-            {"api":"Fetch","partition":"orders"}       | 'orders' is no partition such as orders-0
+            {"api":"Metadata","partition":"orders-0"}  | only Fetch and Produce frames can be selected by partition
+            {"api":"Fetch","partition":"orders"}       | 'orders' is not a partition such as orders-0
             {"api":"Fetch","nth":"x"}                  | attributes.nth must be a whole number
             """)
-    void aToxicThatCouldChooseNothingIsRefused(String attributes, String reason) throws IOException {
+    void aToxicWithAnInvalidFilterIsRejected(String attributes, String reason) throws IOException {
         String body = "{\"type\":\"kafka_hold\",\"attributes\":" + attributes + "}";
-        String answer = fixture.answer("POST", "/proxies/a/toxics", body);
-        assertTrue(answer.startsWith("400 ") && answer.contains(reason), answer);
+        String reply = fixture.statusAndBody("POST", "/proxies/a/toxics", body);
+        assertTrue(reply.startsWith("400 ") && reply.contains(reason), reply);
     }
 
     @Test
@@ -441,7 +444,7 @@ class KafkaFramesTest {
         assertEquals(
                 "200 {\"attributes\":{\"api\":\"Fetch\",\"client_id\":\"\",\"transactional_id\":\"\",\"partition\":\"o-1\",\"topic_id\":\"\",\"percent\":100,\"nth\":3,"
                         + "\"count\":0},\"name\":\"kafka_drop_upstream\",\"type\":\"kafka_drop\",\"stream\":\"upstream\",\"toxicity\":1}",
-                fixture.answer(
+                fixture.statusAndBody(
                         "POST",
                         "/proxies/a/toxics",
                         "{\"type\":\"kafka_drop\",\"stream\":\"upstream\",\"attributes\":{\"api\":\"Fetch\",\"partition\":\"o-1\",\"nth\":3}}"));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What goes through a proxy, byte for byte. */
+/** Tests that a proxy relays bytes exactly. */
 class RelayTest {
     private ServerFixture fixture;
     private Proxy proxy;
@@ -64,7 +64,7 @@ class RelayTest {
     }
 
     @Test
-    void aHalfCloseGoesThroughWhileTheOtherDirectionGoesOn() throws IOException {
+    void aHalfCloseIsForwardedWhileTheOtherDirectionContinues() throws IOException {
         client.getOutputStream().write(1);
         client.shutdownOutput();
         assertEquals(1, server.getInputStream().read());
@@ -76,9 +76,9 @@ class RelayTest {
         await().until(() -> metric("sunder_proxy_connections_open{") == 0);
     }
 
-    /** The response is larger than all buffers on its way; some ends come before the upstream server is reached. */
+    /** The response exceeds all buffers. In some rounds the half-close arrives before the upstream is connected. */
     @Test
-    void aLargeResponseArrivesWholeAfterTheRequestsEnd() throws IOException {
+    void aLargeResponseArrivesIntactAfterAHalfClose() throws IOException {
         byte[] noise = noise(3 << 20);
         for (int round = 0; round < 100; round++) {
             client.close();
@@ -133,33 +133,33 @@ class RelayTest {
         await().until(() -> metric("sunder_proxy_connections_refused_total") == 1);
     }
 
-    /** A receiver that reads nothing must stop the sender: what is under way is bounded. */
+    /** Buffering is bounded, so a receiver that does not read must block the sender. */
     @ParameterizedTest
     @ValueSource(strings = {"noop", "latency", "bandwidth", "slicer", "slow_close"})
     void aSenderIsHeldBackWhenTheReceiverDoesNotRead(String type) throws IOException {
-        // A zero latency, or a rate beyond what is sent, passes everything; the receiver is what blocks.
+        // A zero latency or a very high rate forwards everything, so only the receiver can block.
         String attributes = type.equals("bandwidth") ? "{\"rate\":1000000000}" : "{\"average_size\":10000}";
         String toxic = "{\"type\":\"" + type + "\",\"stream\":\"upstream\",\"attributes\":" + attributes + "}";
         assertEquals(200, fixture.call("POST", "/proxies/p/toxics", toxic).statusCode());
         assertBlocksWithin(40L << 20);
     }
 
-    /** What a stall holds is bounded too; the sender is stopped then, as by a network that is down. */
+    /** A stall's buffer is also bounded, so the sender blocks as it would in a network outage. */
     @Test
     void aSenderIsHeldBackWhenAStallHoldsEnough() throws IOException {
         proxy.toxics().latency("stall", ToxicDirection.UPSTREAM, 3_600_000);
         assertBlocksWithin(40L << 20);
-        assertTrue(metric("sunder_toxic_held_bytes") >= 1 << 20);
+        await().until(() -> metric("sunder_toxic_held_bytes") >= 1 << 20);
         assertTrue(metric("sunder_toxic_held_bytes") <= LatencyToxic.CAPACITY_BYTES + (1 << 20));
     }
 
-    private void assertBlocksWithin(long mostBytes) {
+    private void assertBlocksWithin(long maxBytes) {
         AtomicLong written = new AtomicLong();
         CompletableFuture<Void> sender = CompletableFuture.runAsync(
                 () -> {
                     byte[] block = new byte[64 << 10];
                     try {
-                        while (written.get() < mostBytes) {
+                        while (written.get() < maxBytes) {
                             client.getOutputStream().write(block);
                             written.addAndGet(block.length);
                         }
@@ -171,18 +171,20 @@ class RelayTest {
         long[] last = {-1};
         await().pollInterval(java.time.Duration.ofMillis(300)).until(() -> {
             long now = written.get();
-            boolean still = now == last[0];
+            boolean blocked = now > 0 && now == last[0];
             last[0] = now;
-            return still || sender.isDone();
+            return blocked || sender.isDone();
         });
-        assertTrue(written.get() < mostBytes, "nothing stopped the sender within " + written + " bytes");
+        assertTrue(written.get() < maxBytes, "nothing stopped the sender within " + written + " bytes");
     }
 
     @Test
     void disablingClosesConnectionsAndEnablingTakesNewOnesUnderTraffic() throws IOException {
         for (int round = 0; round < 5; round++) {
+            String sent = "toxiproxy_proxy_sent_bytes_total{direction=\"upstream\"";
+            long before = metric(sent);
             CompletableFuture<Long> flood = flood(client);
-            await().until(() -> metric("toxiproxy_proxy_sent_bytes_total{direction=\"upstream\"") > 0);
+            await().until(() -> metric(sent) > before + (64 << 10));
             proxy.disable();
             assertTrue(flood.join() > 0);
             proxy.enable();
@@ -195,7 +197,7 @@ class RelayTest {
     }
 
     @Test
-    void nothingListensFromTheMomentADisabledProxySaysSo() throws IOException {
+    void aProxyStopsListeningBeforeDisableReturns() throws IOException {
         for (int round = 0; round < 300; round++) {
             proxy.disable();
             assertThrows(ConnectException.class, () -> fixture.connect(proxy.getListen()), "round " + round);
@@ -212,7 +214,7 @@ class RelayTest {
         assertEquals("127.0.0.1:1000", proxy.getUpstream());
     }
 
-    /** Sends until the connection breaks, while the far end reads. */
+    /** Sends until the connection breaks, while the server reads. */
     private CompletableFuture<Long> flood(Socket from) {
         Socket to = server;
         CompletableFuture<Void> reader = CompletableFuture.runAsync(
@@ -220,7 +222,7 @@ class RelayTest {
                     try {
                         to.getInputStream().skipNBytes(Long.MAX_VALUE);
                     } catch (IOException broken) {
-                        // That is how it ends.
+                        // Expected when the proxy is disabled.
                     }
                 },
                 ServerFixture.BACKGROUND);
@@ -242,7 +244,7 @@ class RelayTest {
     }
 
     @Test
-    void anUpdatedLatencyAppliesToWhatIsHeldAlready() throws IOException {
+    void anUpdatedLatencyAppliesToHeldBytes() throws IOException {
         var latency = proxy.toxics().latency("l", ToxicDirection.UPSTREAM, 3_600_000);
         client.getOutputStream().write(noise(1000));
         await().until(() -> metric("sunder_toxic_held_bytes") == 1000);
@@ -251,7 +253,7 @@ class RelayTest {
     }
 
     @Test
-    void anUpdatedLimitCountsWhatHasPassedAlready() throws IOException {
+    void anUpdatedLimitCountsEarlierBytes() throws IOException {
         LimitData limit = proxy.toxics().limitData("l", ToxicDirection.UPSTREAM, 100);
         client.getOutputStream().write(noise(60));
         assertEquals(60, server.getInputStream().readNBytes(60).length);

@@ -14,9 +14,9 @@ import java.net.http.HttpResponse;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 
-/** A running engine, its API by hand and through the Java client, and a listening socket to proxy to. */
+/** A running engine with raw and Java API clients, and a listening socket as its upstream. */
 final class ServerFixture implements AutoCloseable {
-    /** A thread for each task: they block, and the common pool may have but one. */
+    /** Uses a thread per task, because the tasks block and the common pool may have only one thread. */
     static final Executor BACKGROUND = task -> {
         Thread thread = new Thread(task, "background");
         thread.setDaemon(true);
@@ -62,8 +62,8 @@ final class ServerFixture implements AutoCloseable {
         }
     }
 
-    /** The answer in one line: status and body, with a port that was picked shown as PORT. */
-    String answer(String method, String path, String body) throws IOException {
+    /** Returns the status and body in one line, with an ephemeral port replaced by PORT. */
+    String statusAndBody(String method, String path, String body) throws IOException {
         HttpResponse<String> response = call(method, path, body);
         String text = PORT.matcher(response.body()).replaceAll("\"listen\":\"$1:PORT\"");
         return (response.statusCode() + " " + text).strip();
@@ -80,7 +80,7 @@ final class ServerFixture implements AutoCloseable {
         return socket;
     }
 
-    /** The upstream side of a connection that was opened through a proxy. */
+    /** Accepts the upstream side of a proxied connection. */
     Socket accept() throws IOException {
         upstream.setSoTimeout(DEADLINE_MS);
         Socket socket = upstream.accept();

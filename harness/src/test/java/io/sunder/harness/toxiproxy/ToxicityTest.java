@@ -10,12 +10,12 @@ import java.io.IOException;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
-/** Toxicity is a chance per connection, drawn from the server's seed. */
+/** Toxicity is a probability per connection, drawn from the server's seed. */
 class ToxicityTest {
     private static final int CONNECTIONS = 40;
 
-    /** For each connection, one after the other, whether the toxic struck it. */
-    private static String struck(long seed, float toxicity) throws IOException {
+    /** Returns one character per connection that shows whether the toxic affected it. */
+    private static String affected(long seed, float toxicity) throws IOException {
         StringBuilder pattern = new StringBuilder();
         try (ServerFixture fixture = new ServerFixture(seed)) {
             Proxy proxy = fixture.client.createProxy("p", "127.0.9.1:0", fixture.upstreamAddress());
@@ -32,16 +32,16 @@ class ToxicityTest {
     }
 
     @Test
-    void theSameSeedStrikesTheSameConnections() throws IOException {
-        String pattern = struck(42, 0.5f);
-        assertEquals(pattern, struck(42, 0.5f));
-        assertNotEquals(pattern, struck(43, 0.5f));
+    void theSameSeedAffectsTheSameConnections() throws IOException {
+        String pattern = affected(42, 0.5f);
+        assertEquals(pattern, affected(42, 0.5f));
+        assertNotEquals(pattern, affected(43, 0.5f));
         assertTrue(pattern.contains("x") && pattern.contains("."), pattern);
     }
 
     @Test
-    void zeroStrikesNoneAndOneStrikesAll() throws IOException {
-        assertEquals(".".repeat(CONNECTIONS), struck(1, 0f));
-        assertEquals("x".repeat(CONNECTIONS), struck(1, 1f));
+    void zeroAffectsNoneAndOneAffectsAll() throws IOException {
+        assertEquals(".".repeat(CONNECTIONS), affected(1, 0f));
+        assertEquals("x".repeat(CONNECTIONS), affected(1, 1f));
     }
 }

@@ -49,32 +49,32 @@ class AppendedEventsTest {
 
     @Test
     void sendsThatAreAllThereAreValid() throws IOException, InterruptedException {
-        assertEquals(Outcome.VALID, judge(TWO_SENDS, "7", "eight").outcome());
+        assertEquals(Outcome.VALID, check(TWO_SENDS, "7", "eight").outcome());
         assertEquals(List.of(), problems);
     }
 
     @Test
     void aLossIsFoundThoughTheUserReadNothing() throws IOException, InterruptedException {
-        assertEquals(Outcome.INVALID, judge(TWO_SENDS, "7").outcome());
+        assertEquals(Outcome.INVALID, check(TWO_SENDS, "7").outcome());
     }
 
     @Test
     void aCompletionOfAnotherValueIsABadLine() throws IOException, InterruptedException {
         assertEquals(
-                Outcome.UNKNOWN, judge(TWO_SENDS.replace("[0,7]", "[7,0]"), "7").outcome());
+                Outcome.UNKNOWN, check(TWO_SENDS.replace("[0,7]", "[7,0]"), "7").outcome());
         assertThat(problems.get(0)).contains("line 2: ", "[offset, value]");
     }
 
     @Test
     void aDuplicateIsFound() throws IOException, InterruptedException {
-        assertThat(judge(TWO_SENDS, "7", "eight", "7").findings())
+        assertThat(check(TWO_SENDS, "7", "eight", "7").findings())
                 .extracting(Findings::kind)
                 .contains(AnomalyKind.DUPLICATE);
     }
 
     @Test
-    void recordsInAnotherEncodingAreNoViolation() throws IOException, InterruptedException {
-        assertEquals(Outcome.UNKNOWN, judge(TWO_SENDS, "{id: 7}", "{id: eight}").outcome());
+    void recordsInAnotherEncodingAreNotAViolation() throws IOException, InterruptedException {
+        assertEquals(Outcome.UNKNOWN, check(TWO_SENDS, "{id: 7}", "{id: eight}").outcome());
         assertThat(problems.get(0)).contains("offset 0 of mine-0", "sunder-value");
     }
 
@@ -83,21 +83,21 @@ class AppendedEventsTest {
             sent 9                                                                  | one JSON object
             null                                                                    | one JSON object
             {'process':2,'type':'ok','f':'send','value':[['send','mine-0',[2,9]]]}  | without having invoked it
-            {'process':2,'type':'invoke','f':'send','value':[['send','other-0',9]]} | other-0 is no partition
+            {'process':2,'type':'invoke','f':'send','value':[['send','other-0',9]]} | other-0 is not a partition
             {'process':2,'type':'invoke','f':'send','value':[['send','mine-0',7]]}  | a second time
-            {'process':2,'type':'invoke','f':'write','value':9}                     | a write is called send
+            {'process':2,'type':'invoke','f':'write','value':9}                     | use send for a write
             {'process':'nemesis','type':'info','f':'kill','value':{}}               | a process from 0
             """)
     void aBadLineIsNamedAndLeavesTheHistoryReadable(String line, String problem)
             throws IOException, InterruptedException {
-        assertEquals(Outcome.UNKNOWN, judge(TWO_SENDS + line, "7", "eight", "9").outcome());
+        assertEquals(Outcome.UNKNOWN, check(TWO_SENDS + line, "7", "eight", "9").outcome());
         assertThat(problems.get(0)).contains("appended.jsonl, line 5: ", problem);
     }
 
     @Test
-    void recordsFromBeforeTheRunAreNotJudged() throws IOException, InterruptedException {
+    void recordsFromBeforeTheRunAreNotChecked() throws IOException, InterruptedException {
         firstOffsets = Map.of("mine-0", 1L);
-        Verdict verdict = judge("""
+        Verdict verdict = check("""
                 {'process':1,'type':'invoke','f':'send','value':[['send','mine-0',7]]}
                 {'process':1,'type':'ok','f':'send','value':[['send','mine-0',[1,7]]]}
                 """, "old", "7");
@@ -105,7 +105,7 @@ class AppendedEventsTest {
         assertThat(verdict.findings()).isEmpty();
     }
 
-    private Verdict judge(String appended, String... stored) throws IOException, InterruptedException {
+    private Verdict check(String appended, String... stored) throws IOException, InterruptedException {
         MockConsumer<byte[], byte[]> broker = new MockConsumer<>("earliest");
         broker.updateBeginningOffsets(Map.of(MINE, 0L));
         broker.updateEndOffsets(Map.of(MINE, (long) stored.length));

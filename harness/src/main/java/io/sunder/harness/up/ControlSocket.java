@@ -17,43 +17,44 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries orders from another process to a run: one order and its reply a connection. A link in the run's folder leads to the socket.
- * That lies in a temporary folder, which only the user can enter, and whose path is short enough for a socket.
+ * Receives commands from other processes over a Unix domain socket, one command and reply per connection. The run
+ * directory has a symbolic link to the socket. The socket itself is in a private temporary directory, whose path is
+ * short enough for a socket address.
  */
-public final class OrderSocket implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(OrderSocket.class);
-    private static final String NAME = "orders.sock";
-    private static final int MOST_BYTES = 1 << 20;
+public final class ControlSocket implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ControlSocket.class);
+    private static final String NAME = "control.sock";
+    private static final int MAX_MESSAGE_BYTES = 1 << 20;
 
     private final Path home = Files.createTempDirectory("sunder-up-");
     private final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     private final Path link;
 
-    OrderSocket(Path run, Function<String, Orders.Reply> orders) throws IOException {
+    ControlSocket(Path run, Function<String, ControlCommands.Reply> handler) throws IOException {
         server.bind(UnixDomainSocketAddress.of(home.resolve(NAME)));
         this.link = Files.createSymbolicLink(run.resolve(NAME), home.resolve(NAME));
-        Thread thread = new Thread(() -> serve(orders), "orders");
+        Thread thread = new Thread(() -> serve(handler), "control-socket");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private void serve(Function<String, Orders.Reply> orders) {
+    private void serve(Function<String, ControlCommands.Reply> handler) {
         while (server.isOpen()) {
             try (SocketChannel caller = server.accept()) {
-                Orders.Reply reply = orders.apply(read(caller));
-                write(caller, reply.how() + "\n" + reply.text());
+                ControlCommands.Reply reply = handler.apply(read(caller));
+                write(caller, reply.status() + "\n" + reply.text());
             } catch (IOException e) {
-                LOG.debug("the caller has left, or the run is over", e);
+                LOG.debug("the client disconnected, or the run has ended", e);
             }
         }
     }
 
-    /** The runs that take orders now: those in a store, or the one whose folder this is. */
-    public static List<Path> runsIn(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    /** Returns the runs that currently accept commands, given a store or a run directory. */
+    public static List<Path> runsIn(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> all = Files.find(folder.toRealPath(), 2, (path, file) -> file.isDirectory())) {
+        try (Stream<Path> all = Files.find(directory.toRealPath(), 2, (path, file) -> file.isDirectory())) {
             return all.filter(run -> Files.exists(run.resolve(NAME))
                             && RunDirectory.of(run).live().isPresent())
                     .sorted()
@@ -61,21 +62,21 @@ public final class OrderSocket implements AutoCloseable {
         }
     }
 
-    /** Gives a run an order, and waits until it is carried out. */
-    public static Orders.Reply give(Path run, String order) throws IOException {
+    /** Sends a command to a run, and waits for the reply. */
+    public static ControlCommands.Reply send(Path run, String command) throws IOException {
         try (SocketChannel channel =
                 SocketChannel.open(UnixDomainSocketAddress.of(Files.readSymbolicLink(run.resolve(NAME))))) {
-            write(channel, order);
+            write(channel, command);
             String[] reply = read(channel).split("\n", 2);
             if (reply.length < 2) {
-                throw new IOException("it ended without an answer");
+                throw new IOException("the connection closed without a reply");
             }
-            return new Orders.Reply(Orders.Obeyed.valueOf(reply[0]), reply[1]);
+            return new ControlCommands.Reply(ControlCommands.Status.valueOf(reply[0]), reply[1]);
         }
     }
 
     private static String read(SocketChannel channel) throws IOException {
-        return new String(Channels.newInputStream(channel).readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
+        return new String(Channels.newInputStream(channel).readNBytes(MAX_MESSAGE_BYTES), StandardCharsets.UTF_8);
     }
 
     private static void write(SocketChannel channel, String text) throws IOException {
@@ -83,7 +84,7 @@ public final class OrderSocket implements AutoCloseable {
         channel.shutdownOutput();
     }
 
-    /** Idempotent. */
+    /** Closes and deletes the socket. Idempotent. */
     @Override
     public void close() {
         try {
@@ -92,7 +93,7 @@ public final class OrderSocket implements AutoCloseable {
                 Files.deleteIfExists(path);
             }
         } catch (IOException e) {
-            LOG.warn("{} can't be removed", home, e);
+            LOG.warn("{} cannot be removed", home, e);
         }
     }
 }

@@ -5,36 +5,34 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/**
- * Tells what time it is by the node's own clock, as everything in the node's JVM sees it, a few times a second.
- */
-final class ClockTeller {
-    /** Names the file that holds the time, in ms since the epoch; without it nothing is told. */
+/** Writes the time, as the node's JVM sees it, to a file several times a second. */
+final class ClockReporter {
+    /** Names the file that receives the time in ms since the epoch. Nothing is written if the property is unset. */
     private static final String FILE_PROPERTY = "sunder.node.clock";
 
-    private static final long EVERY_MS = 200;
+    private static final long INTERVAL_MS = 200;
 
-    private ClockTeller() {}
+    private ClockReporter() {}
 
     static void start() {
         String file = System.getProperty(FILE_PROPERTY, "");
         if (!file.isEmpty()) {
-            Thread thread = new Thread(() -> tell(Path.of(file)), "sunder-clock");
+            Thread thread = new Thread(() -> report(Path.of(file)), "sunder-clock");
             thread.setDaemon(true);
             thread.start();
         }
     }
 
-    private static void tell(Path file) {
+    private static void report(Path file) {
         Path draft = file.resolveSibling(file.getFileName() + ".draft");
         try {
             while (true) {
                 Files.writeString(draft, Long.toString(System.currentTimeMillis()));
                 Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-                Thread.sleep(EVERY_MS);
+                Thread.sleep(INTERVAL_MS);
             }
         } catch (IOException e) {
-            System.err.println("The node's clock is no longer told: " + e);
+            System.err.println("Stopped reporting the node's clock: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -13,28 +13,28 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.junit.jupiter.api.Test;
 
-class OldGreetingToxicTest {
+class ApiVersionsDowngradeToxicTest {
     private static ByteBuffer frame(AbstractRequest request) {
-        return ErrorAnswer.framed(
+        return InjectedError.withSizePrefix(
                 request.serializeWithHeader(new RequestHeader(request.apiKey(), request.version(), "me", 7)));
     }
 
     @Test
-    void onlyANewGreetingIsChanged() {
+    void onlyNewerApiVersionsRequestsAreChanged() {
         assertEquals(
                 new RequestHeader(ApiKeys.API_VERSIONS, (short) 3, "me", 7),
-                RequestHeader.parse(OldGreetingToxic.older(frame(new ApiVersionsRequest.Builder().build()))
+                RequestHeader.parse(ApiVersionsDowngradeToxic.downgrade(frame(new ApiVersionsRequest.Builder().build()))
                         .position(Integer.BYTES)));
         for (ByteBuffer other : List.of(
                 frame(new ApiVersionsRequest.Builder((short) 0).build()),
                 frame(MetadataRequest.Builder.allTopics().build()))) {
-            assertSame(other, OldGreetingToxic.older(other));
+            assertSame(other, ApiVersionsDowngradeToxic.downgrade(other));
         }
     }
 
-    /** The answer is not rewritten, which a later kafka-clients may make necessary. */
+    /** The toxic does not rewrite the response. A later kafka-clients release may make that necessary. */
     @Test
-    void theAnswerHasTheFormThatTheNewestClientExpects() {
+    void theResponseSchemaEqualsTheLatestOne() {
         assertSame(
                 ApiVersionsResponseData.SCHEMAS[3],
                 ApiVersionsResponseData.SCHEMAS[ApiKeys.API_VERSIONS.latestVersion()]);

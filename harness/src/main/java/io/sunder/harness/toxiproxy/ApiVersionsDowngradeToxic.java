@@ -7,18 +7,19 @@ import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /**
- * Turns newer ApiVersions requests into version 3, whose response has the same form. By KIP-511 a broker answers a version that it
- * doesn't know with an error, and the client asks again. Some hang up instead, and no new client gets past its first request.
+ * Downgrades newer ApiVersions requests to version 3, whose response has the same format. KIP-511 requires a broker to
+ * return an error for an unknown version, so that the client can retry. Some brokers disconnect instead, which locks
+ * out newer clients.
  */
-record OldGreetingToxic() implements Toxic.Attributes {
+record ApiVersionsDowngradeToxic() implements Toxic.Attributes {
     private static final short VERSION = 3;
 
     @Override
     public FlowStage stage(Flow flow, ToxicMeter meter) {
-        return new RewritingStage(flow.conversation(), OldGreetingToxic::older);
+        return new RewritingStage(flow.protocolState(), ApiVersionsDowngradeToxic::downgrade);
     }
 
-    static ByteBuffer older(ByteBuffer frame) {
+    static ByteBuffer downgrade(ByteBuffer frame) {
         if (frame.getShort(Integer.BYTES) != ApiKeys.API_VERSIONS.id
                 || frame.getShort(Integer.BYTES + Short.BYTES) <= VERSION) {
             return frame;
@@ -27,7 +28,7 @@ record OldGreetingToxic() implements Toxic.Attributes {
         var data = new ApiVersionsRequestData()
                 .setClientSoftwareName("sunder-link")
                 .setClientSoftwareVersion("1");
-        return ErrorAnswer.framed(new ApiVersionsRequest(data, VERSION)
+        return InjectedError.withSizePrefix(new ApiVersionsRequest(data, VERSION)
                 .serializeWithHeader(
                         new RequestHeader(ApiKeys.API_VERSIONS, VERSION, header.clientId(), header.correlationId())));
     }

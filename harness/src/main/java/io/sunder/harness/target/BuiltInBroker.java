@@ -9,19 +9,21 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Our own broker, which can be made to have real bugs. It takes the settings of Kafka's, and is started from its build. */
-public record OwnBroker() implements JvmTarget {
-    /** How it is named in scenarios, on the command line and among images. */
+/**
+ * The built-in broker, which can run with planted defects. It accepts Kafka's settings and runs from the build output.
+ */
+public record BuiltInBroker() implements JvmTarget {
+    /** The name of this target in scenarios, on the command line and in image settings. */
     public static final String NAME = "target-broker";
 
-    /** Where the build puts it with all that it needs. */
+    /** The directory of the broker's jar and its dependencies in a source checkout. */
     private static final String LIBRARY = "target-broker/target/broker/lib";
 
-    /** The same in an unpacked release. */
+    /** The corresponding directory in an unpacked release. */
     private static final String RELEASED_LIBRARY = "broker/lib";
 
     static Optional<Target> parse(String text) {
-        return text.equals(NAME) ? Optional.of(new OwnBroker()) : Optional.empty();
+        return text.equals(NAME) ? Optional.of(new BuiltInBroker()) : Optional.empty();
     }
 
     @Override
@@ -30,25 +32,25 @@ public record OwnBroker() implements JvmTarget {
     }
 
     /**
-     * Its jars, below the folder that the property {@code sunder.home} names, or else below this folder or the one above.
+     * Returns the jars under the directory in {@code sunder.home}, or else under the working directory or its parent.
      *
-     * @throws ClusterException if it is not built
+     * @throws ClusterException if the broker has not been built
      */
     public static List<Path> jars() {
         String home = System.getProperty("sunder.home", "");
-        List<Path> places = home.isEmpty() ? List.of(Path.of(""), Path.of("..")) : List.of(Path.of(home));
-        for (Path place : places) {
-            for (String folder : List.of(LIBRARY, RELEASED_LIBRARY)) {
-                Path library = place.resolve(folder).toAbsolutePath().normalize();
+        List<Path> roots = home.isEmpty() ? List.of(Path.of(""), Path.of("..")) : List.of(Path.of(home));
+        for (Path root : roots) {
+            for (String directory : List.of(LIBRARY, RELEASED_LIBRARY)) {
+                Path library = root.resolve(directory).toAbsolutePath().normalize();
                 if (Files.isDirectory(library)) {
                     return ApacheKafka.jarsIn(library);
                 }
             }
         }
-        throw new ClusterException("the target broker is not built: there is no directory " + LIBRARY + " below "
-                + places.get(0).toAbsolutePath()
-                + "; start Sunder by its script, which builds it, or build it in a checkout (mvn package -DskipTests)"
-                + " and name that, or an unpacked release, by -Dsunder.home=DIR");
+        throw new ClusterException("the built-in broker is not built: there is no directory " + LIBRARY + " under "
+                + roots.get(0).toAbsolutePath()
+                + "; start Sunder with its launcher script, which builds it, or build it in a checkout (mvn package -DskipTests)"
+                + " and pass that checkout, or an unpacked release, as -Dsunder.home=DIR");
     }
 
     @Override
@@ -66,17 +68,17 @@ public record OwnBroker() implements JvmTarget {
     public LogPatterns logPatterns() {
         LogPatterns kafka = LogPatterns.KAFKA;
         return new LogPatterns(
-                kafka.stamp(),
+                kafka.timestamp(),
                 kafka.role(),
                 kafka.truncation(),
-                kafka.decisive(),
-                Pattern.compile(kafka.trouble() + "(?!.* is not a setting of this broker)"));
+                kafka.important(),
+                Pattern.compile(kafka.warning() + "(?!.* is not a setting of this broker)"));
     }
 
     @Override
     public List<String> replicationClasses() {
         return Stream.of("replica", "log", "controller", "transaction")
-                .map(room -> "io.sunder.broker." + room + ".*")
+                .map(subpackage -> "io.sunder.broker." + subpackage + ".*")
                 .toList();
     }
 
@@ -91,25 +93,25 @@ public record OwnBroker() implements JvmTarget {
     }
 
     @Override
-    public List<String> aloneInContainer() {
+    public List<String> standaloneArguments() {
         return List.of("--override", "listeners=PLAINTEXT://:9092,CONTROLLER://localhost:0");
     }
 
     @Override
-    public Map<String, String> files(NodePlace place, Map<String, String> overrides) {
-        return KafkaConfiguration.files(place, overrides);
+    public Map<String, String> files(NodeLayout layout, Map<String, String> overrides) {
+        return KafkaConfiguration.files(layout, overrides);
     }
 
     @Override
     public void requireControllers(int count) {
         if (count > 1) {
-            throw new ClusterException("the target broker has a single controller, not " + count
+            throw new ClusterException("the built-in broker has a single controller, not " + count
                     + "; set controllers: 1, or run the scenario against kafka");
         }
     }
 
     @Override
-    public Set<String> lacks() {
+    public Set<String> unsupportedFeatures() {
         return Set.of("share groups");
     }
 

@@ -3,36 +3,36 @@ package io.sunder.harness.target;
 import java.util.List;
 
 /**
- * What a node has to know of itself and its cluster to be configured, whether it is a process or a container.
+ * The addresses and paths needed to configure a node, in a process or a container.
  *
- * @param data the folder for its data, as the node sees it
- * @param address the only one that it listens on
- * @param controllers all of them, in id order
- * @param brokers how many there are
+ * @param data the data directory, as seen by the node
+ * @param address the only address that the node binds
+ * @param controllers all controllers, in id order
+ * @param brokers the number of brokers
  */
-public record NodePlace(
+public record NodeLayout(
         Node node,
         String data,
         String address,
         List<NodeListener> listeners,
         List<ControllerAddress> controllers,
         int brokers) {
-    public NodePlace {
+    public NodeLayout {
         listeners = List.copyOf(listeners);
         controllers = List.copyOf(controllers);
     }
 
-    /** Whom a listener is for. */
+    /** The kind of peer that a listener serves. */
     public enum Purpose {
-        /** Other brokers, through the mesh; a service has such ports, too. */
+        /** Other brokers, through the mesh. Services also use this purpose. */
         INTERNAL(0),
         /** Brokers and other controllers, through the mesh. */
         CONTROLLER(1),
         /** Clients, through the mesh. */
         CLIENT(2),
-        /** Observers, past the mesh. */
+        /** Observers, bypassing the mesh. */
         DIRECT(3),
-        /** Nobody whom faults concern, as with a port for metrics. */
+        /** Peers that faults do not apply to, such as metrics collectors. */
         OWN(4);
 
         private final int slot;
@@ -41,20 +41,20 @@ public record NodePlace(
             this.slot = slot;
         }
 
-        /** That of a node's first port for it. */
+        /** Returns the slot of a node's first port with this purpose. */
         public int slot() {
             return slot;
         }
     }
 
     /**
-     * One port that a node listens on.
+     * A listener of a node.
      *
-     * @param advertised {@code host:port} where those whom it is for find it
+     * @param advertised the {@code host:port} that peers connect to
      */
     public record NodeListener(Purpose purpose, int port, String advertised) {}
 
-    /** A controller, and the port at which every node finds it under its name. */
+    /** A controller and the port on which all nodes reach it by host name. */
     public record ControllerAddress(Node node, int port) {
         @Override
         public String toString() {

@@ -17,13 +17,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** Fills the Mustache templates beside this class. They escape every value, but for our own styles and scripts. */
-public final class Pages {
-    private Pages() {}
+/** Renders the Mustache templates in this package. All values are escaped, except Sunder's own styles and scripts. */
+public final class HtmlTemplates {
+    private HtmlTemplates() {}
 
-    /** A link from a page to a file. */
+    /** A link from an HTML report to a file. */
     public record FileLink(String href, String name) {
-        /** A relative one: it leads to the file in a copy of the folder, too. */
+        /** Returns a relative link, which still works in a copy of the directory. */
         public static FileLink to(Path relative, String name) {
             List<String> parts = new ArrayList<>();
             relative.forEach(part -> parts.add(
@@ -33,10 +33,10 @@ public final class Pages {
     }
 
     /**
-     * A whole page.
+     * Renders an HTML document.
      *
-     * @param template its name without {@code .html}
-     * @param model what the template names; an empty text counts as false
+     * @param template the template's name without {@code .html}
+     * @param model the template's variables; an empty string counts as false
      */
     public static String render(String template, String title, Map<String, ?> model) {
         Map<String, Object> all = new HashMap<>(model);
@@ -56,14 +56,14 @@ public final class Pages {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
-    /** A word of a command that is to be copied into a shell. */
-    public static String shellWord(String word) {
-        return word.matches("[A-Za-z0-9_./:=,@%+-]+")
-                ? word
-                : "'" + Printable.line(word).replace("'", "'\\''") + "'";
+    /** Quotes an argument for a shell, if necessary. */
+    public static String shellQuote(String argument) {
+        return argument.matches("[A-Za-z0-9_./:=,@%+-]+")
+                ? argument
+                : "'" + Printable.line(argument).replace("'", "'\\''") + "'";
     }
 
-    /** A file of the chart library, uPlot. */
+    /** Returns the contents of a file of the uPlot chart library. */
     static String chartLibrary(String file) {
         String version = resource("/META-INF/maven/org.webjars.npm/uplot/pom.properties")
                 .replaceFirst("(?s).*version=(\\S+).*", "$1");
@@ -71,7 +71,7 @@ public final class Pages {
     }
 
     static String resource(String name) {
-        try (InputStream in = Objects.requireNonNull(Pages.class.getResourceAsStream(name), name)) {
+        try (InputStream in = Objects.requireNonNull(HtmlTemplates.class.getResourceAsStream(name), name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -12,19 +12,19 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Replays {@code conformance.txt} on the embedded engine and on a real Toxiproxy: each answers each call like this. */
-class ConformingAnswersTest {
+/** Replays {@code conformance.txt} against the embedded engine and the real Toxiproxy, and compares the responses. */
+class ConformingResponsesTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void everyCallIsAnsweredAsWritten(Kind kind) throws IOException {
+    void everyResponseMatchesTheFile(Kind kind) throws IOException {
         List<String> lines = lines();
         List<String> wrong = new ArrayList<>();
         int calls = 0;
         try (EngineUnderTest engine = new EngineUnderTest(kind)) {
             for (int i = 0; i + 1 < lines.size(); i += 2) {
                 String[] call = lines.get(i).substring("> ".length()).split(" ", 3);
-                String answer = engine.answer(call[0], call[1], call.length > 2 ? call[2] : "");
-                String plain = EngineUnderTest.plain(answer);
+                String response = engine.call(call[0], call[1], call.length > 2 ? call[2] : "");
+                String plain = EngineUnderTest.normalize(response);
                 if (!plain.equals(lines.get(i + 1))) {
                     wrong.add(lines.get(i) + "\n  expected " + lines.get(i + 1) + "\n  answered " + plain);
                 }
@@ -37,7 +37,7 @@ class ConformingAnswersTest {
 
     private static List<String> lines() throws IOException {
         String file = "conformance.txt";
-        try (InputStream in = ConformingAnswersTest.class.getResourceAsStream(file)) {
+        try (InputStream in = ConformingResponsesTest.class.getResourceAsStream(file)) {
             assertTrue(in != null, file + " is on the class path");
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()

@@ -1,6 +1,6 @@
 package io.sunder.harness.toxiproxy;
 
-import io.sunder.harness.toxiproxy.Conversation.RequestHead;
+import io.sunder.harness.toxiproxy.ProtocolState.RequestHead;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -16,43 +16,45 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
 /**
- * An error that requests are answered with in the broker's place, in the words of Kafka's own classes.
+ * An error that the engine returns instead of the broker's response, serialized by Kafka's own classes.
  *
- * <p>Kafka answers in order, and clients take anything else for a broken peer. So that the answer comes in its turn, whatever
- * else is under way, the broker gets a {@link #placeholder} instead of the request, and the answer takes the place of its response.
+ * <p>Clients require responses in request order. To preserve it, the engine sends the broker a {@link #placeholder}
+ * instead of the request, and replaces the placeholder's response with the error.
  *
- * @param error any but {@link Errors#NONE}
+ * @param error any error except {@link Errors#NONE}
  */
-public record ErrorAnswer(Errors error) {
-    /** While a client logs in, a broker takes no other request than the next step. */
-    private static final Set<ApiKeys> LOGIN = Set.of(ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
+public record InjectedError(Errors error) {
+    /** During authentication a broker accepts no other request, so no placeholder can be sent. */
+    private static final Set<ApiKeys> AUTHENTICATION = Set.of(ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
 
     /**
-     * Reads an error's name, such as {@code NOT_LEADER_OR_FOLLOWER}, in whatever case.
+     * Parses a case-insensitive error name such as {@code NOT_LEADER_OR_FOLLOWER}.
      *
-     * @throws IllegalArgumentException with a message for a person if there is no such error, or none for requests of this API
+     * @throws IllegalArgumentException if the error is unknown, or the API does not support injected errors
      */
-    public static ErrorAnswer parse(ApiKeys api, String name) {
-        if (!api.hasValidVersion() || LOGIN.contains(api)) {
-            throw new IllegalArgumentException(api.name + " requests can't be answered with an error: "
-                    + (LOGIN.contains(api) ? "they are part of a login" : "Kafka has them no more"));
+    public static InjectedError parse(ApiKeys api, String name) {
+        if (!api.hasValidVersion() || AUTHENTICATION.contains(api)) {
+            throw new IllegalArgumentException(api.name + " requests cannot be rejected with an error: "
+                    + (AUTHENTICATION.contains(api)
+                            ? "they are part of authentication"
+                            : "Kafka has removed this API"));
         }
         return Arrays.stream(Errors.values())
                 .filter(error -> error != Errors.NONE && error.name().equalsIgnoreCase(name))
                 .findFirst()
-                .map(ErrorAnswer::new)
+                .map(InjectedError::new)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "Kafka has no error '" + name + "'; one such as NOT_LEADER_OR_FOLLOWER was expected"));
     }
 
     /**
-     * The response to a request, as a frame with its length; empty if none is expected, as by a producer with {@code acks=0}, or
-     * if a response in the request's version doesn't carry the error.
+     * Returns the size-prefixed error response to a request. Empty if no response is expected (Produce with
+     * {@code acks=0}), or if the response version cannot carry the error.
      *
-     * @param request a frame without its length
-     * @throws RuntimeException whatever kafka-clients throws of bytes that are not what their head says
+     * @param request a frame without its size prefix
+     * @throws RuntimeException if kafka-clients cannot parse the request
      */
-    Optional<ByteBuffer> to(ByteBuffer request) {
+    Optional<ByteBuffer> responseTo(ByteBuffer request) {
         RequestHeader header = RequestHeader.parse(request);
         AbstractRequest parsed = AbstractRequest.parseRequest(
                         header.apiKey(), header.apiVersion(), new ByteBufferAccessor(request))
@@ -66,23 +68,24 @@ public record ErrorAnswer(Errors error) {
                 header.toResponseHeader().headerVersion(),
                 response.data(),
                 header.apiVersion());
-        // Read again, since an old version may have no place for what the newest has: DescribeLogDirs 1 loses the
-        // error.
+        // Parse it again, because an old version may lack the error field. DescribeLogDirs v1 does.
         boolean carried = AbstractResponse.parseResponse(written.duplicate(), header)
                 .errorCounts()
                 .containsKey(error);
-        return carried ? Optional.of(framed(written)) : Optional.empty();
+        return carried ? Optional.of(withSizePrefix(written)) : Optional.empty();
     }
 
-    /** A request that every broker answers and that changes nothing, with the number of the given one; a frame with its length. */
+    /**
+     * Returns a size-prefixed request without side effects that every broker supports, with the same correlation id.
+     */
     static ByteBuffer placeholder(RequestHead request) {
         short version = 0;
-        return framed(new ApiVersionsRequest(new ApiVersionsRequestData(), version)
+        return withSizePrefix(new ApiVersionsRequest(new ApiVersionsRequestData(), version)
                 .serializeWithHeader(
                         new RequestHeader(ApiKeys.API_VERSIONS, version, request.clientId(), request.correlationId())));
     }
 
-    static ByteBuffer framed(ByteBuffer content) {
+    static ByteBuffer withSizePrefix(ByteBuffer content) {
         return ByteBuffer.allocate(Integer.BYTES + content.remaining())
                 .putInt(content.remaining())
                 .put(content)

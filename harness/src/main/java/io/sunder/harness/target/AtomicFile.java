@@ -14,16 +14,16 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * Writes a file at once: whoever looks finds all of it or what was there before, also after a crash, on a full disk, or while
- * another process writes the same. The file's folder must be there.
+ * Replaces files atomically. Readers see either the old or the complete new content, even after a process crash, on a
+ * full disk, or with concurrent writers. The parent directory must exist.
  */
-public final class WholeFile {
+public final class AtomicFile {
     private static final FileAttribute<?> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
-    private WholeFile() {}
+    private AtomicFile() {}
 
-    /** Writes a text. */
+    /** Writes text in UTF-8. */
     public static void write(Path file, CharSequence text) throws IOException {
         write(file, StandardCharsets.UTF_8.encode(CharBuffer.wrap(text)));
     }
@@ -32,7 +32,7 @@ public final class WholeFile {
         write(file, ByteBuffer.wrap(content));
     }
 
-    /** Writes a text with secrets: none but this user may read it, not even for the moment of writing. */
+    /** Writes text that contains secrets. The file is readable only by its owner from the moment it is created. */
     public static void writePrivately(Path file, CharSequence text) throws IOException {
         write(file, StandardCharsets.UTF_8.encode(CharBuffer.wrap(text)), PRIVATE);
     }
@@ -40,18 +40,18 @@ public final class WholeFile {
     private static void write(Path file, ByteBuffer content, FileAttribute<?>... attributes) throws IOException {
         String writer =
                 ProcessHandle.current().pid() + "-" + Thread.currentThread().getId();
-        Path unfinished = file.resolveSibling(file.getFileName() + "." + writer + ".unfinished");
+        Path temporary = file.resolveSibling(file.getFileName() + "." + writer + ".unfinished");
         try {
-            Files.deleteIfExists(unfinished);
-            Set<StandardOpenOption> anew = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-            try (SeekableByteChannel channel = Files.newByteChannel(unfinished, anew, attributes)) {
+            Files.deleteIfExists(temporary);
+            Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            try (SeekableByteChannel channel = Files.newByteChannel(temporary, options, attributes)) {
                 while (content.hasRemaining()) {
                     channel.write(content);
                 }
             }
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
-            Files.deleteIfExists(unfinished);
+            Files.deleteIfExists(temporary);
         }
     }
 }

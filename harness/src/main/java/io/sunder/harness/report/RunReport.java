@@ -1,14 +1,15 @@
 package io.sunder.harness.report;
 
-import static io.sunder.harness.report.PageSeries.ms;
+import static io.sunder.harness.report.ReportSeries.ms;
 import static io.sunder.histories.verdict.Extent.seconds;
 
 import io.sunder.harness.evidence.ReplicaDump;
 import io.sunder.harness.evidence.ServerLogs;
 import io.sunder.harness.evidence.ServerLogs.LogLine;
-import io.sunder.harness.report.Pages.FileLink;
+import io.sunder.harness.report.HtmlTemplates.FileLink;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.HistoryIndex;
+import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.IoReason;
@@ -41,25 +42,25 @@ import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * {@code report.html}: what happened in a run, when, and who did it, in one file that needs nothing but a browser. Its sentences and tables
- * are plain HTML; run.js draws the time axis and tells the story of a record.
+ * Renders {@code report.html}, the self-contained HTML report of a run. Text and tables are plain HTML; timeline.js
+ * draws the timeline, and run.js traces individual records.
  */
-public final class RunPage {
-    private static final int MOST_PARTITIONS = 24;
-    private static final int MOST_LOG_LINES = 20_000;
+public final class RunReport {
+    private static final int MAX_PARTITIONS = 24;
+    private static final int MAX_LOG_LINES = 20_000;
 
     private final Verdict verdict;
     private final HistoryIndex index;
     private final Optional<Path> run;
-    /** The gravest first. */
+    /** Sorted by decreasing severity. */
     private final List<Findings> findings;
 
-    private final List<String> keys;
-    private final PageRecords records;
-    private final PageSeries series;
-    private final List<String> thinned = new ArrayList<>();
+    private final List<String> partitions;
+    private final ReportRecords records;
+    private final ReportSeries series;
+    private final List<String> omissions = new ArrayList<>();
 
-    private RunPage(CheckedHistory checked, Path history, Optional<Path> run) {
+    private RunReport(CheckedHistory checked, Path history, Optional<Path> run) {
         this.verdict = checked.verdict();
         this.index = checked.history();
         this.run = run;
@@ -69,39 +70,41 @@ public final class RunPage {
         List<String> all = Stream.of(
                         findings.stream()
                                 .flatMap(found -> found.extents().stream())
-                                .map(Extent::key),
-                        IntStream.range(0, index.keys())
-                                .mapToObj(key -> index.key(key).name())
+                                .map(Extent::partition),
+                        IntStream.range(0, index.partitionCount())
+                                .mapToObj(
+                                        partition -> index.partition(partition).name())
                                 .sorted(),
                         Stream.of("__consumer_offsets", "__transaction_state")
                                 .flatMap(topic -> index.leaders().partitionsOf(topic).stream()))
                 .flatMap(some -> some)
                 .distinct()
                 .toList();
-        keys = all.stream().limit(MOST_PARTITIONS).toList();
-        records = new PageRecords(checked, findings);
-        series = new PageSeries(index, keys, records);
-        HistoryReader.read(history, index.keyNumbers(), index.values(), series);
-        thinned.addAll(records.thinned());
-        if (keys.size() < all.size()) {
-            thinned.add("Leaders, offsets and lag are shown of " + keys.size() + " of " + all.size()
+        partitions = all.stream().limit(MAX_PARTITIONS).toList();
+        records = new ReportRecords(checked, findings);
+        series = new ReportSeries(index, partitions, records);
+        HistoryReader.read(history, index.partitionIds(), index.values(), series);
+        omissions.addAll(records.omissions());
+        if (partitions.size() < all.size()) {
+            omissions.add("Leaders, offsets and lag are shown for " + partitions.size() + " of " + all.size()
                     + " partitions, those with anomalies first.");
         }
     }
 
     /**
-     * Makes the page, with one more pass over the history.
+     * Renders the report, which takes one more pass over the history.
      *
-     * @param checked what a check of the history found
-     * @param run the run's folder, with its evidence; empty for a bare history
-     * @param folder where the page is going to be, for its links
-     * @throws IOException if the evidence can't be read
+     * @param checked the result of checking the history
+     * @param run the run directory with its evidence, or empty for a standalone history
+     * @param directory the directory that will contain the report, for relative links
+     * @throws IOException if the evidence cannot be read
      */
-    public static String of(CheckedHistory checked, Path history, Optional<Path> run, Path folder) throws IOException {
-        return new RunPage(checked, history, run).render(history, folder.toRealPath());
+    public static String of(CheckedHistory checked, Path history, Optional<Path> run, Path directory)
+            throws IOException {
+        return new RunReport(checked, history, run).render(history, directory.toRealPath());
     }
 
-    private String render(Path history, Path folder) throws IOException {
+    private String render(Path history, Path directory) throws IOException {
         Optional<HistoryHeader> header = index.header();
         String name =
                 header.map(HistoryHeader::run).filter(text -> !text.isEmpty()).orElse(verdict.history());
@@ -111,19 +114,19 @@ public final class RunPage {
         model.put(
                 "about",
                 name
-                        + header.filter(told -> !told.target().isEmpty())
-                                .map(told -> " on " + told.target() + ", seed " + told.seed())
+                        + header.filter(runHeader -> !runHeader.target().isEmpty())
+                                .map(runHeader -> " on " + runHeader.target() + ", seed " + runHeader.seed())
                                 .orElse(""));
         model.put(
                 "contract",
-                index.contract().toJson().properties().stream()
+                ContractJson.write(index.contract()).properties().stream()
                         .map(field -> field.getKey() + "=" + field.getValue().asString())
                         .collect(Collectors.joining(", ")));
         model.put(
                 "lead",
                 findings.stream()
                         .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
-                        .flatMap(RunPage::extents)
+                        .flatMap(RunReport::extents)
                         .limit(1)
                         .toList());
         model.put(
@@ -145,50 +148,51 @@ public final class RunPage {
                 outages.stream().max(Comparator.comparingDouble(outage -> outage.to() - outage.from())).stream()
                         .toList());
         model.put("tables", tables());
-        String subject =
-                Pages.shellWord(run.isPresent() ? run.get().toRealPath().toString() : history.toString());
+        String subject = HtmlTemplates.shellQuote(
+                run.isPresent() ? run.get().toRealPath().toString() : history.toString());
         model.put("subject", subject);
-        model.put("inRun", run.isPresent() && Files.isSameFile(run.get(), folder));
+        model.put("inRun", run.isPresent() && Files.isSameFile(run.get(), directory));
         model.put("commands", commands());
-        model.put("files", files(history, folder));
+        model.put("files", files(history, directory));
         model.put("data", data(outages));
-        model.put("thinned", thinned);
-        model.put("chartStyle", Pages.chartLibrary("dist/uPlot.min.css"));
+        model.put("thinned", omissions);
+        model.put("chartStyle", HtmlTemplates.chartLibrary("dist/uPlot.min.css"));
         model.put(
                 "script",
-                "/*\n" + Pages.chartLibrary("LICENSE") + "\n*/\n" + Pages.chartLibrary("dist/uPlot.iife.min.js")
-                        + Pages.resource("timeline.js") + Pages.resource("run.js"));
-        return Pages.render("run", verdict.outcome().json() + ": " + name, model);
+                "/*\n" + HtmlTemplates.chartLibrary("LICENSE") + "\n*/\n"
+                        + HtmlTemplates.chartLibrary("dist/uPlot.iife.min.js") + HtmlTemplates.resource("timeline.js")
+                        + HtmlTemplates.resource("run.js"));
+        return HtmlTemplates.render("run", verdict.outcome().json() + ": " + name, model);
     }
 
     private String headline() {
         return switch (verdict.outcome()) {
             case INVALID ->
                 findings.get(0).extents().get(0).headline(findings.get(0).kind());
-            case UNKNOWN -> "No violation was found, but the run shows too little to call it valid";
+            case UNKNOWN -> "No violation was found, but there is too little evidence for a valid verdict";
             case VALID ->
-                "No guarantee was broken: " + counted(index.acknowledged(), "acknowledged record") + ", "
+                "No guarantee was violated: " + counted(index.acknowledged(), "acknowledged record") + ", "
                         + counted(verdict.faults().size(), "fault");
         };
     }
 
     private static String counted(long count, String noun) {
-        return Pages.grouped(count) + " " + noun + (count == 1 ? "" : "s");
+        return HtmlTemplates.grouped(count) + " " + noun + (count == 1 ? "" : "s");
     }
 
     private static Stream<Map<String, Object>> extents(Findings found) {
         return found.extents().stream()
                 .map(extent -> Map.of(
                         "key",
-                        extent.key(),
+                        extent.partition(),
                         "headline",
                         extent.headline(found.kind()),
                         "when",
-                        extent.when(found.kind()),
+                        extent.describeTimes(found.kind()),
                         "from",
-                        ms(extent.from()),
+                        ms(extent.fromNanos()),
                         "to",
-                        ms(extent.to()),
+                        ms(extent.toNanos()),
                         "first",
                         extent.offsets().isEmpty()
                                 ? -1
@@ -201,7 +205,7 @@ public final class RunPage {
                                         .last(),
                         "causes",
                         extent.causes().stream()
-                                .map(cause -> Map.of("at", ms(cause.time()), "text", cause.text()))
+                                .map(cause -> Map.of("at", ms(cause.timeNanos()), "text", cause.text()))
                                 .toList()));
     }
 
@@ -210,7 +214,7 @@ public final class RunPage {
                 "id",
                 fault.id(),
                 "what",
-                fault.what(),
+                fault.describe(),
                 "witness",
                 fault.witness().orElse("no effect was measured"),
                 "from",
@@ -224,27 +228,27 @@ public final class RunPage {
                                 : "the end"));
     }
 
-    private List<WhoTable> tables() throws IOException {
+    private List<ReplicaTable> tables() throws IOException {
         Map<String, SortedMap<Integer, Path>> files = run.isPresent() ? ReplicaDump.files(run.get()) : Map.of();
-        List<WhoTable> tables = new ArrayList<>();
-        for (String key : keys) {
+        List<ReplicaTable> tables = new ArrayList<>();
+        for (String partition : partitions) {
             Map<Integer, ReplicaDump> disks = new TreeMap<>();
             for (Map.Entry<Integer, Path> file :
-                    files.getOrDefault(key, new TreeMap<>()).entrySet()) {
+                    files.getOrDefault(partition, new TreeMap<>()).entrySet()) {
                 disks.put(file.getKey(), dump(file.getValue()));
             }
             List<Cause> causes = findings.stream()
                     .flatMap(found -> found.extents().stream())
-                    .filter(extent -> extent.key().equals(key))
+                    .filter(extent -> extent.partition().equals(partition))
                     .flatMap(extent -> extent.causes().stream())
                     .toList();
-            WhoTable.of(
-                            key,
+            ReplicaTable.of(
+                            partition,
                             index.replicas(),
                             disks,
                             causes,
                             violations()
-                                    .filter(example -> example.key().equals(key))
+                                    .filter(example -> example.partition().equals(partition))
                                     .findFirst())
                     .ifPresent(tables::add);
         }
@@ -265,32 +269,32 @@ public final class RunPage {
                 .flatMap(found -> found.examples().stream());
     }
 
-    /** {@code sunder VERB RUN REST}. */
+    /** A suggested command of the form {@code sunder VERB RUN REST}. */
     record NextCommand(String why, String verb, String rest) {}
 
     private List<NextCommand> commands() {
         List<NextCommand> commands = new ArrayList<>();
         violations().filter(example -> example.offset().isPresent()).findFirst().ifPresent(example -> {
-            String place = Pages.shellWord(example.key()) + " --offset "
+            String place = HtmlTemplates.shellQuote(example.partition()) + " --offset "
                     + example.offset().getAsLong();
-            commands.add(new NextCommand("Every event of one record", "explain", " --partition " + place));
-            run.ifPresent(
-                    folder -> commands.add(new NextCommand("What each broker has on disk there", "dump", " " + place)));
+            commands.add(new NextCommand("Show every event of one record", "explain", " --partition " + place));
+            run.ifPresent(directory -> commands.add(
+                    new NextCommand("Show each broker's log at that offset", "explain dump", " --partition " + place)));
         });
-        commands.add(new NextCommand("All anomalies as text", "check", " --limit 0"));
+        commands.add(new NextCommand("List all anomalies as text", "check", " --limit 0"));
         if (run.isPresent()) {
-            commands.add(new NextCommand("Run it again", "replay", ""));
+            commands.add(new NextCommand("Replay the run", "replay", ""));
             violations()
                     .findAny()
-                    .ifPresent(
-                            any -> commands.add(new NextCommand("Find the fewest faults that show it", "shrink", "")));
+                    .ifPresent(any -> commands.add(
+                            new NextCommand("Find the smallest set of faults that reproduces it", "shrink", "")));
         }
         return commands;
     }
 
-    private List<FileLink> files(Path history, Path folder) throws IOException {
+    private List<FileLink> files(Path history, Path directory) throws IOException {
         if (run.isEmpty()) {
-            return List.of(FileLink.to(folder.relativize(history.toRealPath()), verdict.history()));
+            return List.of(FileLink.to(directory.relativize(history.toRealPath()), verdict.history()));
         }
         Path root = run.get().toRealPath();
         try (Stream<Path> files = Files.find(
@@ -300,35 +304,35 @@ public final class RunPage {
                         && path.toString().matches(".*(\\.(yaml|jsonl?|zst|gz|log)|server\\.properties)"))) {
             return files.sorted(Comparator.comparingInt(Path::getNameCount).thenComparing(Comparator.naturalOrder()))
                     .map(file -> FileLink.to(
-                            folder.relativize(file), root.relativize(file).toString()))
+                            directory.relativize(file), root.relativize(file).toString()))
                     .toList();
         }
     }
 
-    /** Of very many, those nearest to the causes of the findings. */
+    /** Returns the log lines. If there are too many, returns those closest in time to the findings. */
     private List<LogLine> logLines() throws IOException {
         List<LogLine> lines = run.isPresent() ? ServerLogs.kept(run.get()) : List.of();
-        if (lines.size() <= MOST_LOG_LINES) {
+        if (lines.size() <= MAX_LOG_LINES) {
             return lines;
         }
-        thinned.add(Pages.grouped(MOST_LOG_LINES) + " of " + Pages.grouped(lines.size())
-                + " log lines are here, those nearest to the anomalies; " + ServerLogs.FILE + " has all.");
+        omissions.add(HtmlTemplates.grouped(MAX_LOG_LINES) + " of " + HtmlTemplates.grouped(lines.size())
+                + " log lines are shown, those nearest to the anomalies; " + ServerLogs.FILE + " has all of them.");
         double[] moments = findings.stream()
                 .flatMap(found -> found.extents().stream())
                 .limit(100)
-                .mapToDouble(extent -> ms(extent.to()))
+                .mapToDouble(extent -> ms(extent.toNanos()))
                 .toArray();
         return lines.stream()
                 .sorted(Comparator.comparingDouble(line -> Arrays.stream(moments)
                         .map(at -> Math.abs(at - line.ms()))
                         .min()
                         .orElse(0)))
-                .limit(MOST_LOG_LINES)
+                .limit(MAX_LOG_LINES)
                 .sorted(Comparator.comparingLong(LogLine::ms))
                 .toList();
     }
 
-    /** JSON, gzipped, in Base64: a fifth of the size, and nothing in it can end its element. */
+    /** Returns the data as gzipped JSON in Base64, which is a fifth of the size and cannot close its script element. */
     private String data(List<Outage> outages) throws IOException {
         Map<String, Object> data = series.json();
         index.header().flatMap(HistoryHeader::started).ifPresent(start -> data.put("started", start.toEpochMilli()));
@@ -343,7 +347,7 @@ public final class RunPage {
                                 "grade",
                                 found.anomalyClass().json(),
                                 "meaning",
-                                found.kind().meaning(),
+                                found.kind().description(),
                                 "extents",
                                 extents(found).toList()))
                         .toList());

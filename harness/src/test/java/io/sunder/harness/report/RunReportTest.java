@@ -24,16 +24,16 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-class RunPageTest {
+class RunReportTest {
     @TempDir
     private Path folder;
 
     private String page(Path history) throws IOException {
-        return RunPage.of(HistoryCheck.examine(history), history, Optional.empty(), folder);
+        return RunReport.of(HistoryCheck.examine(history), history, Optional.empty(), folder);
     }
 
     @Test
-    void everyExampleHasAPageThatNamesItsAnomalies() throws IOException {
+    void everyExampleHasAReportThatNamesItsAnomalies() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("../histories/examples"))) {
             List<Path> histories =
                     files.filter(file -> file.toString().endsWith(".jsonl")).toList();
@@ -49,7 +49,7 @@ class RunPageTest {
     }
 
     @Test
-    void aLongHistoryIsThinnedOutButForItsAnomalies() throws IOException {
+    void aLongHistoryIsSampledExceptForItsAnomalies() throws IOException {
         Path history = folder.resolve("long.jsonl");
         AtomicLong now = new AtomicLong();
         List<Integer> lost = List.of(70_000, 70_001, 70_002);
@@ -75,7 +75,7 @@ class RunPageTest {
         String page = page(history);
         assertThat(page)
                 .hasSizeLessThan(1_500_000)
-                .contains("offsets 70000-70002", "Thinned out: Of the records without an anomaly, one in 3");
+                .contains("offsets 70000-70002", "Omitted data: Of the records without an anomaly, one in 3");
         JsonNode data = JsonMapper.shared()
                 .readTree(new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder()
                         .decode(page.split("application/gzip\">", -1)[1].split("<", 2)[0]))));

@@ -4,7 +4,7 @@ import static io.sunder.histories.verdict.Extent.seconds;
 
 import io.sunder.harness.evidence.ReplicaDump;
 import io.sunder.histories.check.ReplicaTimeline;
-import io.sunder.histories.check.ReplicaTimeline.LogCut;
+import io.sunder.histories.check.ReplicaTimeline.LogTruncation;
 import io.sunder.histories.check.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
@@ -19,40 +19,41 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who had what of one partition: a row for each broker, a column for each election, and one for the disk at the end.
+ * The state of a partition's replicas: a row for each broker, a column for each election, and a column for the final
+ * log on disk.
  *
- * @param note what is left out; may be empty
+ * @param note describes omitted elections; may be empty
  */
-record WhoTable(String key, boolean open, List<String> columns, List<BrokerRow> rows, String note) {
-    private static final int MOST_ELECTIONS = 8;
+record ReplicaTable(String key, boolean open, List<String> columns, List<BrokerRow> rows, String note) {
+    private static final int MAX_ELECTIONS = 8;
 
     record BrokerRow(int broker, List<List<CellLine>> cells) {}
 
-    /** @param tone a class of page.css, or empty */
+    /** One line of a cell. {@code tone} is a class in page.css, or empty. */
     record CellLine(String text, String tone) {}
 
     /**
-     * The table; empty if the brokers told nothing.
+     * Returns the table, or empty if the brokers reported nothing.
      *
-     * @param disks by broker
-     * @param causes those of the partition's findings, which stand out
-     * @param example a finding whose offset is looked up on each disk
+     * @param disks the replica dumps by broker
+     * @param causes the causes of the partition's findings, which are highlighted
+     * @param example a finding whose offset is looked up in each dump
      */
-    static Optional<WhoTable> of(
+    static Optional<ReplicaTable> of(
             String key,
             ReplicaTimeline timeline,
             Map<Integer, ReplicaDump> disks,
             List<Cause> causes,
             Optional<AnomalyExample> example) {
         List<ReplicaReport> reports = timeline.of(key);
-        List<LogCut> cuts = timeline.cuts(key);
+        List<LogTruncation> truncations = timeline.truncations(key);
         List<ReplicaReport> elections = timeline.elections(key);
-        long decisive = causes.isEmpty() ? Long.MIN_VALUE : causes.get(0).time();
+        long decisive = causes.isEmpty() ? Long.MIN_VALUE : causes.get(0).timeNanos();
         int before = (int) elections.stream()
                 .filter(election -> election.time() < decisive)
                 .count();
-        int first = Math.max(0, Math.min(before - 2, elections.size() - MOST_ELECTIONS));
-        int end = Math.min(elections.size(), first + MOST_ELECTIONS);
+        int first = Math.max(0, Math.min(before - 2, elections.size() - MAX_ELECTIONS));
+        int end = Math.min(elections.size(), first + MAX_ELECTIONS);
         List<String> columns = new ArrayList<>();
         elections
                 .subList(first, end)
@@ -73,11 +74,11 @@ record WhoTable(String key, boolean open, List<String> columns, List<BrokerRow> 
                 long until = i + 1 < elections.size() ? elections.get(i + 1).time() : Long.MAX_VALUE;
                 cells.add(Stream.concat(
                                 state(own, election).stream(),
-                                cuts.stream()
-                                        .filter(cut -> cut.cause().broker() == broker
-                                                && cut.cause().time() >= election.time()
-                                                && cut.cause().time() < until)
-                                        .map(cut -> line(cut, causes)))
+                                truncations.stream()
+                                        .filter(truncation -> truncation.cause().broker() == broker
+                                                && truncation.cause().timeNanos() >= election.time()
+                                                && truncation.cause().timeNanos() < until)
+                                        .map(truncation -> line(truncation, causes)))
                         .toList());
             }
             if (!disks.isEmpty()) {
@@ -87,21 +88,21 @@ record WhoTable(String key, boolean open, List<String> columns, List<BrokerRow> 
         }
         String note = end - first < elections.size()
                 ? "Elections " + (first + 1) + " to " + end + " of " + elections.size()
-                        + "; the time axis has them all."
+                        + "; the timeline shows all of them."
                 : "";
         return columns.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new WhoTable(key, example.isPresent(), columns, rows, note));
+                : Optional.of(new ReplicaTable(key, example.isPresent(), columns, rows, note));
     }
 
-    private static CellLine line(LogCut cut, List<Cause> causes) {
+    private static CellLine line(LogTruncation truncation, List<Cause> causes) {
         return new CellLine(
-                "truncated " + (cut.from() < 0 ? "to " : cut.from() + " \u2192 ") + cut.to() + " at "
-                        + seconds(cut.cause().time()),
-                causes.contains(cut.cause()) ? "bad" : "");
+                "truncated " + (truncation.from() < 0 ? "to " : truncation.from() + " \u2192 ") + truncation.to()
+                        + " at " + seconds(truncation.cause().timeNanos()),
+                causes.contains(truncation.cause()) ? "bad" : "");
     }
 
-    /** As the broker entered the epoch; if it never did, as it was last seen before. */
+    /** Returns the broker's state on entering the epoch, or its last known state if it never entered it. */
     private static List<CellLine> state(List<ReplicaReport> own, ReplicaReport election) {
         Optional<ReplicaReport> entered = own.stream()
                 .filter(report -> !report.role().isEmpty() && report.epoch() == election.epoch())
@@ -117,7 +118,7 @@ record WhoTable(String key, boolean open, List<String> columns, List<BrokerRow> 
                 .toList();
         boolean silent = earlier.isEmpty() || earlier.get(earlier.size() - 1).logEnd() < 0;
         return Stream.concat(
-                        Stream.of(silent ? "no answer" : "missed this epoch"),
+                        Stream.of(silent ? "no response" : "missed this epoch"),
                         earlier.stream()
                                 .filter(report -> report.logEnd() >= 0)
                                 .reduce((one, later) -> later)
@@ -142,10 +143,10 @@ record WhoTable(String key, boolean open, List<String> columns, List<BrokerRow> 
         lines.add(new CellLine(
                 "LEO " + dump.end() + "; epochs "
                         + dump.epochs().stream()
-                                .limit(MOST_ELECTIONS)
+                                .limit(MAX_ELECTIONS)
                                 .map(Object::toString)
                                 .collect(Collectors.joining(", "))
-                        + (dump.epochs().size() > MOST_ELECTIONS ? ", ..." : ""),
+                        + (dump.epochs().size() > MAX_ELECTIONS ? ", ..." : ""),
                 ""));
         example.filter(one -> one.offset().isPresent())
                 .flatMap(one -> recordAt(dump, one))
@@ -154,7 +155,7 @@ record WhoTable(String key, boolean open, List<String> columns, List<BrokerRow> 
         return lines;
     }
 
-    /** Empty where the dump has left the offset out. */
+    /** Describes the record at the example's offset, or returns empty if the dump omits that offset. */
     private static Optional<CellLine> recordAt(ReplicaDump dump, AnomalyExample example) {
         long offset = example.offset().getAsLong();
         if (offset >= dump.end() || offset < dump.start()) {

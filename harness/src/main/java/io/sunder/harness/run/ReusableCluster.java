@@ -19,29 +19,31 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
-/** A cluster that stays up for one short run after another, each on topics of its own. For one thread. */
-public final class StandingCluster implements AutoCloseable {
+/** A cluster that is reused for a sequence of short runs, each with its own topics. Not thread-safe. */
+public final class ReusableCluster implements AutoCloseable {
     private final RunSettings settings;
     private final OngoingRuns runs;
     private final Interruption stop;
     private final RunDirectory home;
     private final TestBed bed;
-    private Optional<RunTopics> played = Optional.empty();
+    private Optional<RunTopics> previousTopics = Optional.empty();
     private Optional<Preparation> preparation = Optional.empty();
-    private boolean ended;
+    private boolean stopped;
 
-    /** @param rewind has the nodes' logs read again from before the topics were made: they tell who leads first */
-    private record Preparation(List<TopicSpec> wanted, Future<RunTopics> topics, Runnable rewind) {}
+    /** Topics being created for the next run. {@code rewind} rewinds the server logs to include the first elections. */
+    private record Preparation(List<TopicSpec> specs, Future<RunTopics> topics, Runnable rewind) {}
 
     /**
-     * Starts it.
+     * Starts the cluster.
      *
-     * @param settings of whose scenario only target, cluster and what its faults need count; its store takes the nodes' files
-     * @param first the folder of its first run
-     * @throws FailedStartException if it never gets ready; {@code first} has its nodes' files, a verdict and a page then
-     * @throws RuntimeException as the start of a run does
+     * @param settings only the scenario's target, cluster and fault requirements are used; the store receives the
+     *     nodes' files
+     * @param first the directory of the first run
+     * @throws FailedStartException if the cluster does not become ready; {@code first} then has the nodes' files, a
+     *     verdict and a report
+     * @throws RuntimeException for the same reasons as when a run starts its own cluster
      */
-    public StandingCluster(RunSettings settings, OngoingRuns runs, RunDirectory first) {
+    public ReusableCluster(RunSettings settings, OngoingRuns runs, RunDirectory first) {
         this.settings = settings;
         this.runs = runs;
         this.home = RunDirectory.create(settings.store(), "cluster", Instant.now());
@@ -61,54 +63,59 @@ public final class StandingCluster implements AutoCloseable {
         }
     }
 
-    private ScenarioRun run(RunSettings of) {
-        return new ScenarioRun(of, OngoingRuns.silent(), stop, Clock.system());
+    private ScenarioRun run(RunSettings runSettings) {
+        return new ScenarioRun(runSettings, OngoingRuns.silent(), stop, Clock.system());
     }
 
-    /** Where clients begin. */
+    /** Returns the bootstrap servers. */
     public String bootstrapServers() {
         return bed.cluster().bootstrapServers();
     }
 
-    /** The folder of its nodes. */
+    /** Returns the directory that contains the nodes' directories. */
     public Path nodes() {
         return home.nodes();
     }
 
-    /** Whether it was made with what a scenario's faults need, such as small disks. One that was made for an upgrade serves once. */
-    public boolean suits(Scenario scenario) {
-        FaultSupport had = RunSettings.faultSupport(settings.scenario());
-        return had.furtherTargets().isEmpty()
-                && had.and(RunSettings.faultSupport(scenario)).equals(had);
+    /**
+     * Returns whether the cluster supports a scenario's faults, such as disk limits. Upgrade clusters are not reused.
+     */
+    public boolean supports(Scenario scenario) {
+        FaultSupport provided = RunSettings.faultSupport(settings.scenario());
+        return provided.additionalTargets().isEmpty()
+                && provided.and(RunSettings.faultSupport(scenario)).equals(provided);
     }
 
-    /** Begins to make the topics of the scenario that is played next, and does not wait: the run before may still be read and checked. */
+    /**
+     * Starts creating the next scenario's topics in the background, while the previous run is still read and checked.
+     */
     public void prepare(Scenario next) {
-        FutureTask<RunTopics> making = new FutureTask<>(() -> {
+        FutureTask<RunTopics> creation = new FutureTask<>(() -> {
             RunTopics topics = new RunTopics(bed.brokers());
-            topics.provide(next.topics(), false);
+            topics.ensureCreated(next.topics(), false);
             return topics;
         });
         preparation =
-                Optional.of(new Preparation(next.topics(), making, bed.logs().mark()));
-        Thread thread = new Thread(making, "next-topics");
+                Optional.of(new Preparation(next.topics(), creation, bed.logs().mark()));
+        Thread thread = new Thread(creation, "next-topics");
         thread.setDaemon(true);
         thread.start();
     }
 
     /**
-     * Deletes the topics of the run before, runs a scenario that has others, and checks its history.
+     * Deletes the previous run's topics, runs a scenario with different topics, and checks its history.
      *
-     * @param directory gets the scenario, the history and the log lines
+     * @param directory receives the scenario, the history and the log lines
      */
-    public CheckedHistory play(Scenario scenario, RunDirectory directory, Script script) throws InterruptedException {
+    public CheckedHistory execute(Scenario scenario, RunDirectory directory, RunListener listener)
+            throws InterruptedException {
         String text = ScenarioWriter.text(scenario);
         RunDirectory.write(directory.scenario(), text);
         RunDirectory.RunLog log = new RunDirectory.RunLog(directory.log());
         try {
             RunTopics topics = topicsFor(scenario);
             run(new RunSettings(scenario, text, settings.store(), settings.engine(), settings.readyTimeout()))
-                    .experiment(bed, topics, directory, script);
+                    .runOn(bed, topics, directory, listener);
             return HistoryCheck.examine(directory.history());
         } finally {
             directory.endLive();
@@ -117,40 +124,42 @@ public final class StandingCluster implements AutoCloseable {
     }
 
     private RunTopics topicsFor(Scenario scenario) throws InterruptedException {
-        Optional<Preparation> begun = preparation.filter(one -> one.wanted.equals(scenario.topics()));
+        Optional<Preparation> prepared = preparation.filter(one -> one.specs.equals(scenario.topics()));
         preparation = Optional.empty();
         RunTopics topics = new RunTopics(bed.brokers());
-        if (begun.isPresent()) {
-            begun.get().rewind.run();
+        if (prepared.isPresent()) {
+            prepared.get().rewind.run();
             try {
-                topics = begun.get().topics.get();
+                topics = prepared.get().topics.get();
             } catch (ExecutionException e) {
                 throw new RunException(String.valueOf(e.getCause().getMessage()), e.getCause());
             }
         }
-        for (String topic : played.map(RunTopics::made).orElse(List.of())) {
+        for (String topic : previousTopics.map(RunTopics::created).orElse(List.of())) {
             topics.delete(topic);
         }
-        played = Optional.of(topics);
+        previousTopics = Optional.of(topics);
         return topics;
     }
 
-    /** Ends the cluster, and gives its nodes' files to the last run, with verdict and page if that came so far. */
-    public void endInto(RunDirectory directory, Optional<CheckedHistory> checked) {
-        end();
+    /**
+     * Stops the cluster and moves the nodes' files to the last run. Writes its verdict and report if it was checked.
+     */
+    public void stopAndSaveTo(RunDirectory directory, Optional<CheckedHistory> checked) {
+        shutDown();
         moveNodes(directory);
         checked.ifPresentOrElse(
                 found -> report(directory, found), () -> run(settings).condense(directory, List.of()));
     }
 
-    /** Whether its brokers have small disks. What is on those reaches their folders only when the cluster ends. */
+    /** Returns whether the brokers have size-limited disks. Their contents are saved only when the cluster stops. */
     public boolean hasSmallDisks() {
         return RunSettings.faultSupport(settings.scenario()).diskBytes().isPresent();
     }
 
     /**
-     * Gives the last run its verdict, its page and a copy of the nodes' logs; the cluster goes on. The copy lacks what is on
-     * {@linkplain #hasSmallDisks small disks}.
+     * Writes the last run's verdict and report, and copies the nodes' logs, without stopping the cluster. The copy
+     * omits the contents of {@linkplain #hasSmallDisks size-limited disks}.
      */
     public void copyInto(RunDirectory directory, CheckedHistory checked) throws IOException {
         NodeData.copy(home.path(), directory.path());
@@ -161,7 +170,7 @@ public final class StandingCluster implements AutoCloseable {
         try {
             Files.move(home.nodes(), directory.nodes());
         } catch (IOException e) {
-            throw new RunException(directory.nodes() + " can't be written: " + IoReason.of(e), e);
+            throw new RunException(directory.nodes() + " cannot be written: " + IoReason.of(e), e);
         }
     }
 
@@ -170,9 +179,9 @@ public final class StandingCluster implements AutoCloseable {
         run(settings).report(directory, checked);
     }
 
-    private void end() {
-        if (!ended) {
-            ended = true;
+    private void shutDown() {
+        if (!stopped) {
+            stopped = true;
             preparation.ifPresent(one -> one.topics.cancel(true));
             try {
                 bed.close();
@@ -182,10 +191,10 @@ public final class StandingCluster implements AutoCloseable {
         }
     }
 
-    /** Ends it, and removes its files. */
+    /** Stops the cluster and deletes its files. */
     @Override
     public void close() {
-        end();
+        shutDown();
         home.delete();
     }
 }

@@ -1,6 +1,6 @@
 package io.sunder.harness.report;
 
-import io.sunder.histories.check.FinalReads.KeyFinalRead;
+import io.sunder.histories.check.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.HistoryIndex;
 import io.sunder.histories.check.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.Event;
@@ -21,21 +21,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** What a page draws over time, from one pass over a history, in memory that does not depend on its length. */
-final class PageSeries implements HistoryVisitor {
-    private static final int MOST_BUCKETS = 1_500;
-    private static final long SHORTEST_BUCKET_NANOS = 250_000_000;
+/** The time series of the HTML report, computed in one pass over a history and in memory independent of its length. */
+final class ReportSeries implements HistoryVisitor {
+    private static final int MAX_BUCKETS = 1_500;
+    private static final long MIN_BUCKET_NANOS = 250_000_000;
 
-    /**
-     * A partition's state from a time on, in nanoseconds.
-     *
-     * @param leader -1 if there is none
-     */
-    record Term(long time, int leader, int epoch, List<Integer> isr) {}
+    /** The state of a partition from {@code time} (in nanoseconds) onwards. {@code leader} is -1 if there is none. */
+    record LeaderState(long time, int leader, int epoch, List<Integer> isr) {}
 
     private final class PartitionSeries {
-        private final List<Term> terms = new ArrayList<>();
-        /** By process, the offset that it reads next. */
+        private final List<LeaderState> states = new ArrayList<>();
+        /** The next offset that each process reads. */
         private final Long2LongOpenHashMap positions = new Long2LongOpenHashMap();
 
         private final long[] lag = new long[buckets];
@@ -44,7 +40,7 @@ final class PageSeries implements HistoryVisitor {
     }
 
     private final HistoryIndex index;
-    private final PageRecords records;
+    private final ReportRecords records;
     private final long from;
     private final long to;
     private final long step;
@@ -52,34 +48,38 @@ final class PageSeries implements HistoryVisitor {
     private final Map<String, long[]> counts = new LinkedHashMap<>();
     private final long[] slowest;
     private final Map<String, PartitionSeries> partitions = new LinkedHashMap<>();
-    private final List<Optional<KeyFinalRead>> finalReads;
+    private final List<Optional<PartitionFinalRead>> finalReads;
     private int bucket;
 
-    /** @param keys the partitions that are drawn one by one */
-    PageSeries(HistoryIndex index, List<String> keys, PageRecords records) {
+    /** Creates empty series. {@code keys} are the partitions that are drawn individually. */
+    ReportSeries(HistoryIndex index, List<String> keys, ReportRecords records) {
         this.index = index;
         this.records = records;
-        finalReads = IntStream.range(0, index.keys()).mapToObj(index::finalRead).toList();
+        finalReads = IntStream.range(0, index.partitionCount())
+                .mapToObj(index::finalRead)
+                .toList();
         long first = index.times().time(0);
         to = Math.max(index.times().lastTime(), first + 1_000_000);
         from = first < to / 2 ? 0 : first;
-        step = Math.max((to - from) / MOST_BUCKETS + 1, Math.min(SHORTEST_BUCKET_NANOS, (to - from) / 20));
+        step = Math.max((to - from) / MAX_BUCKETS + 1, Math.min(MIN_BUCKET_NANOS, (to - from) / 20));
         buckets = (int) ((to - from) / step) + 1;
         slowest = new long[buckets];
         List.of("ok", "fail", "info", "read").forEach(name -> counts.put(name, new long[buckets]));
         keys.forEach(key -> partitions.put(key, new PartitionSeries()));
     }
 
-    /** Nanoseconds as the page has them: milliseconds with one decimal. */
+    /** Converts nanoseconds to the report's unit: milliseconds with one decimal place. */
     static double ms(long nanos) {
         return Math.round(nanos / 1e5) / 10.0;
     }
 
-    /** Ends the buckets before a time. The lag of each is that of the slowest consumer behind the newest acknowledged record. */
+    /**
+     * Closes the buckets before a time. A bucket's lag is from the slowest consumer to the last acknowledged record.
+     */
     private void advance(long time) {
         for (; bucket < Math.min(buckets - 1, (time - from) / step); bucket++) {
             for (PartitionSeries partition : partitions.values()) {
-                // While nobody reads, the lag grows from where the last one stood.
+                // While no consumer is reading, lag is measured from the last known position.
                 partition.slowest =
                         partition.positions.values().longStream().min().orElse(partition.slowest);
                 partition.lag[bucket] = Math.max(0, partition.end - partition.slowest);
@@ -101,7 +101,7 @@ final class PageSeries implements HistoryVisitor {
             slowest[bucket] = Math.max(slowest[bucket], event.time() - operation.invokeTime());
         }
         for (int i = 0; i < event.sends() && event.type() == EventType.OK; i++) {
-            PartitionSeries partition = partition(event.sendKey(i));
+            PartitionSeries partition = partition(event.sendPartition(i));
             if (partition != null) {
                 partition.end = Math.max(partition.end, event.sendOffset(i) + 1);
             }
@@ -117,15 +117,15 @@ final class PageSeries implements HistoryVisitor {
     }
 
     private void polled(Event event, int group) {
-        // The final read takes everything at once, and would dwarf all else.
+        // Exclude the final read, whose rate would dwarf all others.
         if (finalReads
-                .get(event.groupKey(group))
-                .filter(read -> read.process() == event.process() && read.askedAt() < event.index())
+                .get(event.groupPartition(group))
+                .filter(read -> read.process() == event.process() && read.requestEvent() < event.index())
                 .isPresent()) {
             return;
         }
         count("read", event.groupEnd(group) - event.groupStart(group));
-        PartitionSeries partition = partition(event.groupKey(group));
+        PartitionSeries partition = partition(event.groupPartition(group));
         long last = event.recordOffset(event.groupEnd(group) - 1);
         if (partition != null && last >= 0) {
             partition.positions.put(event.process(), last + 1);
@@ -137,7 +137,7 @@ final class PageSeries implements HistoryVisitor {
     }
 
     private @Nullable PartitionSeries partition(int key) {
-        return partitions.get(index.keyNumbers().name(key));
+        return partitions.get(index.partitionIds().name(key));
     }
 
     @Override
@@ -155,38 +155,39 @@ final class PageSeries implements HistoryVisitor {
         partitions.forEach((key, partition) -> {
             JsonNode row = event.partitions().path(key);
             if (row.has("leader")) {
-                Term now = new Term(
+                LeaderState now = new LeaderState(
                         event.time(),
                         row.path("leader").canConvertToInt()
                                 ? row.path("leader").asInt()
                                 : -1,
                         row.path("epoch").asInt(-1),
                         row.path("isr").valueStream().map(id -> id.asInt(-1)).toList());
-                Term before = partition.terms.isEmpty() ? null : partition.terms.get(partition.terms.size() - 1);
-                // An older epoch is told by a broker that is behind.
+                LeaderState before =
+                        partition.states.isEmpty() ? null : partition.states.get(partition.states.size() - 1);
+                // Ignore older epochs, which come from brokers with stale metadata.
                 if (before == null
                         || (now.epoch >= before.epoch
-                                && !now.equals(new Term(now.time, before.leader, before.epoch, before.isr)))) {
-                    partition.terms.add(now);
+                                && !now.equals(new LeaderState(now.time, before.leader, before.epoch, before.isr)))) {
+                    partition.states.add(now);
                 }
             }
         });
     }
 
-    /** As the observer saw them; none of a partition that is not drawn. */
-    List<Term> terms(String key) {
+    /** Returns the observed states of a partition, or an empty list if it is not drawn. */
+    List<LeaderState> states(String key) {
         PartitionSeries partition = partitions.get(key);
-        return partition == null ? List.of() : partition.terms;
+        return partition == null ? List.of() : partition.states;
     }
 
-    /** All times in milliseconds; see run.js. */
+    /** Returns the data for run.js, with all times in milliseconds. */
     Map<String, Object> json() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("from", ms(from));
         json.put("to", ms(to));
         json.put("step", step / 1e6);
         json.put("counts", counts);
-        json.put("slowest", Arrays.stream(slowest).mapToDouble(PageSeries::ms).toArray());
+        json.put("slowest", Arrays.stream(slowest).mapToDouble(ReportSeries::ms).toArray());
         json.put(
                 "partitions",
                 partitions.entrySet().stream()
@@ -195,37 +196,41 @@ final class PageSeries implements HistoryVisitor {
                                 each.getKey(),
                                 "lag",
                                 each.getValue().lag,
-                                "terms",
-                                each.getValue().terms.stream()
-                                        .map(term -> List.of(ms(term.time), term.leader, term.epoch, term.isr))
+                                "states",
+                                each.getValue().states.stream()
+                                        .map(state -> List.of(ms(state.time), state.leader, state.epoch, state.isr))
                                         .toList(),
                                 "offsets",
                                 offsets(each.getKey()),
                                 "cuts",
-                                index.replicas().cuts(each.getKey()).stream()
-                                        .map(cut -> List.of(
-                                                ms(cut.cause().time()),
-                                                cut.from(),
-                                                cut.to(),
-                                                cut.cause().text()))
+                                index.replicas().truncations(each.getKey()).stream()
+                                        .map(truncation -> List.of(
+                                                ms(truncation.cause().timeNanos()),
+                                                truncation.from(),
+                                                truncation.to(),
+                                                truncation.cause().text()))
                                         .toList()))
                         .toList());
         return json;
     }
 
-    /** {@code [time, broker, log end, high watermark]}: each election, truncation and silence, and a row a bucket of the others. */
+    /**
+     * Returns {@code [time, broker, log end, high watermark]} for each election, truncation and missing response. Other
+     * reports are sampled once per bucket.
+     */
     private List<List<Number>> offsets(String key) {
         List<List<Number>> rows = new ArrayList<>();
         Map<Integer, Long> due = new HashMap<>();
         for (ReplicaReport report : index.replicas().of(key)) {
-            boolean cut = report.truncatedTo() >= 0;
-            boolean decisive = cut || report.logEnd() < 0 || !report.role().isEmpty();
+            boolean truncation = report.truncatedTo() >= 0;
+            boolean decisive =
+                    truncation || report.logEnd() < 0 || !report.role().isEmpty();
             if (decisive || report.time() >= due.getOrDefault(report.broker(), Long.MIN_VALUE)) {
                 due.put(report.broker(), report.time() + (decisive ? 0 : step));
                 rows.add(List.of(
                         ms(report.time()),
                         report.broker(),
-                        cut ? report.truncatedTo() : report.logEnd(),
+                        truncation ? report.truncatedTo() : report.logEnd(),
                         report.highWatermark()));
             }
         }

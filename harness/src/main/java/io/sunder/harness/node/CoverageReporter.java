@@ -7,28 +7,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** Writes what JaCoCo's agent has seen into the node's folder a few times a second: a node that is killed has no time for that. */
-final class CoverageTeller {
-    private static final long EVERY_MS = 300;
+/** Writes JaCoCo's coverage data to the node's directory periodically, because a killed node cannot do so at exit. */
+final class CoverageReporter {
+    private static final long INTERVAL_MS = 300;
 
-    private CoverageTeller() {}
+    private CoverageReporter() {}
 
     static void start() {
         if (Boolean.getBoolean("sunder.node.coverage")) {
-            Thread thread = new Thread(CoverageTeller::tell, "sunder-coverage");
+            Thread thread = new Thread(CoverageReporter::report, "sunder-coverage");
             thread.setDaemon(true);
             thread.start();
         }
     }
 
-    private static void tell() {
+    private static void report() {
         Path file = Path.of("coverage-" + ProcessHandle.current().pid() + ".exec");
         Path draft = Path.of("coverage.draft");
         try {
             Method getAgent = Class.forName("org.jacoco.agent.rt.RT").getMethod("getAgent");
             Method data = Class.forName("org.jacoco.agent.rt.IAgent").getMethod("getExecutionData", boolean.class);
             while (true) {
-                Thread.sleep(EVERY_MS);
+                Thread.sleep(INTERVAL_MS);
                 Object agent;
                 try {
                     agent = getAgent.invoke(null);
@@ -39,7 +39,7 @@ final class CoverageTeller {
                         Files.write(draft, (byte[]) data.invoke(agent, false)), file, StandardCopyOption.ATOMIC_MOVE);
             }
         } catch (IOException | ReflectiveOperationException e) {
-            System.err.println("The node's coverage is no longer told: " + e);
+            System.err.println("Stopped reporting the node's coverage: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

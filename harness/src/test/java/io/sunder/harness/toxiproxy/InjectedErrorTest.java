@@ -49,8 +49,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code kafka_error} between Kafka's own producer, which negotiates versions, and a broker of this test that knows the newest. */
-class ErrorAnswerTest {
+/** Tests {@code kafka_error} between Kafka's producer and a fake broker that supports the latest API versions. */
+class InjectedErrorTest {
     private static final Uuid ORDERS = new Uuid(7, 8);
 
     private final List<ApiKeys> received = Collections.synchronizedList(new ArrayList<>());
@@ -162,17 +162,17 @@ class ErrorAnswerTest {
 
     private String add(String stream, String attributes) throws IOException {
         String body = "{'name':'t','type':'kafka_error','stream':'" + stream + "','attributes':{" + attributes + "}}";
-        return fixture.answer("POST", "/proxies/a/toxics", body.replace('\'', '"'));
+        return fixture.statusAndBody("POST", "/proxies/a/toxics", body.replace('\'', '"'));
     }
 
-    private void assertAnswered(int requests) throws IOException {
-        String counter = "sunder_toxic_frames_struck_total{proxy=\"a\",toxic=\"t\"} " + requests + "\n";
+    private void assertInjected(int requests) throws IOException {
+        String counter = "sunder_toxic_frames_affected_total{proxy=\"a\",toxic=\"t\"} " + requests + "\n";
         String metrics = fixture.call("GET", "/metrics", "").body();
         assertTrue(metrics.contains(counter), metrics);
     }
 
     @Test
-    void aProducerIsToldTheErrorAndSucceedsWhenItTriesAgainOnTheSameConnection() throws Exception {
+    void aProducerReceivesTheErrorAndSucceedsOnRetry() throws Exception {
         try (KafkaProducer<String, String> producer = producer("all")) {
             assertEquals(41, send(producer).offset());
             add(
@@ -181,8 +181,8 @@ class ErrorAnswerTest {
                             + "','count':2");
             received.clear();
             assertEquals(41, send(producer).offset());
-            assertAnswered(2);
-            // What the broker got in the place of those that were answered, and then the third attempt.
+            assertInjected(2);
+            // The broker received two placeholders, and then the third attempt.
             assertEquals(
                     List.of(ApiKeys.API_VERSIONS, ApiKeys.API_VERSIONS, ApiKeys.PRODUCE),
                     received.stream().filter(api -> api != ApiKeys.METADATA).toList());
@@ -200,33 +200,33 @@ class ErrorAnswerTest {
     }
 
     @Test
-    void aRequestThatWantsNoAnswerPasses() throws Exception {
+    void aRequestThatExpectsNoResponsePasses() throws Exception {
         add("upstream", "'api':'Produce','error':'NOT_LEADER_OR_FOLLOWER'");
         try (KafkaProducer<String, String> producer = producer("0")) {
             send(producer);
             await().until(() -> received.contains(ApiKeys.PRODUCE));
         }
-        assertAnswered(0);
+        assertInjected(0);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             upstream   | 'api':'Produce'                               | Kafka has no error ''
             upstream   | 'api':'Produce','error':'NONE'                | Kafka has no error 'NONE'
-            upstream   | 'api':'LeaderAndIsr','error':'NOT_CONTROLLER' | Kafka has them no more
-            upstream   | 'api':'SaslHandshake','error':'NOT_CONTROLLER' | they are part of a login
+            upstream   | 'api':'LeaderAndIsr','error':'NOT_CONTROLLER' | Kafka has removed this API
+            upstream   | 'api':'SaslHandshake','error':'NOT_CONTROLLER' | they are part of authentication
             downstream | 'api':'Produce','error':'NOT_CONTROLLER'      | the stream must be upstream
             """)
-    void anErrorThatCouldNotBeGivenIsRefused(String stream, String attributes, String reason) throws IOException {
-        String answer = add(stream, attributes);
-        assertTrue(answer.startsWith("400 ") && answer.contains(reason), answer);
+    void anErrorThatCannotBeInjectedIsRejected(String stream, String attributes, String reason) throws IOException {
+        String reply = add(stream, attributes);
+        assertTrue(reply.startsWith("400 ") && reply.contains(reason), reply);
     }
 
     static Stream<ApiKeys> apis() {
         return Stream.of(ApiKeys.values()).filter(ApiKeys::hasValidVersion);
     }
 
-    /** So that a toxic need not be refused for its API or its error: whatever has a name can be answered. */
+    /** Every API supports injected errors, so a toxic need not be rejected for its combination of API and error. */
     @ParameterizedTest
     @MethodSource("apis")
     void aResponseOfEveryApiAndVersionCarriesTheError(ApiKeys api) {
@@ -238,19 +238,19 @@ class ErrorAnswerTest {
                     RequestUtils.serialize(header.data(), header.headerVersion(), header.data(), header.headerVersion())
                             .slice(0, header.size()));
             body.writeTo(request);
-            Optional<ByteBuffer> answer = new ErrorAnswer(Errors.NOT_CONTROLLER).to(request.flip());
+            Optional<ByteBuffer> reply = new InjectedError(Errors.NOT_CONTROLLER).responseTo(request.flip());
             if (api == ApiKeys.DESCRIBE_LOG_DIRS && version < 3) {
-                assertTrue(answer.isEmpty(), "these versions have no place for an error");
+                assertTrue(reply.isEmpty(), "these versions have no error field");
                 continue;
             }
-            ByteBuffer frame = answer.orElseThrow();
+            ByteBuffer frame = reply.orElseThrow();
             assertEquals(frame.remaining() - 4, frame.getInt());
             AbstractResponse response = AbstractResponse.parseResponse(frame, header);
             assertTrue(response.errorCounts().containsKey(Errors.NOT_CONTROLLER), api + " " + version);
         }
     }
 
-    /** A value of the type, with one element in each list. */
+    /** Returns a sample value of the type, with one element in each array. */
     private static Object example(Type type) {
         if (type.arrayElementType().isPresent()) {
             return new Object[] {example(type.arrayElementType().get())};

@@ -15,14 +15,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** One run follows the other on a cluster that stays up, and each has all of its own evidence. */
+/** Tests that consecutive runs on a reused cluster each get their own complete evidence. */
 @ResourceLock("Kafka clients of this JVM")
-class StandingClusterIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+@Tag("scenarios")
+class ReusableClusterIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path store;
@@ -30,11 +32,11 @@ class StandingClusterIT {
     @Test
     void theNextRunGetsItsTopicWhileTheOneBeforeIsRead() throws InterruptedException, IOException {
         RunDirectory first = RunDirectory.create(store, "first", Instant.now());
-        RunSettings settings = new RunSettings(on("first"), "", store, new LinkEngine.Embedded(), PATIENCE);
-        try (StandingCluster cluster = new StandingCluster(settings, new OngoingRuns(), first)) {
+        RunSettings settings = new RunSettings(on("first"), "", store, new LinkEngine.Embedded(), TIMEOUT);
+        try (ReusableCluster cluster = new ReusableCluster(settings, new OngoingRuns(), first)) {
             Path data = cluster.nodes().resolve("broker-1/data");
             Path log = data.resolveSibling("server.log");
-            CheckedHistory before = cluster.play(on("first"), first, new UntilServed() {
+            CheckedHistory before = cluster.execute(on("first"), first, new UntilServed() {
                 @Override
                 public void healed() {
                     cluster.prepare(on("second"));
@@ -42,21 +44,21 @@ class StandingClusterIT {
 
                 @Override
                 public List<String> conclude() {
-                    // So this run comes across that line.
-                    await().atMost(PATIENCE).until(() -> Files.readString(log).contains("Leader second-0 starts"));
+                    // Make the current run read that log line first.
+                    await().atMost(TIMEOUT).until(() -> Files.readString(log).contains("Leader second-0 starts"));
                     return List.of();
                 }
             });
             assertEquals(Outcome.VALID, before.verdict().outcome());
             cluster.copyInto(first, before);
-            assertThat(first.page()).exists();
+            assertThat(first.report()).exists();
             assertThat(ReplicaDump.files(first.path()).get("first-0")).hasSize(3);
 
-            CheckedHistory after =
-                    cluster.play(on("second"), RunDirectory.create(store, "second", Instant.now()), new UntilServed());
+            CheckedHistory after = cluster.execute(
+                    on("second"), RunDirectory.create(store, "second", Instant.now()), new UntilServed());
             assertEquals(Outcome.VALID, after.verdict().outcome());
             assertThat(after.history().replicas().elections("second-0")).anyMatch(leader -> leader.epoch() == 0);
-            await().atMost(PATIENCE).until(() -> !Files.exists(data.resolve("first-0")));
+            await().atMost(TIMEOUT).until(() -> !Files.exists(data.resolve("first-0")));
         }
     }
 
@@ -65,25 +67,25 @@ class StandingClusterIT {
         Scenario fenced = on("first", """
                 {when: {acked: 10}, hold: {links: controller, api: BrokerHeartbeat, message: request, count: all}}""");
         RunDirectory first = RunDirectory.create(store, "first", Instant.now());
-        RunSettings settings = new RunSettings(fenced, "", store, new LinkEngine.Embedded(), PATIENCE);
-        try (StandingCluster cluster = new StandingCluster(settings, new OngoingRuns(), first)) {
-            cluster.play(fenced, first, new UntilServed() {
+        RunSettings settings = new RunSettings(fenced, "", store, new LinkEngine.Embedded(), TIMEOUT);
+        try (ReusableCluster cluster = new ReusableCluster(settings, new OngoingRuns(), first)) {
+            cluster.execute(fenced, first, new UntilServed() {
                 @Override
-                public void begun(LiveRun live) {
-                    super.begun(live);
-                    await().atMost(PATIENCE)
+                public void started(LiveRun live) {
+                    super.started(live);
+                    await().atMost(TIMEOUT)
                             .until(() -> live.observer()
                                     .partition("first-0")
                                     .filter(state -> state.leader().isEmpty())
                                     .isPresent());
                     cluster.prepare(on("second"));
-                    // Time for the controller to refuse it.
+                    // Give the controller time to reject the request.
                     await().during(Duration.ofSeconds(1))
                             .until(() -> live.roles().leader("first-0").isEmpty());
                 }
             });
-            CheckedHistory after =
-                    cluster.play(on("second"), RunDirectory.create(store, "second", Instant.now()), new UntilServed());
+            CheckedHistory after = cluster.execute(
+                    on("second"), RunDirectory.create(store, "second", Instant.now()), new UntilServed());
             assertEquals(Outcome.VALID, after.verdict().outcome());
         }
     }
@@ -103,10 +105,10 @@ class StandingClusterIT {
                 """.formatted(topic, faults));
     }
 
-    private static class UntilServed implements Script {
+    private static class UntilServed implements RunListener {
         @Override
-        public void begun(LiveRun live) {
-            await().atMost(PATIENCE).until(() -> live.progress().acknowledged() >= 10);
+        public void started(LiveRun live) {
+            await().atMost(TIMEOUT).until(() -> live.progress().acknowledged() >= 10);
         }
 
         @Override

@@ -1,0 +1,112 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.fault.Roles;
+import io.sunder.harness.link.LinkId;
+import io.sunder.harness.nemesis.FaultScheduler;
+import io.sunder.harness.nemesis.RunProgress;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.history.HistoryRecorder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Callbacks for the phases of a run. A listener decides when the workload ends, and may inject unscheduled faults. */
+public interface RunListener {
+    /** Called when the run directory has been created, before anything is started. */
+    default void created(RunDirectory directory) {}
+
+    /** Called when the workload has started. Faults may be injected manually until {@link #isOver}. Must not block. */
+    default void started(LiveRun live) {}
+
+    /**
+     * Returns whether to end the workload and heal. Polled several times a second.
+     *
+     * @param elapsed the time since the workload started
+     */
+    boolean isOver(Duration elapsed);
+
+    /**
+     * Returns the time limit that a replay of this finished run needs.
+     *
+     * @param limit the scenario's time limit
+     * @param elapsed the time since the workload started
+     */
+    default Duration length(Duration limit, Duration elapsed) {
+        return limit;
+    }
+
+    /**
+     * Returns whether producers keep sending during recovery. On a small machine, nodes restart much faster otherwise.
+     */
+    default boolean sendsWhileRecovering() {
+        return true;
+    }
+
+    /**
+     * Returns the scenario reduced to the topics that the workload uses. Other topics are only created and observed.
+     */
+    default Scenario workloadScenario(Scenario scenario) {
+        return scenario;
+    }
+
+    /**
+     * Returns whether the console shows live progress. Return false if another program or the user shares the terminal.
+     */
+    default boolean showsProgress() {
+        return true;
+    }
+
+    /** Called before healing, when the workload has ended or a stop was requested. */
+    default void ending(Duration elapsed) {}
+
+    /**
+     * Called before the final read, when the cluster has recovered or the recovery timeout has expired. Must not block.
+     */
+    default void healed() {}
+
+    /**
+     * Called after the final read, while the history is still open. Returns the reasons why it is incomplete, if any.
+     */
+    default List<String> conclude() throws InterruptedException {
+        return List.of();
+    }
+
+    /** Returns a listener that ends the run at a time limit. */
+    static RunListener until(Duration limit) {
+        return elapsed -> elapsed.compareTo(limit) >= 0;
+    }
+
+    /**
+     * A run in progress, as exposed to a {@link RunListener}. All components are thread-safe and valid until the run ends.
+     *
+     * @param scenario the scenario, including generated random faults
+     * @param firstOffsets the end offset of each existing partition before the run
+     * @param cluster the nodes; change them only through the nemesis, so that the history records it
+     * @param links all links of the mesh
+     * @param roles the current leaders, coordinators and controller
+     * @param nemesis injects and heals faults
+     * @param progress the workload's progress
+     * @param observer the source of leaders and ISRs
+     * @param history records operations in addition to the workload's
+     * @param elapsed the time since the workload started
+     */
+    public record LiveRun(
+            Scenario scenario,
+            Map<String, Long> firstOffsets,
+            BrokerCluster cluster,
+            Set<LinkId> links,
+            Roles roles,
+            FaultScheduler nemesis,
+            RunProgress progress,
+            Supplier<Duration> elapsed,
+            Observer observer,
+            HistoryRecorder history) {
+        public LiveRun {
+            firstOffsets = Map.copyOf(firstOffsets);
+            links = Set.copyOf(links);
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.sunder.harness.up;
+
+import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.nemesis.InjectedFault;
+import io.sunder.harness.nemesis.ScheduleReader;
+import io.sunder.harness.run.Observer;
+import io.sunder.harness.run.RunListener.LiveRun;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.workloads.client.Clock;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Executes the one-line commands of {@code sunder up}: inject a fault, heal, status and quit. Thread-safe. */
+public final class ControlCommands {
+    static final String HELP = """
+            kill leader(orders-0)    inject a fault (see 'sunder list faults'); add 'for 5s' to heal it after 5 s
+            heal [ID]                heal all faults, or one
+            status [TOPIC]           show nodes, faults and leaders
+            quit                     heal, check, and stop the cluster""".indent(10).stripTrailing();
+
+    private static final Pattern PLAIN = Pattern.compile("([a-z-]+):?\\s+(.+?)(?:\\s+for\\s+(\\S+))?");
+    private static final Pattern PARTITION = Pattern.compile("([A-Za-z0-9._-]+)-([0-9]+)\\b");
+    private static final int MAX_POLLS = 15;
+
+    /** The outcome of a command. */
+    public enum Status {
+        DONE,
+        INVALID,
+        FAILED
+    }
+
+    /** The reply to a command. */
+    public record Reply(Status status, String text) {}
+
+    private final LiveRun live;
+    private final Clock clock;
+    private final AtomicInteger faults = new AtomicInteger();
+    private volatile boolean quitRequested;
+
+    ControlCommands(LiveRun live, Clock clock) {
+        this.live = live;
+        this.clock = clock;
+    }
+
+    boolean quitRequested() {
+        return quitRequested;
+    }
+
+    /** Executes a command, and returns when it has completed. */
+    Reply execute(String command) {
+        String[] tokens = command.strip().split("\\s+", 2);
+        Optional<String> argument = Arrays.stream(tokens).skip(1).findFirst();
+        try {
+            return new Reply(
+                    Status.DONE,
+                    switch (tokens[0]) {
+                        case "help" -> HELP;
+                        case "status" -> status(argument);
+                        case "heal" -> heal(argument);
+                        case "quit" -> {
+                            quitRequested = true;
+                            yield "healing, checking, and stopping the cluster";
+                        }
+                        default -> inject(command.strip());
+                    });
+        } catch (ScenarioException | IllegalArgumentException e) {
+            return new Reply(Status.INVALID, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new Reply(Status.FAILED, "the run has ended");
+        } catch (RuntimeException e) {
+            return new Reply(Status.FAILED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Converts a command such as {@code pause 2 for 5s} to scenario YAML. Text that starts with a brace is YAML
+     * already.
+     */
+    private static String yaml(String command) {
+        if (command.startsWith("{")) {
+            return command;
+        }
+        Matcher plain = PLAIN.matcher(command);
+        if (!plain.matches()) {
+            throw new IllegalArgumentException(
+                    "'" + command + "' is not a complete command; the commands are:\n" + HELP);
+        }
+        return "{" + plain.group(1) + ": " + plain.group(2) + (plain.group(3) == null ? "" : ", for: " + plain.group(3))
+                + "}";
+    }
+
+    private String inject(String command) throws InterruptedException {
+        String text = yaml(command);
+        Scenario scenario = live.scenario();
+        List<TopicSpec> topics = new ArrayList<>(scenario.topics());
+        for (Matcher named = PARTITION.matcher(text); named.find(); ) {
+            if (!scenario.partitions().contains(named.group()) && exists(named.group(1), named.group())) {
+                topics.add(new TopicSpec(named.group(1), Integer.parseInt(named.group(2)) + 1, 1, List.of(), Map.of()));
+            }
+        }
+        FaultSpec spec = ScheduleReader.readOne(
+                "manual-" + faults.incrementAndGet(),
+                text,
+                scenario.withTopics(topics).names());
+        return "injected " + describe(live.nemesis().inject(spec));
+    }
+
+    /** Starts watching a topic, and waits briefly for the partition to appear. The topic may have just been created. */
+    private boolean exists(String topic, String partition) throws InterruptedException {
+        live.observer().watch(topic);
+        for (int poll = 0;
+                poll < MAX_POLLS && live.observer().partition(partition).isEmpty();
+                poll++) {
+            clock.sleep(Observer.INTERVAL.toNanos());
+        }
+        return live.observer().partition(partition).isPresent();
+    }
+
+    private String heal(Optional<String> id) {
+        List<String> ids = active().map(InjectedFault::id)
+                .filter(one -> id.orElse(one).equals(one))
+                .toList();
+        if (ids.isEmpty() && id.isPresent()) {
+            throw new IllegalArgumentException(
+                    "no fault '" + id.get() + "' is active; 'status' lists the active faults");
+        }
+        ids.forEach(live.nemesis()::heal);
+        for (InjectedFault fault : live.nemesis().injected()) {
+            if (ids.contains(fault.id())
+                    && (fault.ended().isEmpty() || fault.problem().isPresent())) {
+                throw new IllegalStateException(
+                        describe(fault) + " is not healed: " + fault.problem().orElse("healing will be retried"));
+            }
+        }
+        return ids.isEmpty() ? "no fault is active" : "healed " + String.join(", ", ids);
+    }
+
+    private String status(Optional<String> topic) throws InterruptedException {
+        if (topic.isPresent() && !exists(topic.get(), topic.get() + "-0")) {
+            throw new IllegalArgumentException("unknown topic '" + topic.get() + "'");
+        }
+        List<String> lines =
+                new ArrayList<>(List.of("bootstrap " + live.cluster().bootstrapServers()));
+        lines.add("nodes     "
+                + live.cluster().nodes().stream()
+                        .map(node -> node.name() + " "
+                                + live.cluster().state(node.id()).name().toLowerCase(Locale.ROOT))
+                        .collect(Collectors.joining(", ")));
+        active().forEach(fault -> lines.add(
+                "fault     " + describe(fault) + "; " + fault.witness().orElse("no effect seen yet")));
+        live.observer().view().partitions().forEach((partition, reported) -> {
+            if (topic.isEmpty()
+                    || partition.substring(0, partition.lastIndexOf('-')).equals(topic.get())) {
+                OptionalInt leader = reported.state().leader();
+                lines.add("partition " + partition + ": "
+                        + (leader.isPresent() ? "leader " + leader.getAsInt() : "no leader") + ", ISR "
+                        + reported.state().isr() + " of " + reported.state().replicas());
+            }
+        });
+        return String.join("\n", lines);
+    }
+
+    private Stream<InjectedFault> active() {
+        return live.nemesis().injected().stream().filter(fault -> fault.ended().isEmpty());
+    }
+
+    private static String describe(InjectedFault fault) {
+        return fault.id() + ": " + fault.kind() + " " + String.join(" ", fault.targets());
+    }
+}

@@ -1,0 +1,262 @@
+package io.sunder.harness.up;
+
+import io.sunder.harness.cluster.OrphanGuard;
+import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.run.Interruption;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.run.RunListener;
+import io.sunder.harness.run.RunListener.LiveRun;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.workloads.client.ClientDefaults;
+import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.client.RecordedClients.KafkaClients;
+import io.sunder.workloads.workload.Workload;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a run alive until the user's command exits or {@code quit} is entered. The scenario's topics belong to the
+ * user, so that its faults target the user's records. The workload uses copies of these topics: faults need traffic to
+ * show an effect, and the user's records would be phantoms in the workload's topics.
+ */
+public final class UpListener implements RunListener, AutoCloseable {
+    private static final String COPY_PREFIX = "sunder-";
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+
+    /** How long to wait for the workload's first acknowledgement if the command exits before it. */
+    private static final Duration FIRST_ACK_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Scenario userScenario;
+    private final List<String> command;
+    private final Console console;
+    private final Interruption stop;
+    private final Clock clock;
+    private final List<String> problems = new ArrayList<>();
+
+    private Optional<RunDirectory> directory = Optional.empty();
+    private Optional<Parts> parts = Optional.empty();
+    private Optional<Process> process = Optional.empty();
+    private Optional<OrphanGuard> guard = Optional.empty();
+    private boolean pastLimit;
+    private boolean failed;
+
+    private record Parts(LiveRun live, ControlCommands commands, ControlSocket socket, AppendedEvents events) {}
+
+    /**
+     * Creates the listener.
+     *
+     * @param command a program and its arguments, or empty to read commands from standard input
+     */
+    public UpListener(Scenario userScenario, List<String> command, Console console, Interruption stop, Clock clock) {
+        this.userScenario = userScenario;
+        this.command = List.copyOf(command);
+        this.console = console;
+        this.stop = stop;
+        this.clock = clock;
+    }
+
+    /** Returns the scenario to run. It requires only one acknowledged record, since the user decides the duration. */
+    public Scenario scenario() {
+        Stream<TopicSpec> copies = userScenario.topics().stream()
+                .map(topic -> new TopicSpec(
+                        copyName(topic.name()),
+                        topic.partitions(),
+                        topic.replicationFactor(),
+                        topic.replicas(),
+                        topic.config()));
+        Scenario.Limits limits = userScenario.limits();
+        return userScenario
+                .withTopics(
+                        Stream.concat(userScenario.topics().stream(), copies).toList())
+                .withLimits(new Scenario.Limits(limits.time(), limits.recovery(), 1, limits.unavailable()));
+    }
+
+    private static String copyName(String topic) {
+        if (topic.startsWith(COPY_PREFIX)) {
+            throw new ScenarioException(
+                    "topic '" + topic + "'",
+                    0,
+                    0,
+                    "'sunder up' reserves the prefix " + COPY_PREFIX + " for its own workload; choose another name");
+        }
+        return COPY_PREFIX + topic;
+    }
+
+    @Override
+    public Scenario workloadScenario(Scenario scenario) {
+        return scenario.withTopics(scenario.topics().stream()
+                .filter(topic -> topic.name().startsWith(COPY_PREFIX))
+                .toList());
+    }
+
+    @Override
+    public boolean showsProgress() {
+        return false;
+    }
+
+    @Override
+    public void created(RunDirectory runDirectory) {
+        directory = Optional.of(runDirectory);
+    }
+
+    @Override
+    public void started(LiveRun live) {
+        Path runPath = directory.orElseThrow().path();
+        Path appended = runPath.resolve("appended.jsonl");
+        ControlCommands commands = new ControlCommands(live, clock);
+        console.print("topics    "
+                + userScenario.topics().stream().map(TopicSpec::name).collect(Collectors.joining(", "))
+                + " for you; Sunder's clients use " + COPY_PREFIX + "*");
+        try {
+            AppendedEvents events = new AppendedEvents(appended, userScenario.partitions(), live.history(), clock);
+            parts = Optional.of(new Parts(live, commands, new ControlSocket(runPath, commands::execute), events));
+            if (command.isEmpty()) {
+                console.print("up        type a command, or pass it to 'sunder fault' in another terminal:\n"
+                        + ControlCommands.HELP);
+                Thread keyboard = new Thread(() -> listen(commands), "keyboard");
+                keyboard.setDaemon(true);
+                keyboard.start();
+            } else {
+                console.print("command   " + String.join(" ", command));
+                ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+                builder.environment()
+                        .putAll(Map.of(
+                                "SUNDER_BOOTSTRAP",
+                                live.cluster().bootstrapServers(),
+                                "SUNDER_HISTORY",
+                                appended.toString(),
+                                "SUNDER_RUN",
+                                runPath.toString()));
+                guard = Optional.of(new OrphanGuard(runPath.toAbsolutePath().toString()));
+                builder.environment().putAll(guard.get().environment());
+                process = Optional.of(builder.start());
+            }
+        } catch (IOException e) {
+            throw new RunException("cannot start the command or the control socket: " + e.getMessage(), e);
+        }
+    }
+
+    /** Executes commands from standard input. End of input does not quit, because a script may provide no input. */
+    private void listen(ControlCommands commands) {
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                .lines()
+                .filter(line -> !line.isBlank())
+                .forEach(line -> console.print(commands.execute(line).text()));
+    }
+
+    @Override
+    public boolean isOver(Duration elapsed) {
+        LiveRun live = parts.orElseThrow().live();
+        if (!pastLimit
+                && elapsed.compareTo(userScenario.limits().time()) >= 0
+                && !live.scenario().faults().isEmpty()) {
+            pastLimit = true;
+            live.scenario().faults().forEach(fault -> live.nemesis().heal(fault.id()));
+            console.event(elapsed, "note    the scenario's time limit has passed; the cluster stays up");
+        }
+        boolean done = parts.get().commands().quitRequested()
+                || process.filter(running -> !running.isAlive()).isPresent();
+        return done && (live.progress().acknowledged() > 0 || elapsed.compareTo(FIRST_ACK_TIMEOUT) > 0);
+    }
+
+    @Override
+    public void ending(Duration elapsed) {
+        Parts current = parts.orElseThrow();
+        current.socket().close();
+        if (!stop.isRequested()) {
+            List<String> waiting = current.live().nemesis().cancelPending();
+            if (!waiting.isEmpty()) {
+                problems.add("ended after " + elapsed.toSeconds() + " s, before these faults were injected: "
+                        + String.join(", ", waiting));
+            } else if (!current.live().scenario().faults().stream().allMatch(FaultSpec::atStart)
+                    && current.live().nemesis().injected().stream()
+                            .allMatch(fault -> fault.fault().isEmpty())) {
+                problems.add("ended after " + elapsed.toSeconds() + " s, before any fault was injected");
+            }
+            process.ifPresent(this::checkExit);
+        }
+        terminateCommand();
+    }
+
+    private void checkExit(Process commandProcess) {
+        if (commandProcess.isAlive()) {
+            problems.add("'quit' was received before the command had exited");
+        } else if (commandProcess.exitValue() != 0) {
+            failed = true;
+            problems.add("the command failed with exit code " + commandProcess.exitValue());
+        }
+    }
+
+    private void terminateCommand() {
+        process.filter(Process::isAlive).ifPresent(running -> {
+            List<ProcessHandle> started = Stream.concat(Stream.of(running.toHandle()), running.descendants())
+                    .toList();
+            started.forEach(ProcessHandle::destroy);
+            running.onExit()
+                    .completeOnTimeout(running, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+            started.forEach(ProcessHandle::destroyForcibly);
+        });
+        guard.ifPresent(OrphanGuard::close);
+    }
+
+    @Override
+    public Duration length(Duration limit, Duration elapsed) {
+        return elapsed;
+    }
+
+    @Override
+    public List<String> conclude() throws InterruptedException {
+        Parts current = parts.orElseThrow();
+        Map<String, String> overrides = new HashMap<>(current.live().cluster().security());
+        overrides.putAll(userScenario.workload().get(Workload.CONSUMER));
+        Map<String, Object> properties = ClientDefaults.consumer(
+                current.live().cluster().bootstrapServers(), "sunder-final-appended", overrides, Optional.empty());
+        problems.addAll(current.events()
+                .finish(
+                        () -> KafkaClients.network().consumer(properties),
+                        current.live().firstOffsets(),
+                        stop.isRequested()
+                                ? STOP_TIMEOUT
+                                : userScenario.limits().recovery()));
+        console.print(
+                current.events().count() == 0
+                        ? "appended  no events: the verdict covers only Sunder's own clients"
+                        : String.format(
+                                Locale.ROOT,
+                                "appended  %,d events of yours are in the history",
+                                current.events().count()));
+        return problems;
+    }
+
+    /** Returns whether the command exited on its own with a non-zero exit code. */
+    public boolean commandFailed() {
+        return failed;
+    }
+
+    @Override
+    public void close() {
+        terminateCommand();
+        parts.ifPresent(current -> {
+            current.socket().close();
+            current.events().close();
+        });
+    }
+}
