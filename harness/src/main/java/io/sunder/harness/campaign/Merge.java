@@ -1,7 +1,16 @@
 package io.sunder.harness.campaign;
 
-import io.sunder.harness.campaign.CaseResult.Meaning;
-import io.sunder.harness.campaign.WorkShard.ShardFile;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.summary.CampaignPlan;
+import io.sunder.harness.summary.CampaignReport;
+import io.sunder.harness.summary.CampaignTrend;
+import io.sunder.harness.trial.JsonFile;
+import io.sunder.harness.trial.ResultFile;
+import io.sunder.harness.trial.RunStore;
+import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialResult.Category;
+import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,133 +25,164 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The folders of the shards of one campaign or hunt, joined into a new one. They are only read. What a shard did not do, also one
- * whose folder is missing, counts as not run, so that a machine which died never makes a night green.
+ * Joins the directories of the shards of one campaign or hunt into a new directory, without changing them. Cases of an
+ * unfinished or missing shard count as not run, so that a failed machine never makes a campaign pass.
  */
 public final class Merge {
-    private static final String MARK = "merged.json";
+    private static final String MARKER = "merged.json";
 
-    private final List<ShardFolder> shards;
+    private final List<Shard> shards;
     private final ShardFile first;
 
-    private record ShardFolder(Path path, ShardFile file, List<CaseResult> results) {
-        static ShardFolder read(Path path) {
-            ShardFile file = ShardFile.read(path)
-                    .orElseThrow(() -> new IllegalArgumentException(path
-                            + (Files.isDirectory(path)
-                                    ? " is no folder of a campaign or a hunt: it has no " + ShardFile.NAME
-                                    : " is no folder")));
-            return new ShardFolder(path, file, new ResultFile(path).last());
+    private record Shard(Path path, ShardFile file, List<TrialResult> results) {
+        static Shard read(Path path) {
+            String problem = Files.isDirectory(path)
+                    ? " is not the directory of a campaign or hunt: it has no " + ShardFile.NAME
+                    : " is not a directory";
+            ShardFile file = ShardFile.read(path).orElseThrow(() -> new SettingsException(path + problem));
+            return new Shard(path, file, new ResultFile(path).latest());
+        }
+
+        boolean isFinished() {
+            if (file.hunted().isPresent()) {
+                return !results.isEmpty() && file.ended();
+            }
+            CampaignPlan share =
+                    file.plan().withCases(file.shard().of(file.plan().cases()));
+            return share.notRun(results).isEmpty();
         }
     }
 
+    /** Merges the files that only hunts have, after their results and runs were merged. */
+    @FunctionalInterface
+    public interface HuntReporter {
+        /** Returns the report of the merged hunt. */
+        CampaignReport report(Merge merge) throws IOException;
+    }
+
     /**
-     * Reads at least one folder.
+     * Reads at least one directory.
      *
-     * @throws IllegalArgumentException if they are not different shards of the same work
+     * @throws SettingsException if the directories are not different shards of the same work
      */
-    public Merge(List<Path> folders) {
-        shards = folders.stream()
-                .map(ShardFolder::read)
-                .sorted(Comparator.comparingInt(folder -> folder.file.shard().number()))
+    public Merge(List<Path> directories) {
+        shards = directories.stream()
+                .map(Shard::read)
+                .sorted(Comparator.comparingInt(shard -> shard.file.shard().number()))
                 .toList();
         first = shards.get(0).file;
         for (int i = 1; i < shards.size(); i++) {
-            String both = shards.get(i - 1).path + " and " + shards.get(i).path;
-            mismatch(shards.get(i - 1).file, shards.get(i).file).ifPresent(why -> {
-                throw new IllegalArgumentException(both + " can't be merged: " + why);
-            });
+            Optional<String> mismatch = mismatch(shards.get(i - 1).file, shards.get(i).file);
+            if (mismatch.isPresent()) {
+                throw new SettingsException(
+                        shards.get(i - 1).path + " and " + shards.get(i).path + " cannot be merged: " + mismatch.get());
+            }
         }
     }
 
     private static Optional<String> mismatch(ShardFile one, ShardFile other) {
         Map<String, String> settings = one.plan().settings();
-        Map<String, String> others = other.plan().settings();
+        Map<String, String> otherSettings = other.plan().settings();
         if (one.shard().count() != other.shard().count() || one.shard().equals(other.shard())) {
             return Optional.of("they are the shards " + one.shard() + " and " + other.shard());
         }
-        if (!settings.keySet().equals(others.keySet())) {
-            return Optional.of("they ran " + settings.keySet() + " and " + others.keySet());
+        if (!settings.keySet().equals(otherSettings.keySet())) {
+            return Optional.of("they ran " + settings.keySet() + " and " + otherSettings.keySet());
         }
         if (!one.plan().seeds().equals(other.plan().seeds())) {
             return Optional.of("they have the seeds " + one.plan().seeds() + " and "
                     + other.plan().seeds());
         }
-        return settings.keySet().stream()
-                .filter(name -> !settings.get(name).equals(others.get(name)))
-                .map(name -> name + " ran with: " + settings.get(name) + "; and with: " + others.get(name))
-                .findFirst();
+        return SettingsFile.conflict(settings, otherSettings);
     }
 
-    /** Whether a merge made this folder. */
-    public static boolean isMerged(Path folder) {
-        return Files.exists(folder.resolve(MARK));
+    /** Returns whether a merge wrote this directory. */
+    public static boolean isMerged(Path directory) {
+        return Files.exists(directory.resolve(MARKER));
     }
 
-    /** What all shards together were to do. */
+    /** Returns the plan of all shards together. */
     public CampaignPlan plan() {
         return first.plan();
     }
 
-    /** The target, if it is a hunt. */
+    /** Returns the target, if the work is a hunt. */
     public Optional<String> hunted() {
         return first.hunted();
     }
 
-    /** The shards that are missing, have cases left, or as a hunt have no result or were cut off. */
+    /** Returns the shards that are missing or have cases left. A hunt's shard must have a result and have ended. */
     public List<WorkShard> unfinished() {
-        Set<WorkShard> finished = shards.stream()
-                .filter(folder -> hunted().isPresent()
-                        ? !folder.results.isEmpty() && folder.file.ended()
-                        : plan().withCases(folder.file.shard().of(plan().cases()))
-                                .notRun(folder.results)
-                                .isEmpty())
-                .map(folder -> folder.file.shard())
-                .collect(Collectors.toSet());
         int count = first.shard().count();
+        Set<WorkShard> finished = shards.stream()
+                .filter(Shard::isFinished)
+                .map(shard -> shard.file.shard())
+                .collect(Collectors.toSet());
         return IntStream.rangeClosed(1, count)
                 .mapToObj(number -> new WorkShard(number, count))
                 .filter(shard -> !finished.contains(shard))
                 .toList();
     }
 
-    /** A line for the summaries. */
-    public String words() {
-        String merged = "merged from " + shards.size() + " of " + first.shard().count() + " shards";
-        String left = unfinished().stream().map(WorkShard::toString).collect(Collectors.joining(", "));
-        return left.isEmpty() ? merged : merged + "; missing or unfinished: " + left + ". Run them, then merge again";
+    /**
+     * Writes the results, runs, settings and summaries to a directory, replacing those of an earlier merge.
+     *
+     * @param compareWith the directory of an earlier campaign to compare with, which may be the same directory
+     * @param hunts called only if the work is a hunt
+     * @throws SettingsException if the directory is in use or has other files
+     */
+    public CampaignReport into(Path path, Optional<Path> compareWith, HuntReporter hunts) {
+        try (CampaignDirectory directory = new CampaignDirectory(path)) {
+            Optional<Baseline> baseline = compareWith.map(earlier -> Baseline.read(earlier, plan()));
+            copyInto(path, directory);
+            baseline.map(earlier -> earlier.trend().closed())
+                    .orElse(CampaignTrend.EMPTY)
+                    .write(path);
+            CampaignReport all = hunted().isPresent()
+                    ? hunts.report(this)
+                    : CampaignReport.of(plan(), directory.results(), directory.runs());
+            CampaignReport report = all.withRemarks(
+                    Stream.concat(Stream.of(describe()), all.remarks().stream()).toList());
+            return directory.summarize(
+                    baseline.map(earlier -> earlier.compare(report)).orElse(report));
+        } catch (IOException e) {
+            throw new RunException("the shards cannot be merged into " + path + ": " + IoReason.of(e), e);
+        }
     }
 
-    /**
-     * Writes results, settings and runs into a folder, in place of those of an earlier merge. The caller holds its lock.
-     *
-     * @throws IllegalArgumentException if the folder has anything else
-     */
-    public void into(Path folder) throws IOException {
-        try (Stream<Path> there = Files.list(folder)) {
-            if (!isMerged(folder) && there.anyMatch(file -> !file.endsWith("lock"))) {
-                throw new IllegalArgumentException(
-                        folder + " has files that no merge made; name another with --folder");
+    private String describe() {
+        String merged = "merged from " + shards.size() + " of " + first.shard().count() + " shards";
+        String missing = unfinished().stream().map(WorkShard::toString).collect(Collectors.joining(", "));
+        return missing.isEmpty()
+                ? merged
+                : merged + "; missing or unfinished: " + missing + ". Run them, then merge again";
+    }
+
+    private void copyInto(Path path, CampaignDirectory directory) throws IOException {
+        try (Stream<Path> files = Files.list(path)) {
+            if (!isMerged(path) && files.anyMatch(file -> !file.endsWith("lock"))) {
+                throw new SettingsException(
+                        path + " has files that no merge wrote; choose another directory with --folder");
             }
         }
         JsonFile.write(
-                folder.resolve(MARK),
+                path.resolve(MARKER),
                 shards.stream().map(shard -> shard.path.toString()).toList());
-        RunFolders runs = new RunFolders(folder.resolve("runs"));
-        runs.removeAllBut(Set.of());
-        List<CaseResult> all = new ArrayList<>();
-        for (ShardFolder shard : shards) {
-            for (CaseResult result : shard.results) {
-                all.add(new RunFolders(shard.path.resolve("runs")).copy(result, folder.resolve("runs")));
+        RunStore runs = directory.runs();
+        runs.removeAllBut(List.of());
+        List<TrialResult> all = new ArrayList<>();
+        for (Shard shard : shards) {
+            for (TrialResult result : shard.results) {
+                all.add(new RunStore(shard.path).copy(result, runs));
             }
         }
-        // Earlier commands with other seeds may have left a case in two shards. The last result counts, so failures go
+        // Earlier calls with other seeds may have left a case in two shards. The last result counts, so failures go
         // last.
-        all.sort(Comparator.comparingLong((CaseResult result) -> result.key().seed())
-                .thenComparing(result -> result.meaning() == Meaning.FAILED));
+        all.sort(Comparator.comparingLong((TrialResult result) -> result.key().seed())
+                .thenComparing(result -> result.category() == Category.FAILED));
         runs.unlink();
-        new ResultFile(folder).write(all);
-        CampaignSettings settings = new CampaignSettings(folder);
+        directory.results().write(all);
+        SettingsFile settings = new SettingsFile(path);
         settings.clear();
         settings.add(plan().settings());
     }

@@ -1,6 +1,4 @@
-/**
- * Campaigns: many scenarios with many seeds, results that are kept case by case, and what they add up to.
- */
+/** Campaigns: many scenarios with many seeds, on one machine or in shards. The entry point is {@link io.sunder.harness.campaign.Campaign}. */
 @NullMarked
 package io.sunder.harness.campaign;
 

@@ -1,9 +1,11 @@
 package io.sunder.harness.hunt;
 
-import io.sunder.harness.campaign.JsonFile;
+import io.sunder.harness.nemesis.RandomDraws;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.trial.JsonFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -11,108 +13,107 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
-/** The plans that reached something new, and how often each thing was reached: {@code corpus.json}. Thread-safe. */
+/** The plans that reached something new, and how often each situation was reached: {@code corpus.json}. Thread-safe. */
 final class Corpus {
-    private static final int MOST_PLANS = 500;
+    /** The first format had no version, and stored faults as text patterns. */
+    private static final int VERSION = 2;
 
-    /** So many plans are drawn before any is mutated, and afterwards one in {@link #FRESH_ONE_IN}. */
-    private static final int FIRST_PLANS = 6;
+    private static final int MAX_PLANS = 500;
+    private static final int MIN_PLANS_TO_MUTATE = 6;
+    private static final double NEW_PLAN_PROBABILITY = 1.0 / 3;
 
-    private static final int FRESH_ONE_IN = 3;
+    /** A plan, the situations that it reached, and the number of plans that were derived from it. */
+    record CorpusEntry(EpisodePlan plan, Set<String> reached, int mutations) {}
 
-    /** @param tries how many plans were made of it */
-    record KeptPlan(EpisodePlan plan, Set<String> reached, int tries) {}
-
-    record Learned(Map<String, Integer> counts, List<KeptPlan> plans) {}
+    record CorpusFile(int version, Map<String, Integer> counts, List<CorpusEntry> plans) {}
 
     private final Path file;
     private final Map<String, Integer> counts = new TreeMap<>();
-    private final List<KeptPlan> plans = new ArrayList<>();
+    private final List<CorpusEntry> entries = new ArrayList<>();
 
-    /** @throws RunException if the folder has one that can't be read */
-    Corpus(Path folder) {
-        file = folder.resolve("corpus.json");
-        JsonFile.read(file, Learned.class).ifPresent(learned -> {
-            counts.putAll(learned.counts);
-            plans.addAll(learned.plans);
+    /**
+     * Reads the corpus in a directory. A corpus in another format is ignored, with a warning on the console.
+     *
+     * @throws RunException if the file cannot be read
+     */
+    Corpus(Path directory, Console console) {
+        file = directory.resolve("corpus.json");
+        if (JsonFile.read(file, JsonNode.class)
+                .filter(json -> json.path("version").asInt(1) != VERSION)
+                .isPresent()) {
+            console.print("warning    ignoring " + file + ": another version of Sunder wrote it in a different format");
+            return;
+        }
+        JsonFile.read(file, CorpusFile.class).ifPresent(saved -> {
+            counts.putAll(saved.counts);
+            entries.addAll(saved.plans);
         });
     }
 
-    /** The next plan, which has only faults of these patterns: the corpus may be that of a hunt with others. */
-    synchronized EpisodePlan next(FaultPatterns patterns, RandomGenerator random) {
-        if (plans.size() < FIRST_PLANS || random.nextInt(FRESH_ONE_IN) == 0) {
-            return EpisodePlan.draw(patterns, random);
+    /** Returns a new plan, or a plan of the corpus with one or two mutations. */
+    synchronized EpisodePlan next(EpisodeGenerator generator, RandomDraws draws) {
+        if (entries.size() < MIN_PLANS_TO_MUTATE || draws.happens(NEW_PLAN_PROBABILITY)) {
+            return generator.draw(draws);
         }
-        int chosen = choose(random);
-        KeptPlan parent = plans.get(chosen);
-        plans.set(chosen, new KeptPlan(parent.plan, parent.reached, parent.tries + 1));
-        EpisodePlan child = parent.plan.mutated(plans.get(choose(random)).plan, patterns, random);
-        return random.nextBoolean() ? child : child.mutated(parent.plan, patterns, random);
+        CorpusEntry parent = draws.weighted(entries, this::energy);
+        entries.set(entries.indexOf(parent), new CorpusEntry(parent.plan, parent.reached, parent.mutations + 1));
+        EpisodePlan child = generator.mutate(parent.plan, draws.weighted(entries, this::energy).plan, draws);
+        return draws.happens(0.5) ? child : generator.mutate(child, parent.plan, draws);
     }
 
-    private int choose(RandomGenerator random) {
-        double[] energies = plans.stream().mapToDouble(this::energy).toArray();
-        double left = random.nextDouble() * Arrays.stream(energies).sum();
-        int chosen = 0;
-        while (chosen < energies.length - 1 && left >= energies[chosen]) {
-            left -= energies[chosen++];
-        }
-        return chosen;
+    /** Favours plans that reached rare situations and were seldom mutated (Boehme et al., AFLFast, CCS 2016). */
+    private double energy(CorpusEntry entry) {
+        double rarity = entry.reached.stream()
+                .mapToDouble(situation -> 1.0 / counts.getOrDefault(situation, 1))
+                .sum();
+        return (1 + rarity) / (1 + entry.mutations);
     }
 
-    /** High for a plan that reached what is rare, and was seldom used (Boehme et al., AFLFast, CCS 2016). */
-    private double energy(KeptPlan kept) {
-        return (1
-                        + kept.reached.stream()
-                                .mapToDouble(what -> 1.0 / counts.getOrDefault(what, 1))
-                                .sum())
-                / (1 + kept.tries);
-    }
-
-    /** Takes what an episode reached; returns whether any of it was new. */
-    synchronized boolean learn(EpisodePlan plan, Set<String> reached, boolean newCode) {
-        boolean isNew = newCode || !counts.keySet().containsAll(reached);
-        reached.forEach(what -> counts.merge(what, 1, Integer::sum));
+    /** Counts the situations of an episode. Keeps its plan, and returns true, if it reached anything new. */
+    synchronized boolean learn(EpisodePlan plan, Set<String> reached, boolean reachedNewCode) {
+        boolean isNew = reachedNewCode || !counts.keySet().containsAll(reached);
+        reached.forEach(situation -> counts.merge(situation, 1, Integer::sum));
         if (isNew) {
-            plans.add(new KeptPlan(plan, reached, 0));
+            entries.add(new CorpusEntry(plan, reached, 0));
         }
-        makeRoom();
+        evict();
         return isNew;
     }
 
-    /** Takes over what another has learned. Both may stem from one corpus, so a sum would count that twice. */
+    /** Merges another corpus. Takes the maximum of each count, because both may descend from the same corpus. */
     synchronized void add(Corpus other) {
-        other.counts.forEach((what, count) -> counts.merge(what, count, Math::max));
-        Map<EpisodePlan, KeptPlan> each = new LinkedHashMap<>();
-        Stream.concat(plans.stream(), other.plans.stream())
-                .forEach(kept -> each.merge(kept.plan, kept, (one, same) -> one.tries >= same.tries ? one : same));
-        plans.clear();
-        plans.addAll(each.values());
-        makeRoom();
+        other.counts.forEach((situation, count) -> counts.merge(situation, count, Math::max));
+        Map<EpisodePlan, CorpusEntry> byPlan = new LinkedHashMap<>();
+        Stream.concat(entries.stream(), other.entries.stream())
+                .forEach(entry -> byPlan.merge(entry.plan, entry, (a, b) -> a.mutations >= b.mutations ? a : b));
+        entries.clear();
+        entries.addAll(byPlan.values());
+        evict();
     }
 
-    private void makeRoom() {
-        while (plans.size() > MOST_PLANS) {
-            plans.remove(Collections.min(plans, Comparator.comparingDouble(this::energy)));
+    private void evict() {
+        while (entries.size() > MAX_PLANS) {
+            entries.remove(Collections.min(entries, Comparator.comparingDouble(this::energy)));
         }
     }
 
-    synchronized List<Situation> neverReached() {
+    synchronized List<String> neverReached() {
         return Stream.of(Situation.values())
-                .filter(one -> !counts.containsKey(one.toString()))
+                .map(Situation::toString)
+                .filter(name -> !counts.containsKey(name))
                 .toList();
     }
 
-    synchronized String words() {
+    synchronized String describe() {
         int reached = Situation.values().length - neverReached().size();
         return reached + " of " + Situation.values().length + " situations and " + (counts.size() - reached)
-                + " pairs of them reached; " + plans.size() + " plans kept";
+                + " pairs of them reached; " + entries.size() + " plans kept";
     }
 
     synchronized void save() {
-        JsonFile.write(file, new Learned(counts, plans));
+        JsonFile.write(file, new CorpusFile(VERSION, counts, entries));
     }
 }

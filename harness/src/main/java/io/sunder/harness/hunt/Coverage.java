@@ -1,12 +1,14 @@
 package io.sunder.harness.hunt;
 
 import io.sunder.harness.cluster.InstrumentedJar;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.JvmTarget;
-import io.sunder.harness.target.WholeFile;
+import io.sunder.harness.target.Target;
+import io.sunder.histories.history.IoReason;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jacoco.core.analysis.Analyzer;
 import org.jacoco.core.analysis.CoverageBuilder;
@@ -32,43 +35,65 @@ import org.jacoco.report.InputStreamSourceFileLocator;
 import org.jacoco.report.html.HTMLFormatter;
 import org.jspecify.annotations.Nullable;
 
-/** Which branches of a target's replication code have run, as nodes with the {@link InstrumentedJar} tell it. Thread-safe. */
+/** The branch coverage of a target's replication code, from nodes that run the {@link InstrumentedJar}. Thread-safe. */
 final class Coverage {
-    static final String FILE = "coverage.exec";
+    private static final String FILE = "coverage.exec";
 
     private final JvmTarget target;
-    private final File file;
+    private final Path corpus;
     private final ExecutionDataStore all = new ExecutionDataStore();
 
-    /** @param corpus has what earlier hunts reached; that of other builds of a class counts for nothing */
-    Coverage(JvmTarget target, Path corpus) throws IOException {
+    private Coverage(JvmTarget target, Path corpus) {
         this.target = target;
-        this.file = corpus.resolve(FILE).toFile();
-        if (file.exists()) {
-            load(file.toPath());
-        }
+        this.corpus = corpus;
+        load(corpus.resolve(FILE), all);
     }
 
-    /** Takes what the nodes have told since the last call; returns whether any of it is new. */
-    synchronized boolean gather(Path nodes) throws IOException {
+    /**
+     * Returns the coverage saved in a corpus directory, or empty if the target does not run on a JVM. Data from other
+     * builds of a class is ignored.
+     */
+    static Optional<Coverage> of(String target, Path corpus) {
+        return Target.parse(target).jvm().map(jvm -> new Coverage(jvm, corpus));
+    }
+
+    /** Adds the coverage of other corpus directories to that of {@code corpus}. Returns whether there is any. */
+    static boolean merge(Path corpus, List<Path> others) {
+        ExecutionDataStore merged = new ExecutionDataStore();
+        load(corpus.resolve(FILE), merged);
+        others.forEach(other -> load(other.resolve(FILE), merged));
+        save(merged, corpus);
+        return !merged.getContents().isEmpty();
+    }
+
+    /** Consumes the files that the nodes have written since the last call. Returns whether they cover new code. */
+    synchronized boolean collect(Path nodes) {
         long before = probes();
-        try (DirectoryStream<Path> folders = Files.newDirectoryStream(nodes)) {
-            for (Path node : folders) {
+        try (DirectoryStream<Path> directories = Files.newDirectoryStream(nodes)) {
+            for (Path node : directories) {
                 try (DirectoryStream<Path> files = Files.newDirectoryStream(node, "coverage-*.exec")) {
-                    for (Path told : files) {
-                        load(told);
-                        Files.delete(told);
+                    for (Path file : files) {
+                        load(file, all);
+                        Files.delete(file);
                     }
                 }
             }
+        } catch (IOException e) {
+            throw new RunException("the coverage in " + nodes + " cannot be read: " + IoReason.of(e), e);
         }
         return probes() > before;
     }
 
-    private void load(Path from) throws IOException {
-        ExecFileLoader loader = new ExecFileLoader();
-        loader.load(from.toFile());
-        loader.getExecutionDataStore().accept(all);
+    private static void load(Path file, ExecutionDataStore into) {
+        try {
+            if (Files.exists(file)) {
+                ExecFileLoader loader = new ExecFileLoader();
+                loader.load(file.toFile());
+                loader.getExecutionDataStore().accept(into);
+            }
+        } catch (IOException e) {
+            throw new RunException(file + " cannot be read: " + IoReason.of(e), e);
+        }
     }
 
     private long probes() {
@@ -79,21 +104,29 @@ final class Coverage {
                 .sum();
     }
 
-    synchronized void save() throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        all.accept(new ExecutionDataWriter(bytes));
-        WholeFile.write(file.toPath(), bytes.toByteArray());
+    synchronized void save() {
+        save(all, corpus);
     }
 
-    /** Writes JaCoCo's report, line by line where the sources can be had; returns its totals in words. */
-    synchronized String report(Path folder, ClusterProgress progress) throws IOException {
-        IBundleCoverage bundle = analysed(progress);
+    private static void save(ExecutionDataStore data, Path corpus) {
+        try {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            data.accept(new ExecutionDataWriter(bytes));
+            AtomicFile.write(corpus.resolve(FILE), bytes.toByteArray());
+        } catch (IOException e) {
+            throw new RunException(corpus.resolve(FILE) + " cannot be written: " + IoReason.of(e), e);
+        }
+    }
+
+    /** Writes JaCoCo's report, with source lines if the sources are available. Returns a summary of the totals. */
+    synchronized String report(Path directory, ClusterProgress progress) throws IOException {
+        IBundleCoverage bundle = analyze(progress);
         List<URL> sources = new ArrayList<>();
         for (Path source : target.sources(progress)) {
             sources.add(source.toUri().toURL());
         }
         try (URLClassLoader files = new URLClassLoader(sources.toArray(URL[]::new), null)) {
-            IReportVisitor report = new HTMLFormatter().createVisitor(new FileMultiReportOutput(folder.toFile()));
+            IReportVisitor report = new HTMLFormatter().createVisitor(new FileMultiReportOutput(directory.toFile()));
             report.visitInfo(List.of(), all.getContents());
             report.visitBundle(bundle, new InputStreamSourceFileLocator("UTF-8", 4) {
                 @Override
@@ -109,7 +142,7 @@ final class Coverage {
                 + bundle.getLineCounter().getMissedCount() + " lines never ran";
     }
 
-    private IBundleCoverage analysed(ClusterProgress progress) throws IOException {
+    private IBundleCoverage analyze(ClusterProgress progress) throws IOException {
         CoverageBuilder builder = new CoverageBuilder();
         Analyzer analyzer = new Analyzer(all, builder);
         List<Path> jars = target.jars(CacheDirectory.find(progress), progress);

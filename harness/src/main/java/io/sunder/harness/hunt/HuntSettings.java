@@ -1,34 +1,42 @@
 package io.sunder.harness.hunt;
 
-import io.sunder.harness.hunt.EpisodeLoad.Clients;
-import io.sunder.harness.hunt.EpisodePlan.Strike;
+import io.sunder.harness.campaign.WorkShard;
+import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
-import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.harness.target.BuiltInBroker;
+import io.sunder.harness.target.Target;
+import io.sunder.harness.trial.DefectCatalogue;
+import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /**
- * What a hunt is asked to do.
+ * The settings of a {@link Hunt}. The constructor throws {@link SettingsException} if they cannot be used.
  *
- * @param target as {@code --target} takes it
- * @param properties node properties, over the hunt's own
- * @param faults patterns that are drawn beside the hunt's own, written as in {@code faults.txt}
- * @param budget after this time no episode begins
- * @param jobs how many clusters are up at a time
- * @param guided whether plans that reached something new are mutated; else all are drawn afresh, and coverage is not measured
- * @param known anomalies that are expected: they are listed, but are no findings
- * @param firstOnly whether it ends at the first violation, without shrinking it
+ * @param target the system under test, as {@code --target} accepts it
+ * @param defects the ids of the defects to plant in the built-in broker
+ * @param properties node properties, which override the hunt's own
+ * @param faults additional faults to draw, as {@code --fault} accepts them
+ * @param budget no episode starts after this time
+ * @param jobs the number of concurrent clusters
+ * @param guided whether to mutate plans that reached something new; otherwise code coverage is not measured either
+ * @param known expected anomalies, which are listed but do not fail the hunt
+ * @param firstOnly whether to end at the first violation, without shrinking it
+ * @param directory receives the results and the summaries
+ * @param corpus the directory of the corpus, if not the default inside {@code directory}; a shard only reads it
+ * @param shard this machine's share of the episodes, if the hunt runs on several machines
  */
 public record HuntSettings(
         String target,
+        List<String> defects,
         Map<String, String> properties,
         List<String> faults,
         Duration budget,
@@ -37,63 +45,72 @@ public record HuntSettings(
         boolean guided,
         Set<AnomalyKind> known,
         boolean firstOnly,
-        Path folder,
-        Path corpus) {
-    /** A pattern is filled so often, so that a mistake in one of its choices shows at once. */
-    private static final int FILLINGS = 50;
+        Path directory,
+        Optional<Path> corpus,
+        Optional<WorkShard> shard) {
+    /** Three racks, and failover within a second. For each timeout, some faults are shorter and some are longer. */
+    private static final Map<String, String> NODE_PROPERTIES = Map.ofEntries(
+            Map.entry("broker.session.timeout.ms", "900"),
+            Map.entry("broker.heartbeat.interval.ms", "100"),
+            Map.entry("replica.lag.time.max.ms", "1000"),
+            Map.entry("replica.socket.timeout.ms", "2000"),
+            Map.entry("replica.fetch.wait.max.ms", "200"),
+            Map.entry("log.segment.delete.delay.ms", "1000"),
+            Map.entry("transaction.abort.timed.out.transaction.cleanup.interval.ms", "200"),
+            Map.entry("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector"),
+            Map.entry("broker.rack@1", "a"),
+            Map.entry("broker.rack@2", "b"),
+            Map.entry("broker.rack@3", "c"));
 
-    /**
-     * Tries the patterns that were given, before anything is started.
-     *
-     * @throws IllegalArgumentException with a message for a person if one gives no fault, or a fault that the target can't take
-     */
-    public void requireFaults() {
-        RandomGenerator random = Clock.system().chance(seed, 0);
-        for (String pattern : faults) {
-            Stream.generate(() -> FaultPatterns.filled(pattern, random))
-                    .limit(FILLINGS)
-                    .distinct()
-                    .forEach(fault -> {
-                        try {
-                            new EpisodePlan(
-                                            new EpisodeLoad(Clients.TRANSACTIONS, Set.of()),
-                                            List.of(new Strike(0, 1_000, pattern, fault)))
-                                    .scenario("orders", target, cluster(), seed);
-                        } catch (ScenarioException e) {
-                            // The place in a scenario that the user never saw would not help.
-                            String problem = String.valueOf(e.getMessage())
-                                    .replaceFirst("^\\S+ (scenario\\.faults\\[0]\\.)?", "");
-                            throw new IllegalArgumentException("--fault '" + fault + "': " + problem, e);
-                        }
-                    });
+    /** Normalizes the target, and adds the properties that switch the defects on. */
+    public HuntSettings {
+        if (jobs < 1) {
+            throw new SettingsException("--jobs must be at least 1, not " + jobs);
         }
+        if (!defects.isEmpty() && !target.equals(BuiltInBroker.NAME)) {
+            throw new SettingsException("--defect needs --target " + BuiltInBroker.NAME);
+        }
+        try {
+            Target parsed = Target.parse(target);
+            if (parsed.existingCluster().isPresent()) {
+                throw new SettingsException(
+                        "a hunt must be able to start its own clusters; describe yours in a target file");
+            }
+            target = parsed.toString();
+            defects = defects.stream()
+                    .map(id -> DefectCatalogue.ofBuiltInBroker().find(id).id())
+                    .toList();
+            ClusterSettings planted = DefectCatalogue.plant(new ClusterSettings(3, 1, properties, Map.of()), defects);
+            properties =
+                    ClusterSpec.of(parsed).withProperties(planted.properties()).properties();
+        } catch (IllegalArgumentException e) {
+            throw new SettingsException(String.valueOf(e.getMessage()));
+        }
+        faults = List.copyOf(faults);
+        known = Set.copyOf(known);
     }
 
-    /** Three brokers in three racks that fail over within a second. Of each timeout, some faults are shorter and some longer. */
-    public ClusterSettings cluster() {
-        Map<String, String> all = new TreeMap<>(Map.of(
-                "broker.session.timeout.ms",
-                "900",
-                "broker.heartbeat.interval.ms",
-                "100",
-                "replica.lag.time.max.ms",
-                "1000",
-                "replica.socket.timeout.ms",
-                "2000",
-                "log.segment.delete.delay.ms",
-                "1000",
-                "replica.fetch.wait.max.ms",
-                "200",
-                "replica.selector.class",
-                "org.apache.kafka.common.replica.RackAwareReplicaSelector",
-                "broker.rack@1",
-                "a",
-                "broker.rack@2",
-                "b",
-                "broker.rack@3",
-                "c"));
-        all.put("transaction.abort.timed.out.transaction.cleanup.interval.ms", "200");
+    /** Returns the cluster of every episode: three brokers and one controller. */
+    ClusterSettings cluster() {
+        Map<String, String> all = new HashMap<>(NODE_PROPERTIES);
         all.putAll(properties);
         return new ClusterSettings(3, 1, all, Map.of());
+    }
+
+    Path writableCorpus() {
+        return corpus.filter(named -> shard.isEmpty()).orElse(directory.resolve(HuntShards.CORPUS));
+    }
+
+    /** Describes the settings that must not change when a hunt resumes. Omits secrets, and so the details of faults. */
+    String describe() {
+        StringBuilder text = new StringBuilder(target);
+        Target.parse(target).build().ifPresent(build -> text.append(", build ").append(build));
+        text.append(", ").append(new TreeMap<>(SecretSettings.masked(properties)));
+        known.stream().sorted().forEach(kind -> text.append(", known ").append(kind.json()));
+        faults.stream()
+                .map(fault -> ", fault " + fault.replaceFirst("(?s):.*", ""))
+                .sorted()
+                .forEach(text::append);
+        return text.toString();
     }
 }

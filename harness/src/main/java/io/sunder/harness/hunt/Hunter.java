@@ -1,335 +1,265 @@
 package io.sunder.harness.hunt;
 
-import io.sunder.harness.campaign.CampaignPlan.CaseKey;
-import io.sunder.harness.campaign.CampaignRunner;
-import io.sunder.harness.campaign.CaseResult;
-import io.sunder.harness.campaign.CaseResult.Ending;
-import io.sunder.harness.campaign.Proportion;
-import io.sunder.harness.campaign.ShrinkFolder;
+import io.sunder.harness.cluster.InstrumentedJar;
 import io.sunder.harness.docker.ImageSettings;
-import io.sunder.harness.link.LinkException;
+import io.sunder.harness.hunt.Hunt.Disposition;
+import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.run.FailedStartException;
-import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.run.LinkEngine;
-import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.Containers;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
-import io.sunder.harness.run.ScenarioRun;
-import io.sunder.harness.run.Script;
-import io.sunder.harness.run.Script.LiveRun;
-import io.sunder.harness.run.StandingCluster;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.shrink.Rerun;
+import io.sunder.harness.shrink.ShrinkDirectory;
+import io.sunder.harness.shrink.ShrinkListener;
+import io.sunder.harness.shrink.ShrinkResult;
+import io.sunder.harness.shrink.Shrinker;
+import io.sunder.harness.trial.Symptom;
+import io.sunder.harness.trial.TimeBudget;
+import io.sunder.harness.trial.Trial;
+import io.sunder.harness.trial.TrialExecutor;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialRunner;
+import io.sunder.harness.trial.TrialSource;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.histories.explain.DeltaDebugging;
+import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
-/** One job of a hunt: it plays episodes on its cluster, and looks into what they find. */
-final class Hunter implements AutoCloseable {
-    /** Then the cluster is replaced, which bounds its disk. */
-    private static final int EPISODES_A_CLUSTER = 40;
+/** One job of a hunt: chooses episodes for its cluster, records their results, and shrinks new findings. */
+final class Hunter implements TrialSource {
+    private static final int MAX_CONSECUTIVE_ERRORS = 3;
+    private static final int MAX_CONSECUTIVE_UNSUPPORTED = 50;
 
-    private static final int TRIES = 4;
-    private static final int MOST_ERRORS_IN_A_ROW = 3;
-    private static final int MOST_UNFIT_IN_A_ROW = 50;
+    /** The number of trials by which the shrinker measures a scenario. */
+    private static final int SHRINK_TRIALS = 2;
+
+    private record Episode(EpisodePlan plan, Trial trial) {}
 
     private final Hunt hunt;
     private final HuntSettings settings;
-    private final OngoingRuns runs;
-    private final List<String> jvmOptions;
-    private @Nullable StandingCluster cluster;
-    private Optional<Episode> next = Optional.empty();
-    private int played;
+    private final EpisodeGenerator generator;
+    private final TrialRunner runner;
+    private final EpisodeExecutor cluster;
+
+    /** The running episode, followed by the next one if that is being prepared. */
+    private final Deque<Episode> episodes = new ArrayDeque<>();
+
+    /** The diagnosis of the running episode; empty until it has a verdict. */
+    private Optional<Diagnosis> diagnosis = Optional.empty();
+
+    /** Set if the cluster turned out to lack a feature that the running episode needs. */
+    private Optional<ScenarioException> unsupported = Optional.empty();
+
     private int topics;
+    private int consecutiveErrors;
+    private int consecutiveUnsupported;
 
-    private record Episode(int number, EpisodePlan plan, String topic) {}
-
-    Hunter(Hunt hunt, HuntSettings settings, OngoingRuns runs, List<String> jvmOptions) {
+    Hunter(Hunt hunt, HuntSettings settings, EpisodeGenerator generator, TrialRunner runner, EpisodeExecutor cluster) {
         this.hunt = hunt;
         this.settings = settings;
-        this.runs = runs;
-        this.jvmOptions = jvmOptions;
+        this.generator = generator;
+        this.runner = runner;
+        this.cluster = cluster;
     }
 
-    /** Until the hunt is over. */
-    void work() throws InterruptedException, IOException {
-        int errors = 0;
-        int unfit = 0;
-        while (!hunt.isOver()) {
-            if (played >= EPISODES_A_CLUSTER) {
-                close();
-            }
-            Episode episode = next.orElseGet(this::draw);
-            next = Optional.empty();
-            RunDirectory directory = directory();
+    @Override
+    public Optional<Trial> next() {
+        if (hunt.isOver()) {
+            return Optional.empty();
+        }
+        return Optional.of(episodes.isEmpty() ? enqueue().trial : episodes.element().trial);
+    }
+
+    /** Queues the next episode that the target supports. */
+    private Episode enqueue() {
+        while (true) {
+            int number = hunt.nextEpisode();
             try {
-                episode(episode, directory);
-                errors = 0;
-                unfit = 0;
-            } catch (ScenarioException e) { // the target lacks what this plan needs
-                directory.delete();
-                if (++unfit == MOST_UNFIT_IN_A_ROW) {
-                    throw e;
-                }
-            } catch (RunException | ClusterException | LinkException | StoppedException e) {
-                if (runs.isStopped()) {
-                    return;
-                }
-                if (cluster != null && !Files.exists(directory.nodes())) {
-                    cluster.endInto(directory, Optional.empty());
-                }
-                close();
-                hunt.brokeOff(episode.number, e, directory);
-                if (++errors == MOST_ERRORS_IN_A_ROW) {
-                    throw e;
-                }
+                EpisodePlan plan = hunt.plan(number);
+                episodes.add(new Episode(plan, trial(onNewTopic(plan, number))));
+                return episodes.getLast();
+            } catch (ScenarioException e) {
+                skipUnsupported(e);
             }
         }
     }
 
-    private RunDirectory directory() {
-        return RunDirectory.create(settings.folder().resolve("runs"), Hunt.NAME, Instant.now());
+    private void skipUnsupported(ScenarioException reason) {
+        if (++consecutiveUnsupported >= MAX_CONSECUTIVE_UNSUPPORTED) {
+            throw new RunException("the hunt was aborted: " + reason.getMessage(), reason);
+        }
     }
 
-    private Episode draw() {
-        int number = hunt.nextEpisode();
-        return new Episode(number, hunt.plan(number), newTopic());
+    private Scenario onNewTopic(EpisodePlan plan, long seed) {
+        return generator.scenario(plan, EpisodeGenerator.DEFAULT_TOPIC + ++topics, seed);
     }
 
-    private String newTopic() {
-        return "orders" + ++topics;
+    private Trial trial(Scenario scenario) {
+        return Trial.of(new RunSettings(
+                scenario,
+                "",
+                settings.directory().resolve(Hunt.CLUSTERS),
+                new LinkEngine.Embedded(),
+                Duration.ofMinutes(2),
+                new Containers(RuntimeKind.PROCESS, ImageSettings.none()),
+                hunt.measuresCoverage() ? List.of(InstrumentedJar.OPTION) : List.of()));
     }
 
-    private Scenario scenario(Episode episode) {
-        return episode.plan.scenario(episode.topic, settings.target(), settings.cluster(), episode.number);
+    @Override
+    public TrialExecutor executor() {
+        return (trial, created) -> {
+            RunDirectory directory = startRun(created);
+            try {
+                CheckedHistory checked = cluster.execute(trial.settings(), directory, this::prepareNext);
+                hunt.learn(episodes.element().plan, checked, cluster.nodes());
+                diagnosis = Optional.of(Diagnosis.of(checked.verdict(), settings.known()));
+            } catch (FailedStartException e) {
+                Verdict verdict = HistoryCheck.check(directory.history());
+                diagnosis = Optional.of(new Diagnosis(verdict, Optional.of(Diagnosis.NEVER_READY), false));
+            } catch (ScenarioException e) {
+                unsupported = Optional.of(e);
+                throw e;
+            }
+            return diagnosis.orElseThrow().result(trial.key(), directory);
+        };
     }
 
-    /** While an episode is read and checked, the next one gets its topic. Its faults must wait: they would disturb the read. */
-    private void beginNext() {
-        if (hunt.isOver() || played >= EPISODES_A_CLUSTER) {
+    private RunDirectory startRun(Consumer<RunDirectory> created) {
+        diagnosis = Optional.empty();
+        unsupported = Optional.empty();
+        RunDirectory directory = RunDirectory.create(settings.directory().resolve("runs"), Hunt.NAME, Instant.now());
+        created.accept(directory);
+        return directory;
+    }
+
+    private Optional<Scenario> prepareNext() {
+        return hunt.isOver()
+                ? Optional.empty()
+                : Optional.of(enqueue().trial.settings().scenario());
+    }
+
+    @Override
+    public void completed(Trial trial, TrialResult result) throws InterruptedException {
+        EpisodePlan plan = episodes.remove().plan;
+        if (unsupported.isPresent()) {
+            result.deleteRun();
+            skipUnsupported(unsupported.get());
             return;
         }
-        next = Optional.of(draw());
+        consecutiveUnsupported = 0;
+        Disposition disposition = hunt.record(result, diagnosis);
+        boolean broken = isClusterSuspect();
+        if (disposition != Disposition.DELETE && result.directory().isPresent()) {
+            // Repeated findings leave the cluster running, or restarts would dominate a hunt with a frequent bug.
+            saveEvidence(result.directory().get(), broken || disposition == Disposition.NEW_FINDING);
+        }
+        if (broken) {
+            cluster.close();
+        }
+        consecutiveErrors = result.hasVerdict() ? 0 : consecutiveErrors + 1;
+        if (consecutiveErrors == MAX_CONSECUTIVE_ERRORS) {
+            throw new RunException("the hunt was aborted after " + consecutiveErrors + " harness errors in a row: "
+                    + result.message());
+        }
+        // A cluster that never became ready has seen no fault, so there is nothing to shrink.
+        boolean sawFaults = !diagnosis.flatMap(Diagnosis::symptom).equals(Optional.of(Diagnosis.NEVER_READY));
+        if (disposition == Disposition.NEW_FINDING && sawFaults && !settings.firstOnly()) {
+            shrink(plan, result);
+        }
+    }
+
+    private void saveEvidence(RunDirectory directory, boolean stopCluster) {
         try {
-            Objects.requireNonNull(cluster).prepare(scenario(next.get()));
-        } catch (ScenarioException e) {
-            // The target lacks what this plan needs, which is nothing against the episode that ends.
-            next = Optional.empty();
+            cluster.saveEvidence(directory, stopCluster);
+        } catch (IOException | SunderException e) {
+            hunt.note("the evidence in " + directory.path() + " is incomplete: " + e.getMessage());
+            cluster.close();
         }
     }
 
-    private void episode(Episode episode, RunDirectory directory) throws InterruptedException, IOException {
-        long begun = System.nanoTime();
-        int number = episode.number;
-        EpisodePlan plan = episode.plan;
-        CheckedHistory checked;
+    /** Reruns a finding on a fresh cluster, removes the faults that it does not need, and saves the rest. */
+    private void shrink(EpisodePlan plan, TrialResult finding) throws InterruptedException {
+        Path directory = Path.of(finding.folder());
+        Optional<AnomalyKind> anomaly =
+                finding.violations().keySet().stream().findFirst().flatMap(AnomalyKind::named);
+        Symptom symptom = anomaly.map(Symptom::of).orElse(Symptom.NO_RECOVERY);
+        Scenario original = generator.scenario(
+                plan, EpisodeGenerator.DEFAULT_TOPIC, finding.key().seed());
+        Scenario smallest = original;
+        String summary;
         try {
-            checked = play(episode, directory, this::beginNext);
-        } catch (FailedStartException e) {
-            neverReady(number, directory, begun);
-            return;
-        }
-        StandingCluster used = Objects.requireNonNull(cluster);
-        hunt.learn(plan, checked, used.nodes());
-        Diagnosis diagnosis = Diagnosis.of(checked.verdict(), settings.known());
-        CaseResult result = CampaignRunner.resultOf(
-                new CaseKey(Hunt.NAME, number),
-                diagnosis.known() ? Ending.INVALID : Ending.VALID,
-                new ScenarioRun.Result(directory, diagnosis.verdict()),
-                begun);
-        Optional<String> symptom =
-                diagnosis.symptom().filter(found -> !runs.isStopped() || !found.equals(Diagnosis.NO_RECOVERY));
-        boolean kept = hunt.ended(result, symptom);
-        boolean isNew = kept && !diagnosis.known() && hunt.first(result.key()) == number;
-        if (!kept) {
-            directory.delete();
-            replaceIfBroken(checked.verdict());
-        } else if (isNew || Diagnosis.isBroken(checked.verdict()) || used.hasSmallDisks()) {
-            used.endInto(directory, Optional.of(checked));
-            close();
-        } else { // a new cluster for each episode of a frequent bug would take most of the hunt
-            used.copyInto(directory, checked);
-        }
-        if (isNew && !settings.firstOnly()) {
-            lookInto(plan, result, directory);
-        }
-    }
-
-    /** No fault has struck yet, so there is nothing to try again or to shrink. */
-    private void neverReady(int number, RunDirectory directory, long begun) {
-        Verdict verdict = HistoryCheck.examine(directory.history()).verdict();
-        if (!hunt.ended(
-                CampaignRunner.resultOf(
-                        new CaseKey(Hunt.NAME, number),
-                        Ending.VALID,
-                        new ScenarioRun.Result(directory, verdict),
-                        begun),
-                Optional.of("never-ready"))) {
-            directory.delete();
-        }
-    }
-
-    private void replaceIfBroken(Verdict verdict) {
-        if (Diagnosis.isBroken(verdict)) {
-            close();
-        }
-    }
-
-    private CheckedHistory play(Episode episode, RunDirectory directory, Runnable whenHealed)
-            throws InterruptedException {
-        Scenario scenario = scenario(episode);
-        if (cluster != null && !cluster.suits(scenario)) {
-            close();
-        }
-        played++;
-        if (cluster == null) {
-            cluster = new StandingCluster(
-                    new RunSettings(
-                            scenario,
-                            "",
-                            settings.folder().resolve(Hunt.CLUSTERS),
-                            new LinkEngine.Embedded(),
-                            Duration.ofMinutes(2),
-                            new Containers(RuntimeKind.PROCESS, ImageSettings.none()),
-                            jvmOptions),
-                    runs,
-                    directory);
-        }
-        return cluster.play(scenario, directory, new UntilHealed(whenHealed));
-    }
-
-    /** Ends the load a moment after the last fault. */
-    private static final class UntilHealed implements Script {
-        private final Runnable whenHealed;
-        private Optional<LiveRun> live = Optional.empty();
-
-        UntilHealed(Runnable whenHealed) {
-            this.whenHealed = whenHealed;
-        }
-
-        @Override
-        public void healed() {
-            whenHealed.run();
-        }
-
-        @Override
-        public boolean sendsWhileRecovering() {
-            return false;
-        }
-
-        @Override
-        public void begun(LiveRun run) {
-            live = Optional.of(run);
-        }
-
-        @Override
-        public boolean isOver(Duration elapsed) {
-            LiveRun run = live.orElseThrow();
-            long healed = run.nemesis().struck().stream()
-                    .flatMap(fault -> fault.ended().stream())
-                    .filter(end -> elapsed.minus(end).toMillis() > 150)
-                    .count();
-            return elapsed.compareTo(run.scenario().limits().time()) >= 0
-                    || (healed == run.scenario().faults().size() && elapsed.toSeconds() >= 1);
-        }
-    }
-
-    /** Tries a finding again on a fresh cluster, takes away the faults that it doesn't need, and writes down what is left. */
-    private void lookInto(EpisodePlan plan, CaseResult found, RunDirectory directory) throws InterruptedException {
-        found.violations().keySet().stream()
-                .findFirst()
-                .flatMap(AnomalyKind::named)
-                .ifPresent(kind -> new ShrinkFolder(directory.path()).writeHistory(directory.path(), kind));
-        Proportion again = rate(plan, found, TRIES);
-        EpisodePlan smallest = again.hits() == 0
-                ? plan
-                : new EpisodePlan(
-                        plan.load(),
-                        DeltaDebugging.minimal(
-                                plan.strikes(),
-                                fewer -> rate(new EpisodePlan(plan.load(), fewer), found, 1)
-                                                .hits()
-                                        > 0,
-                                2 * plan.strikes().size()));
-        String words = again.tries() == 0
-                ? "the hunt ended before it was tried again"
-                : "on a fresh cluster it showed again in " + again;
-        if (!smallest.equals(plan)) {
-            Proportion shown = rate(smallest, found, TRIES);
-            // What showed it once, by luck, is worse than the whole.
-            if (shown.hits() == 0) {
-                smallest = plan;
-            } else {
-                words += "; shrunk to " + smallest.strikes().size() + " of "
-                        + plan.strikes().size() + " faults, in " + shown;
+            anomaly.ifPresent(kind -> new ShrinkDirectory(directory).writeHistory(directory, kind));
+            Rerun rerun = candidate -> rerun(plan, candidate);
+            TimeBudget unlimited = new TimeBudget(TimeBudget.UNLIMITED);
+            ShrinkResult shrunk = new Shrinker(
+                            rerun,
+                            symptom,
+                            SHRINK_TRIALS,
+                            directory.resolve("shrink"),
+                            unlimited,
+                            new ShrinkListener() {})
+                    .shrinkFaults(original);
+            smallest = shrunk.smallest().orElse(original);
+            summary = shrunk.originalRate().trials() == 0
+                    ? "the hunt ended before it could be rerun"
+                    : "reproduced on a fresh cluster in " + shrunk.originalRate();
+            if (smallest.faults().size() < original.faults().size()) {
+                summary += "; shrunk to " + smallest.faults().size() + " of "
+                        + original.faults().size() + " faults, reproduced in " + shrunk.rate();
             }
+        } catch (SunderException e) {
+            summary = "not shrunk: " + e.getMessage();
         }
-        RunDirectory.write(
-                directory.path().resolve(Hunt.SHRUNK),
-                "# " + found.message() + "\n# " + words + "\n"
-                        + ScenarioWriter.text(scenario(new Episode(number(found), smallest, "orders"))));
-        hunt.lookedInto(found, words);
+        String heading = (finding.message() + "\n" + summary).replaceAll("(?m)^", "# ");
+        RunDirectory.write(directory.resolve(Hunt.SHRUNK), heading + "\n" + ScenarioWriter.text(smallest));
+        hunt.annotate(finding, summary);
     }
 
-    /** A try in which the harness fails counts for nothing. */
-    private Proportion rate(EpisodePlan plan, CaseResult found, int enoughHits) throws InterruptedException {
-        int hits = 0;
-        int tries = 0;
-        for (int attempt = 0; attempt < TRIES && hits < enoughHits && !hunt.isOver(); attempt++) {
-            RunDirectory directory = directory();
-            try {
-                Verdict verdict = play(new Episode(number(found), plan, newTopic()), directory, () -> {})
-                        .verdict();
-                if (!runs.isStopped()) {
-                    tries++;
-                    hits += shows(verdict, found) ? 1 : 0;
-                }
-                replaceIfBroken(verdict);
-            } catch (RunException | ClusterException | LinkException | StoppedException | ScenarioException e) {
-                close();
-            } finally {
-                directory.delete();
-            }
+    /** Runs the faults that are left in a candidate, on a new topic. Returns empty if the hunt is over. */
+    private Optional<TrialResult> rerun(EpisodePlan plan, Scenario candidate) throws InterruptedException {
+        if (hunt.isOver()) {
+            return Optional.empty();
         }
-        return new Proportion(hits, tries);
+        Scenario full = onNewTopic(plan, candidate.seed());
+        List<FaultSpec> faults = new ArrayList<>(full.faults());
+        faults.removeIf(fault -> candidate.faults().stream().map(FaultSpec::id).noneMatch(fault.id()::equals));
+        Optional<TrialResult> result = runner.sample(trial(full.withFaults(faults)), (trial, created) -> {
+            RunDirectory directory = startRun(created);
+            Verdict verdict = cluster.execute(trial.settings(), directory, Optional::empty)
+                    .verdict();
+            diagnosis = Optional.of(Diagnosis.of(verdict, settings.known()));
+            return diagnosis.get().result(trial.key(), directory);
+        });
+        if (isClusterSuspect()) {
+            cluster.close();
+        }
+        return result.map(TrialResult::deleteRun);
     }
 
-    private static int number(CaseResult found) {
-        return Math.toIntExact(found.key().seed());
+    /** Returns whether the last run may have left the cluster broken. */
+    private boolean isClusterSuspect() {
+        return diagnosis.map(found -> Diagnosis.isInconclusive(found.verdict())).orElse(true);
     }
 
-    private static boolean shows(Verdict verdict, CaseResult found) {
-        return found.violations().keySet().stream()
-                .findFirst()
-                .flatMap(AnomalyKind::named)
-                .map(kind -> verdict.count(kind, AnomalyClass.VIOLATION) > 0)
-                .orElseGet(() -> Diagnosis.isBroken(verdict));
-    }
-
-    /** Ends its cluster; the next episode starts another. */
     @Override
     public void close() {
-        StandingCluster ending = cluster;
-        cluster = null;
-        played = 0;
-        if (ending != null) {
-            ending.close();
-        }
+        cluster.close();
     }
 }

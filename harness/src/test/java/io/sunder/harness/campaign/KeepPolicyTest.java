@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.campaign.CampaignRunner.KeepPolicy;
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.trial.Results;
+import io.sunder.harness.trial.TrialResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,53 +19,39 @@ class KeepPolicyTest {
     @TempDir
     private Path store;
 
-    private RunDirectory run;
-
-    @BeforeEach
-    void make() throws IOException {
-        run = another();
+    /** Applies a policy to a result with a new run directory, and returns that directory. */
+    private RunDirectory apply(KeepPolicy policy, TrialResult result) throws IOException {
+        RunDirectory run = RunDirectory.create(store, "a", Instant.EPOCH);
+        Files.writeString(run.history(), "{}");
+        Files.createDirectories(run.nodes().resolve("broker-1/data"));
+        TrialResult kept = policy.apply(result.withFolder(run.path().toString()));
+        assertEquals(Files.exists(run.path()), kept.directory().isPresent());
+        return run;
     }
 
-    private RunDirectory another() throws IOException {
-        RunDirectory made = RunDirectory.create(store, "a", Instant.EPOCH);
-        Files.writeString(made.history(), "{}");
-        Files.createDirectories(made.nodes().resolve("broker-1/data"));
-        return made;
-    }
-
-    private boolean isWhole() {
+    private static boolean isComplete(RunDirectory run) {
         return Files.exists(run.history()) && Files.exists(run.nodes());
     }
 
     @Test
-    void nothingStaysOfARunThatEndedAsExpected() {
-        assertEquals(
-                "",
-                new KeepPolicy(false, 5, List.of())
-                        .keep(Results.valid("a", 1), run)
-                        .folder());
+    void deletesARunThatEndedAsExpected() throws IOException {
+        RunDirectory run = apply(new KeepPolicy(false, 5, List.of()), Results.valid("a", 1));
         assertFalse(Files.exists(run.path()));
     }
 
     @Test
-    void everythingStaysWhereThatIsWanted() {
-        new KeepPolicy(true, 0, List.of()).keep(Results.valid("a", 1), run);
-        assertTrue(isWhole());
+    void keepsEverythingOnRequest() throws IOException {
+        assertTrue(isComplete(apply(new KeepPolicy(true, 0, List.of()), Results.valid("a", 1))));
     }
 
     @Test
-    void theFirstThatFailAreKeptWholeAndOfTheOthersTheHistory() throws IOException {
-        KeepPolicy evidence = new KeepPolicy(false, 2, List.of(Results.invalid("a", 1)));
-        evidence.keep(Results.invalid("a", 2), run);
-        assertTrue(isWhole());
+    void keepsTheNodesOfOnlyTheFirstFailures() throws IOException {
+        KeepPolicy policy = new KeepPolicy(false, 2, List.of(Results.invalid("a", 1)));
+        assertTrue(isComplete(apply(policy, Results.invalid("a", 2))));
+        assertTrue(isComplete(apply(policy, Results.invalid("b", 3))), "another scenario");
 
-        run = another();
-        evidence.keep(Results.invalid("b", 3), run);
-        assertTrue(isWhole(), "another scenario");
-
-        run = another();
-        evidence.keep(Results.invalid("a", 3), run);
-        assertTrue(Files.exists(run.history()));
-        assertFalse(Files.exists(run.nodes()));
+        RunDirectory third = apply(policy, Results.invalid("a", 3));
+        assertTrue(Files.exists(third.history()));
+        assertFalse(Files.exists(third.nodes()));
     }
 }

@@ -9,8 +9,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * The far end of a benchmark, on loopback. A connection's first byte says what it does: {@code E} sends back
- * each message of {@link #MESSAGE_BYTES}; {@code S} reads until the stream ends and then answers one byte.
+ * The loopback server of the link benchmark. The first byte of a connection selects the mode: {@code E} echoes each
+ * message of {@link #MESSAGE_BYTES}; {@code S} reads to the end of the stream and then responds with one byte.
  */
 final class BenchServer implements AutoCloseable {
     static final int MESSAGE_BYTES = 64;
@@ -57,7 +57,7 @@ final class BenchServer implements AutoCloseable {
                 sink(in, socket.getOutputStream());
             }
         } catch (IOException clientGone) {
-            // The measuring side notices by itself, and says so.
+            // The client detects and reports the failure.
         }
     }
 
@@ -71,7 +71,7 @@ final class BenchServer implements AutoCloseable {
     private static void sink(InputStream in, OutputStream out) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         while (in.read(buffer) >= 0) {
-            // Only the amount counts, and the sender knows it.
+            // Discard the data; the sender counts the bytes.
         }
         out.write(SINK);
     }

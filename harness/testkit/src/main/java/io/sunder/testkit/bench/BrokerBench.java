@@ -36,15 +36,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * The target broker against Apache Kafka: a controller and three brokers as local processes, as runs have them, in
- * turns. Clients reach the brokers past the links; between nodes, links without an effect carry everything.
+ * Compares the built-in broker with Apache Kafka, alternating between them. Each cluster has a controller and three
+ * brokers as local processes, as in a run. Clients connect directly; traffic between nodes uses links without faults.
  */
 public final class BrokerBench {
     private static final String TOPIC = "bench";
     private static final int PARTITIONS = 3;
     private static final int RECORD_BYTES = 200;
-    private static final Duration READ_LIMIT = Duration.ofMinutes(3);
-    private static final Duration READY = Duration.ofMinutes(3);
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
     private static final double KIB_PER_MIB = 1024;
 
     private final Settings settings;
@@ -52,14 +52,13 @@ public final class BrokerBench {
     private final PrintStream out;
 
     /**
-     * How to measure.
+     * The benchmark's parameters.
      *
-     * @param folder where a folder for the clusters' data is made, and deleted
-     * @param records how many are written and read in each round
-     * @param rounds how often each target is measured; medians count
+     * @param folder the parent of the temporary data directories
+     * @param records the number of records written and read in each round
+     * @param rounds the number of measurements per target, of which the median is reported
      */
     public record Settings(Path folder, long records, int rounds) {
-        /** Refuses to measure nothing. */
         public Settings {
             if (records < 1 || rounds < 1) {
                 throw new IllegalArgumentException("at least one record and one round are needed");
@@ -67,7 +66,7 @@ public final class BrokerBench {
         }
     }
 
-    /** A race whose table goes to {@code out}. */
+    /** Creates a benchmark that prints its table to {@code out}. */
     public BrokerBench(Settings settings, LongSupplier nanoTime, PrintStream out) {
         this.settings = settings;
         this.nanoTime = nanoTime;
@@ -75,31 +74,31 @@ public final class BrokerBench {
     }
 
     /**
-     * Measures both, in turns, whoever was second last time first.
+     * Measures both targets, reversing their order in each round.
      *
      * @throws IOException if a client fails
-     * @throws ClusterException if a cluster doesn't start
+     * @throws ClusterException if a cluster does not start
      */
     public void run() throws IOException, InterruptedException {
         ProducerTool tool = new ProducerTool(ApacheKafka.tools(CacheDirectory.find(), ClusterProgress.silent()));
         JvmTarget kafka = JvmTarget.parse("kafka");
-        JvmTarget own = JvmTarget.parse("target-broker");
+        JvmTarget builtIn = JvmTarget.parse("target-broker");
         Map<JvmTarget, List<BrokerFigures>> measured = new LinkedHashMap<>();
         out.println(BrokerFigures.header());
         for (int round = 0; round < settings.rounds(); round++) {
-            for (JvmTarget target : round % 2 == 0 ? List.of(kafka, own) : List.of(own, kafka)) {
+            for (JvmTarget target : round % 2 == 0 ? List.of(kafka, builtIn) : List.of(builtIn, kafka)) {
                 BrokerFigures figures = measure(target, tool);
                 measured.computeIfAbsent(target, any -> new ArrayList<>()).add(figures);
                 out.println(figures.row(target.toString()));
             }
         }
-        BrokerFigures yardstick = BrokerFigures.medians(measured.get(kafka));
-        BrokerFigures ours = BrokerFigures.medians(measured.get(own));
-        out.println(yardstick.row("median " + kafka));
-        out.println(ours.row("median " + own));
-        out.println(ours.ratios("ratio to kafka", yardstick));
-        out.println("Heap of a broker: " + heap(kafka) + ", " + heap(own) + "; " + settings.records() + " records of "
-                + RECORD_BYTES + " bytes, acks=all, " + PARTITIONS + " partitions, 3 replicas.");
+        BrokerFigures baseline = BrokerFigures.medians(measured.get(kafka));
+        BrokerFigures ours = BrokerFigures.medians(measured.get(builtIn));
+        out.println(baseline.row("median " + kafka));
+        out.println(ours.row("median " + builtIn));
+        out.println(ours.ratios("ratio to kafka", baseline));
+        out.println("Heap of a broker: " + heap(kafka) + ", " + heap(builtIn) + "; " + settings.records()
+                + " records of " + RECORD_BYTES + " bytes, acks=all, " + PARTITIONS + " partitions, 3 replicas.");
     }
 
     private static String heap(JvmTarget target) {
@@ -108,17 +107,17 @@ public final class BrokerBench {
 
     private BrokerFigures measure(JvmTarget target, ProducerTool tool) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory(settings.folder(), "sunder-bench-");
-        ClusterSpec spec = ClusterSpec.of(target).withReadyTimeout(READY);
+        ClusterSpec spec = ClusterSpec.of(target).withReadyTimeout(READY_TIMEOUT);
         try (LinkMesh mesh = LinkMesh.embedded();
                 ProcessCluster cluster = ProcessCluster.create(spec, folder, ClusterProgress.silent())) {
             mesh.add(cluster.links());
-            long begin = nanoTime.getAsLong();
+            long startNanos = nanoTime.getAsLong();
             cluster.start();
-            double readySeconds = (nanoTime.getAsLong() - begin) / 1e9;
+            double readySeconds = (nanoTime.getAsLong() - startNanos) / 1e9;
             String bootstrap = bootstrap(cluster);
             createTopic(bootstrap);
             double writes = tool.write(bootstrap, TOPIC, settings.records(), RECORD_BYTES);
-            // Once to warm up: this JVM reads of both, and must not be slower for the first.
+            // Warm up first: this JVM reads from both targets, and must not be slower for the first.
             read(bootstrap);
             double read = read(bootstrap);
             return new BrokerFigures(readySeconds, writes, read, residentMb(cluster));
@@ -144,11 +143,11 @@ public final class BrokerBench {
                     .all()
                     .get(60, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("the topic can't be made: " + e, e);
+            throw new IOException("cannot create the topic: " + e, e);
         }
     }
 
-    /** The kernel's figure, which Linux alone tells in this way. */
+    /** Returns the largest resident set size of a broker, or NaN on systems without /proc. */
     private static double residentMb(ProcessCluster cluster) throws IOException {
         double largest = 0;
         for (Node broker : brokers(cluster)) {
@@ -166,7 +165,7 @@ public final class BrokerBench {
         return largest;
     }
 
-    /** What one consumer reads of the topic from its beginning, in 10^6 bytes of values a second, from the first record on. */
+    /** Reads the topic with one consumer. Returns 10^6 bytes of values per second, timed from the first record. */
     private double read(String bootstrap) throws IOException {
         List<TopicPartition> all = IntStream.range(0, PARTITIONS)
                 .mapToObj(partition -> new TopicPartition(TOPIC, partition))
@@ -177,39 +176,39 @@ public final class BrokerBench {
                 new ByteArrayDeserializer())) {
             consumer.assign(all);
             consumer.seekToBeginning(all);
-            long deadline = nanoTime.getAsLong() + READ_LIMIT.toNanos();
-            long begin = 0;
+            long deadline = nanoTime.getAsLong() + READ_TIMEOUT.toNanos();
+            long startNanos = 0;
             long seen = 0;
             long bytes = 0;
             while (seen < settings.records()) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(200))) {
-                    // Connecting is no reading, and takes longer than a megabyte does.
+                    // Exclude connection setup, which takes longer than reading a megabyte.
                     if (seen++ == 0) {
-                        begin = nanoTime.getAsLong();
+                        startNanos = nanoTime.getAsLong();
                     }
                     bytes += record.value().length;
                 }
                 if (nanoTime.getAsLong() > deadline) {
                     throw new IOException(
-                            "only " + seen + " of " + settings.records() + " records were read in " + READ_LIMIT);
+                            "only " + seen + " of " + settings.records() + " records were read in " + READ_TIMEOUT);
                 }
             }
-            return bytes * 1e3 / (nanoTime.getAsLong() - begin);
+            return bytes * 1e3 / (nanoTime.getAsLong() - startNanos);
         }
     }
 
     /**
-     * What was measured of a cluster of three brokers.
+     * The measurements of a three-broker cluster.
      *
-     * @param readySeconds from the start of the first process until every broker serves
-     * @param writesPerSecond records that all replicas in sync acknowledged, a second
-     * @param readMbPerSecond what one consumer read, in 10^6 bytes of values a second
-     * @param residentMb the largest resident memory of a broker afterwards, in MiB
+     * @param readySeconds the time from starting the first process until all brokers are ready
+     * @param writesPerSecond the rate of records acknowledged with acks=all
+     * @param readMbPerSecond the throughput of one consumer, in 10^6 bytes of values per second
+     * @param residentMb the largest resident set size of a broker afterwards, in MiB
      */
     record BrokerFigures(double readySeconds, double writesPerSecond, double readMbPerSecond, double residentMb) {
         private static final String ROW = "%-22s %10s %14s %12s %16s";
 
-        /** Each figure's median. */
+        /** Returns the median of each measurement. */
         static BrokerFigures medians(List<BrokerFigures> rounds) {
             return new BrokerFigures(
                     median(rounds, BrokerFigures::readySeconds),
@@ -224,7 +223,7 @@ public final class BrokerBench {
             return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
         }
 
-        /** The head of the table that {@link #row} continues. */
+        /** Returns the table header for {@link #row}. */
         static String header() {
             return ROW.formatted("", "ready s", "acked writes/s", "read MB/s", "MiB per broker");
         }
@@ -238,7 +237,7 @@ public final class BrokerBench {
                     number("%.0f", residentMb));
         }
 
-        /** Each figure divided by the other's. */
+        /** Formats a row with each measurement divided by that of {@code other}. */
         String ratios(String name, BrokerFigures other) {
             return ROW.formatted(
                     name,

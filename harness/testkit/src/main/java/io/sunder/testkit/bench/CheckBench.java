@@ -28,21 +28,21 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * How fast a history is checked, and in how much memory: whole processes, from the start of the JVM to its end, in turns
- * with a bare pass of the JSON parser over the same file, and with a check of the same history in EDN, in JVMs of the same
- * settings. The medians of some rounds are compared, since whatever else the machine does hits all alike.
+ * Measures the time and memory needed to check a history, from JVM start to exit. The check alternates with two
+ * baselines in JVMs with the same settings: tokenizing the same file with the JSON parser, and checking the same
+ * history in EDN. Medians over several rounds are compared, so that other load affects all alike.
  */
 public final class CheckBench {
     private CheckBench() {}
 
     /**
-     * What to measure.
+     * The benchmark's parameters.
      *
-     * @param folder where the histories are written
-     * @param events how many events each of them has, about
-     * @param heap the heap of each JVM, as {@code -Xmx} takes it, for instance {@code 512m}
-     * @param rounds how often each pass is measured
-     * @param keep whether the histories stay, else they are deleted
+     * @param folder the directory for the histories
+     * @param events the approximate number of events of each history
+     * @param heap the {@code -Xmx} value of each JVM, such as {@code 512m}
+     * @param rounds the number of measurements per pass
+     * @param keep whether to keep the histories afterwards
      */
     public record Settings(Path folder, List<Long> events, String heap, int rounds, boolean keep) {
         public Settings {
@@ -56,7 +56,7 @@ public final class CheckBench {
         }
     }
 
-    /** One pass: its wall time, its CPU time, and the largest resident set. */
+    /** The wall time, CPU time and peak resident set size of one pass. */
     private record Figures(Duration wall, Duration cpu, long count, long peakKilobytes) {}
 
     /** Runs the benchmark and prints a line for each size and pass. */
@@ -131,7 +131,7 @@ public final class CheckBench {
         return (double) one.toNanos() / other.toNanos();
     }
 
-    /** The middle one by wall time, with the largest memory of all. */
+    /** Returns the pass with the median wall time, combined with the peak memory of all passes. */
     private static Figures median(List<Figures> all) {
         List<Figures> sorted = new ArrayList<>(all);
         sorted.sort((a, b) -> a.wall().compareTo(b.wall()));
@@ -140,12 +140,12 @@ public final class CheckBench {
         return new Figures(middle.wall(), middle.cpu(), middle.count(), peak);
     }
 
-    private static void line(PrintStream out, String what, long events, double megabytes, Figures figures) {
+    private static void line(PrintStream out, String mode, long events, double megabytes, Figures figures) {
         double seconds = figures.wall().toNanos() / 1e9;
         out.printf(
                 Locale.ROOT,
                 "%-12s %,11d %,9.0f %8.2f %8.2f %,12.0f %,9d%n",
-                what,
+                mode,
                 events,
                 megabytes,
                 seconds,
@@ -154,7 +154,7 @@ public final class CheckBench {
                 figures.peakKilobytes() / 1_000);
     }
 
-    private static Figures pass(String what, Path file, Settings settings) throws IOException, InterruptedException {
+    private static Figures pass(String mode, Path file, Settings settings) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + settings.heap(),
@@ -162,17 +162,17 @@ public final class CheckBench {
                 "-cp",
                 System.getProperty("java.class.path"),
                 MeasuredPass.class.getName(),
-                what,
+                mode,
                 file.toString());
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         String[] printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                 .strip()
                 .split(" ", -1);
         int code = process.waitFor();
-        Duration wall = Duration.ofNanos(System.nanoTime() - began);
+        Duration wall = Duration.ofNanos(System.nanoTime() - startNanos);
         if (code != 0 || printed.length != 3) {
-            throw new IOException("the measured " + what + " of " + file + " ended with exit code " + code);
+            throw new IOException("the measured " + mode + " of " + file + " exited with code " + code);
         }
         return new Figures(
                 wall,
@@ -181,7 +181,7 @@ public final class CheckBench {
                 Long.parseLong(printed[1]));
     }
 
-    /** What {@link CheckBench} measures, in a JVM of its own: one pass over one file, of which it prints the figures. */
+    /** The main class of the measured JVM. Makes one pass over one file and prints its measurements. */
     static final class MeasuredPass {
         private static final Path STATUS = Path.of("/proc/self/status");
         private static final String PEAK = "VmHWM:";
@@ -208,7 +208,7 @@ public final class CheckBench {
             return verdict.events();
         }
 
-        /** What no checker that parses JSON with Jackson can beat: every token, nothing else. */
+        /** Only tokenizes the file, which is a lower bound for any checker that parses JSON with Jackson. */
         static long parse(Path file) throws IOException {
             long tokens = 0;
             try (InputStream in = Files.newInputStream(file);
@@ -220,7 +220,7 @@ public final class CheckBench {
             return tokens;
         }
 
-        /** The process's largest resident set so far; nothing where there is no /proc. */
+        /** Returns the peak resident set size of this process, or empty on systems without /proc. */
         private static Optional<Long> peakKilobytes() throws IOException {
             if (!Files.isReadable(STATUS)) {
                 return Optional.empty();
@@ -233,19 +233,19 @@ public final class CheckBench {
     }
 
     /**
-     * A valid history of about as many events as one likes: sends to four keys; three readers poll every record, forty to a
-     * poll, and a final read reads them all. Of eleven events ten belong to sends, so nothing is cheap for the checker.
+     * Generates a valid history of any size. It has sends to four partitions, three consumers that read every record in
+     * polls of forty, and a final read. Ten of eleven events belong to sends, which are expensive to check.
      */
     public static final class BenchHistory {
-        private static final int KEYS = 4;
+        private static final int PARTITIONS = 4;
         private static final int READERS = 3;
-        private static final int BATCH = 10 * KEYS;
+        private static final int BATCH = 10 * PARTITIONS;
         private static final int POLLER = 100;
         private static final long NANOS_PER_EVENT = 20_000;
 
         private BenchHistory() {}
 
-        /** Writes a history of at least as many events, and not many more. */
+        /** Writes a history with at least the given number of events, and not many more. */
         public static void write(Path file, long events) {
             long perBatch = 2L * BATCH + 2L * READERS + 2;
             long sends = (events / perBatch + 1) * BATCH;
@@ -255,10 +255,10 @@ public final class CheckBench {
             try (HistoryRecorder recorder = HistoryRecorder.create(file, header, () -> clock[0] += NANOS_PER_EVENT)) {
                 PolledRecords records = new PolledRecords();
                 for (long i = 0; i < sends; i++) {
-                    int producer = (int) (i % KEYS);
-                    String key = "orders-" + producer;
-                    recorder.invokeSend(producer, key, i);
-                    recorder.completeSend(EventType.OK, producer, key, i / KEYS, i, null);
+                    int producer = (int) (i % PARTITIONS);
+                    String partition = "orders-" + producer;
+                    recorder.invokeSend(producer, partition, i);
+                    recorder.completeSend(EventType.OK, producer, partition, i / PARTITIONS, i, null);
                     if ((i + 1) % BATCH == 0) {
                         for (int reader = 0; reader < READERS; reader++) {
                             poll(recorder, records, POLLER + reader, i);
@@ -269,12 +269,12 @@ public final class CheckBench {
             }
         }
 
-        /** A poll of the last batch of values up to one. */
+        /** Records a poll of the batch of values that ends with {@code last}. */
         private static void poll(HistoryRecorder recorder, PolledRecords records, int process, long last) {
             records.clear();
-            for (int k = 0; k < KEYS; k++) {
-                for (long i = last - BATCH + 1 + k; i <= last; i += KEYS) {
-                    records.add("orders-" + i % KEYS, i / KEYS, i);
+            for (int k = 0; k < PARTITIONS; k++) {
+                for (long i = last - BATCH + 1 + k; i <= last; i += PARTITIONS) {
+                    records.add("orders-" + i % PARTITIONS, i / PARTITIONS, i);
                 }
             }
             recorder.invokePoll(process);
@@ -283,12 +283,12 @@ public final class CheckBench {
 
         private static void finalRead(HistoryRecorder recorder, PolledRecords records, long sends) {
             int process = POLLER + READERS;
-            List<String> keys = List.of("orders-0", "orders-1", "orders-2", "orders-3");
-            long end = sends / KEYS;
-            recorder.invokeEndOffsets(process, keys);
+            List<String> partitions = List.of("orders-0", "orders-1", "orders-2", "orders-3");
+            long end = sends / PARTITIONS;
+            recorder.invokeEndOffsets(process, partitions);
             recorder.okEndOffsets(process, Map.of("orders-0", end, "orders-1", end, "orders-2", end, "orders-3", end));
-            recorder.assign(EventType.INVOKE, process, keys, true, null);
-            recorder.assign(EventType.OK, process, keys, true, null);
+            recorder.assign(EventType.INVOKE, process, partitions, true, null);
+            recorder.assign(EventType.OK, process, partitions, true, null);
             for (long last = BATCH - 1; last < sends; last += BATCH) {
                 poll(recorder, records, process, last);
             }

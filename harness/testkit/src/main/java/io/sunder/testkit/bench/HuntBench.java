@@ -1,33 +1,43 @@
 package io.sunder.testkit.bench;
 
+import static io.sunder.harness.nemesis.NemesisKind.CONTROLLER;
+import static io.sunder.harness.nemesis.NemesisKind.DISK;
+import static io.sunder.harness.nemesis.NemesisKind.ELECT;
+import static io.sunder.harness.nemesis.NemesisKind.KILL;
+import static io.sunder.harness.nemesis.NemesisKind.LINK;
+import static io.sunder.harness.nemesis.NemesisKind.PARTITION;
+import static io.sunder.harness.nemesis.NemesisKind.PAUSE;
+
+import io.sunder.harness.campaign.Seeds;
 import io.sunder.harness.cli.ExitCode;
-import io.sunder.harness.cli.HuntCommand;
-import io.sunder.harness.cli.OrderlyEnd;
-import io.sunder.harness.campaign.CaseResult;
-import io.sunder.harness.campaign.DefectCatalogue;
-import io.sunder.harness.campaign.DefectCatalogue.PlantedDefect;
-import io.sunder.harness.campaign.JsonFile;
-import io.sunder.harness.campaign.SavedRun;
-import io.sunder.harness.cli.CampaignSources.Seeds;
+import io.sunder.harness.cli.GracefulShutdown;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.hunt.Hunt;
 import io.sunder.harness.hunt.HuntSettings;
-import io.sunder.harness.hunt.SearchCost;
-import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.nemesis.NemesisSpec;
+import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.OngoingRuns;
-import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.target.OwnBroker;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.target.BuiltInBroker;
+import io.sunder.harness.trial.DefectCatalogue;
+import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.trial.JsonFile;
+import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.Trial;
+import io.sunder.harness.trial.TrialExecutor;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialRunner;
+import io.sunder.harness.trial.TrialSource;
 import io.sunder.harness.yaml.YamlValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,29 +47,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
-/** {@code sunder bench hunt}: how long three searches take to a planted bug that they know nothing of. */
+/** {@code sunder bench hunt}: measures how long three kinds of search take to find each planted defect. */
 @Command(
         name = "hunt",
         mixinStandardHelpOptions = true,
         description = {
-            "Measures the time to the first violation for each planted bug: guided, unguided, and by single runs with random faults.",
-            "The row 'none' has no bug: nothing should be found there.",
-            "All get the same processor time and jobs, in turns. With the defaults it takes many hours.",
-            "Tries that its folder has already are not repeated, so it can run in parts and on several machines."
+            "Measures the time to the first violation for each planted defect: guided, unguided, and by single runs with random faults.",
+            "The row 'none' has no defect, so nothing should be found there.",
+            "The searches run one after another, with the same CPU time and jobs. The defaults take many hours.",
+            "Trials that are already in --folder are not repeated, so it can run in parts and on several machines."
         })
 public final class HuntBench implements Callable<Integer> {
     enum Search {
@@ -68,13 +73,11 @@ public final class HuntBench implements Callable<Integer> {
         NEMESIS
     }
 
-    record EndedTry(Optional<SearchCost> found) {}
+    /** The content of {@code trial.json}: the cost of the first violation, or empty if the search found none. */
+    record SavedSearch(Optional<SearchCost> found) {}
 
-    /** The row without a bug: what a search finds there, it may take for any of the defects. */
+    /** The control row without a defect. Anything found there could be mistaken for any of the defects. */
     private static final String NONE = "none";
-
-    @Spec
-    private CommandSpec command = CommandSpec.create();
 
     @Option(
             names = "--only",
@@ -97,7 +100,7 @@ public final class HuntBench implements Callable<Integer> {
             paramLabel = "SEEDS",
             defaultValue = "1..3",
             description =
-                    "Medians are taken over these; once half have missed a bug, the others are left out (default: ${DEFAULT-VALUE}).")
+                    "Seeds for the medians; once half of them have missed a defect, the rest are skipped (default: ${DEFAULT-VALUE}).")
     private Seeds seeds = new Seeds("1", List.of(1L));
 
     @Option(
@@ -105,14 +108,14 @@ public final class HuntBench implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "10m",
             description =
-                    "Processor time for each try, of Sunder and its nodes together; on the clock it ends after three times as long (default: ${DEFAULT-VALUE}).")
+                    "CPU time per trial, of Sunder and its nodes together; the elapsed time is limited to three times as much (default: ${DEFAULT-VALUE}).")
     private Duration budget = Duration.ZERO;
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
             defaultValue = "2",
-            description = "Clusters at a time (default: ${DEFAULT-VALUE}).")
+            description = "Number of concurrent clusters (default: ${DEFAULT-VALUE}).")
     private int jobs;
 
     @Option(
@@ -120,34 +123,33 @@ public final class HuntBench implements Callable<Integer> {
             paramLabel = "DIR",
             defaultValue = "store/bench-hunt",
             description =
-                    "Keeps each try, and what it found; take a new one for a new build (default: ${DEFAULT-VALUE}).")
+                    "Directory for the trials and their findings; use a new one for a new build (default: ${DEFAULT-VALUE}).")
     private Path folder = Path.of("");
 
     @Override
-    public Integer call() throws IOException, InterruptedException, ExecutionException {
+    public Integer call() throws IOException, InterruptedException {
         List<String> rows = rows();
         Map<Search, List<Optional<SearchCost>>> medians = new LinkedHashMap<>();
-        System.out.println(
-                "Medians to the first violation: seconds of processor time, seconds on the clock, tries that found it");
-        System.out.println(row("defect", searches.stream().map(YamlValue::word)));
-        try (OrderlyEnd end = new OrderlyEnd()) {
-            for (String planted : rows) {
+        System.out.println("Medians to the first violation: CPU seconds, elapsed seconds, trials that found it");
+        System.out.println(row("defect", searches.stream().map(YamlValue::keyword)));
+        try (GracefulShutdown shutdown = new GracefulShutdown()) {
+            for (String defect : rows) {
                 Map<Search, List<Optional<SearchCost>>> costs = new LinkedHashMap<>();
                 for (long seed : seeds.values()) {
                     for (Search search : searches) {
-                        List<Optional<SearchCost>> tries = costs.computeIfAbsent(search, none -> new ArrayList<>());
-                        if (planted.equals(NONE) || !isMissed(tries) || Files.exists(file(planted, search, seed))) {
-                            tries.add(cost(planted, search, seed, end.runs()));
+                        List<Optional<SearchCost>> trials = costs.computeIfAbsent(search, none -> new ArrayList<>());
+                        if (defect.equals(NONE) || !isMissed(trials) || Files.exists(file(defect, search, seed))) {
+                            trials.add(cost(defect, search, seed, shutdown.runs()));
                         }
-                        if (end.runs().isStopped()) {
+                        if (shutdown.runs().isStopped()) {
                             return ExitCode.UNKNOWN;
                         }
                     }
                 }
-                System.out.println(row(planted, costs.values().stream().map(HuntBench::cell)));
-                if (!planted.equals(NONE)) {
-                    costs.forEach((search, tries) -> medians.computeIfAbsent(search, none -> new ArrayList<>())
-                            .add(median(tries)));
+                System.out.println(row(defect, costs.values().stream().map(HuntBench::cell)));
+                if (!defect.equals(NONE)) {
+                    costs.forEach((search, trials) -> medians.computeIfAbsent(search, none -> new ArrayList<>())
+                            .add(median(trials)));
                 }
             }
         }
@@ -157,25 +159,25 @@ public final class HuntBench implements Callable<Integer> {
         return ExitCode.VALID;
     }
 
-    /** Whether the median is a miss, whatever the other seeds would find. */
-    private boolean isMissed(List<Optional<SearchCost>> tries) {
-        return 2 * tries.stream().filter(Optional::isEmpty).count()
+    /** Returns whether the median is a miss, whatever the remaining seeds would find. */
+    private boolean isMissed(List<Optional<SearchCost>> trials) {
+        return 2 * trials.stream().filter(Optional::isEmpty).count()
                 >= seeds.values().size();
     }
 
-    private boolean isUsedUp(SearchCost cost) {
-        return cost.processor().compareTo(budget) > 0 || cost.wall().compareTo(longest()) > 0;
+    private boolean exceedsBudget(SearchCost cost) {
+        return cost.cpu().compareTo(budget) > 0 || cost.wall().compareTo(wallLimit()) > 0;
     }
 
-    /** A search whose clusters hang takes no processor time. */
-    private Duration longest() {
+    /** Ends a search whose clusters hang, and therefore use no CPU time. */
+    private Duration wallLimit() {
         return budget.multipliedBy(3);
     }
 
     private List<String> rows() {
-        DefectCatalogue catalogue = DefectCatalogue.ofTargetBroker();
+        DefectCatalogue catalogue = DefectCatalogue.ofBuiltInBroker();
         if (jobs < 1) {
-            throw new ParameterException(command.commandLine(), "--jobs must be at least 1, not " + jobs);
+            throw new SettingsException("--jobs must be at least 1, not " + jobs);
         }
         try {
             Stream<String> all = catalogue.defects().stream()
@@ -190,7 +192,7 @@ public final class HuntBench implements Callable<Integer> {
                                     : catalogue.find(name).id())
                             .toList();
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), e.getMessage(), e);
+            throw new SettingsException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -201,107 +203,123 @@ public final class HuntBench implements Callable<Integer> {
                 .strip();
     }
 
-    /** By processor time. A try that found nothing costs more than all others. */
-    private static Optional<SearchCost> median(List<Optional<SearchCost>> tries) {
-        return tries.stream()
+    /** Returns the median by CPU time. A trial that found nothing counts as the most expensive. */
+    private static Optional<SearchCost> median(List<Optional<SearchCost>> trials) {
+        return trials.stream()
                 .flatMap(Optional::stream)
-                .sorted(Comparator.comparing(SearchCost::processor))
-                .skip(tries.size() / 2)
+                .sorted(Comparator.comparing(SearchCost::cpu))
+                .skip(trials.size() / 2)
                 .findFirst();
     }
 
-    private static String cell(List<Optional<SearchCost>> tries) {
+    private static String cell(List<Optional<SearchCost>> trials) {
         return String.format(
                 Locale.ROOT,
                 "%4s %4s  %d of %d",
-                median(tries).map(cost -> "" + cost.processor().toSeconds()).orElse("-"),
-                median(tries).map(cost -> "" + cost.wall().toSeconds()).orElse("-"),
-                tries.stream().filter(Optional::isPresent).count(),
-                tries.size());
+                median(trials).map(cost -> "" + cost.cpu().toSeconds()).orElse("-"),
+                median(trials).map(cost -> "" + cost.wall().toSeconds()).orElse("-"),
+                trials.stream().filter(Optional::isPresent).count(),
+                trials.size());
     }
 
-    private Path file(String planted, Search search, long seed) {
-        return folder.resolve(planted + "-" + YamlValue.word(search) + "-seed" + seed + "-jobs" + jobs + "-"
+    private Path file(String defect, Search search, long seed) {
+        return folder.resolve(defect + "-" + YamlValue.keyword(search) + "-seed" + seed + "-jobs" + jobs + "-"
                         + budget.toSeconds() + "s")
-                .resolve("try.json");
+                .resolve("trial.json");
     }
 
-    /** What a try took to its first violation, as its folder tells, or else as it is measured now; empty if it found none. */
-    private Optional<SearchCost> cost(String planted, Search search, long seed, OngoingRuns runs)
-            throws IOException, InterruptedException, ExecutionException {
-        Path file = file(planted, search, seed);
-        Path own = file.resolveSibling("");
-        Optional<EndedTry> before = JsonFile.read(file, EndedTry.class);
-        if (before.isPresent()) {
-            return before.get().found();
+    /** Returns the saved cost of a trial's first violation, or measures it. Returns empty if it found none. */
+    private Optional<SearchCost> cost(String defect, Search search, long seed, OngoingRuns runs)
+            throws IOException, InterruptedException {
+        Path file = file(defect, search, seed);
+        Path directory = file.resolveSibling("");
+        Optional<SavedSearch> saved = JsonFile.read(file, SavedSearch.class);
+        if (saved.isPresent()) {
+            return saved.get().found();
         }
-        DirectoryTree.delete(own);
-        Optional<SearchCost> found = measure(planted, search, seed, Files.createDirectories(own), runs)
-                .filter(cost -> !isUsedUp(cost));
+        DirectoryTree.delete(directory);
+        Optional<SearchCost> found = measure(defect, search, seed, Files.createDirectories(directory), runs)
+                .filter(cost -> !exceedsBudget(cost));
         if (!runs.isStopped()) {
-            JsonFile.write(file, new EndedTry(found));
+            JsonFile.write(file, new SavedSearch(found));
         }
         return found;
     }
 
-    private Optional<SearchCost> measure(String planted, Search search, long seed, Path own, OngoingRuns runs)
-            throws IOException, InterruptedException, ExecutionException {
+    private Optional<SearchCost> measure(String defect, Search search, long seed, Path directory, OngoingRuns runs)
+            throws IOException, InterruptedException {
         HuntSettings settings = new HuntSettings(
-                OwnBroker.NAME,
-                HuntCommand.planted(Map.of(), planted.equals(NONE) ? List.of() : List.of(planted)),
+                BuiltInBroker.NAME,
+                defect.equals(NONE) ? List.of() : List.of(defect),
+                Map.of(),
                 List.of(),
-                longest(),
+                wallLimit(),
                 jobs,
                 seed,
                 search == Search.GUIDED,
                 Set.of(),
                 true,
-                own,
-                own);
-        return search == Search.NEMESIS
-                ? singleRuns(settings, runs)
-                : new Hunt(settings, runs, OngoingRuns.silent()).run(this::isUsedUp);
+                directory,
+                Optional.empty(),
+                Optional.empty());
+        Supplier<SearchCost> meter = SearchCost.meter();
+        List<SearchCost> violations = new CopyOnWriteArrayList<>();
+        BooleanSupplier isOver = () -> !violations.isEmpty() || exceedsBudget(meter.get());
+        Consumer<TrialResult> listener = result -> {
+            if (result.status() == TrialResult.Status.INVALID) {
+                violations.add(meter.get());
+            }
+        };
+        if (search == Search.NEMESIS) {
+            TrialRunner runner = new TrialRunner(runs);
+            SingleRuns source =
+                    new SingleRuns(settings, runner.executor(), isOver, listener, new AtomicLong(1_000 * seed));
+            runner.runJobs(jobs, () -> source, () -> {});
+        } else {
+            try (Hunt hunt = Hunt.open(settings, runs, OngoingRuns.silent())) {
+                hunt.run(isOver, listener);
+            }
+        }
+        return violations.stream().findFirst();
     }
 
-    /** The quickstart with random faults, on a new cluster each time. */
-    private Optional<SearchCost> singleRuns(HuntSettings settings, OngoingRuns runs)
-            throws InterruptedException, ExecutionException {
-        Scenario base = ScenarioFile.parse(
-                "quickstart",
-                ScenarioLibrary.text("quickstart").orElseThrow(),
-                cluster -> cluster.withProperties(settings.properties()));
-        Scenario random = base.withTarget(settings.target())
-                .withFaults(List.of())
-                .withLimits(base.limits().withTime(Duration.ofSeconds(25)))
-                .withNemesis(new NemesisSpec(
-                        Stream.of("kill", "pause", "partition", "link", "elect", "controller", "disk")
-                                .map(word -> NemesisKind.of(word).orElseThrow())
-                                .toList(),
-                        Duration.ofSeconds(3)));
-        SavedRun.Reruns reruns = new SavedRun.Reruns(Map.of(), settings.folder(), runs);
-        AtomicLong seed = new AtomicLong(1_000 * settings.seed());
-        List<SearchCost> found = new CopyOnWriteArrayList<>();
-        Supplier<SearchCost> meter = SearchCost.meter();
-        Callable<Void> job = () -> {
-            while (found.isEmpty() && !runs.isStopped() && !isUsedUp(meter.get())) {
-                reruns.run(random.withSeed(seed.incrementAndGet())).ifPresent(result -> {
-                    if (result.ending() == CaseResult.Ending.INVALID) {
-                        found.add(meter.get());
-                    } else if (!result.folder().isEmpty()) {
-                        RunDirectory.of(Path.of(result.folder())).delete();
-                    }
-                });
+    /** The quickstart scenario with random faults and a new seed for each trial. Keeps only invalid runs. */
+    private record SingleRuns(
+            HuntSettings settings,
+            TrialExecutor executor,
+            BooleanSupplier isOver,
+            Consumer<TrialResult> listener,
+            AtomicLong seed)
+            implements TrialSource {
+        private static final NemesisSpec NEMESIS =
+                new NemesisSpec(List.of(KILL, PAUSE, PARTITION, LINK, ELECT, CONTROLLER, DISK), Duration.ofSeconds(3));
+
+        @Override
+        public Optional<Trial> next() {
+            if (isOver.getAsBoolean()) {
+                return Optional.empty();
             }
-            return null;
-        };
-        ExecutorService threads = Executors.newFixedThreadPool(jobs);
-        try {
-            for (Future<Void> ended : threads.invokeAll(Collections.nCopies(jobs, job))) {
-                ended.get();
-            }
-        } finally {
-            threads.shutdown();
+            Scenario quickstart = ScenarioFile.parse(
+                    "quickstart",
+                    ScenarioLibrary.text("quickstart").orElseThrow(),
+                    cluster -> cluster.withProperties(settings.properties()));
+            Scenario scenario = quickstart
+                    .withTarget(settings.target())
+                    .withFaults(List.of())
+                    .withTimeLimit(Duration.ofSeconds(25))
+                    .withNemesis(NEMESIS)
+                    .withSeed(seed.incrementAndGet());
+            String text = ScenarioWriter.text(scenario);
+            return Optional.of(Trial.of(new RunSettings(
+                    scenario, text, settings.directory(), new LinkEngine.Embedded(), Duration.ofMinutes(2))));
         }
-        return found.stream().findFirst();
+
+        @Override
+        public void completed(Trial trial, TrialResult result) {
+            listener.accept(result);
+            if (result.status() != TrialResult.Status.INVALID) {
+                result.deleteRun();
+            }
+        }
     }
 }

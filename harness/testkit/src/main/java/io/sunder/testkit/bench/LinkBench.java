@@ -21,34 +21,33 @@ import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures what a link costs: round trips of 64 bytes and one-way throughput over one connection, and connections
- * one after the other, directly on loopback, through links of the embedded engine, and, if there is one, through
- * those of a {@code toxiproxy-server}; each engine without a toxic, and with a delay of 1 ms in each direction. Both
- * ends of the connections are threads of this process.
+ * Measures the overhead of a link: 64-byte round trips and one-way throughput on one connection, and the rate of
+ * sequential connections. It compares direct loopback, the embedded engine and, optionally, a {@code toxiproxy-server}.
+ * Each engine is measured without a toxic and with a 1 ms delay in each direction. Both endpoints run in this process.
  */
 public final class LinkBench {
     private static final LinkId PLAIN = new LinkId("client", "1");
     private static final LinkId DELAYED = new LinkId("client", "2");
     private static final Delay DELAY = new Delay(Duration.ofMillis(1));
-    /** Few enough that the ports which closed connections keep for a minute don't run out. */
-    private static final int MOST_CONNECTIONS = 800;
+    /** Low enough that connections in TIME_WAIT do not exhaust the ephemeral ports. */
+    private static final int MAX_CONNECTIONS = 800;
 
     private static final int ROUNDS = 3;
     private static final int BLOCK_BYTES = 256 << 10;
-    private static final long LONGEST_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long MAX_LATENCY_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final LongSupplier nanoTime;
     private final Duration perRound;
 
     /**
-     * What was measured over one path.
+     * The measurements of one path.
      *
-     * @param path {@code direct}, or the engine's name and the effect in force
-     * @param medianNanos half of the round trips took at most this long
-     * @param p99Nanos 99 of 100 round trips took at most this long
-     * @param roundTrips how many were measured
-     * @param bytesPerSecond throughput one way
-     * @param connectionsPerSecond connections opened, used once and closed, one after the other
+     * @param path {@code direct}, or the engine's name and the active effect
+     * @param medianNanos the median round-trip time
+     * @param p99Nanos the 99th percentile of the round-trip time
+     * @param roundTrips the number of samples
+     * @param bytesPerSecond the one-way throughput
+     * @param connectionsPerSecond the rate at which connections are sequentially opened, used once and closed
      */
     public record LinkFigures(
             String path,
@@ -60,13 +59,13 @@ public final class LinkBench {
         private static final double NANOS_PER_MICRO = 1e3;
         private static final double GIGA = 1e9;
 
-        /** The head of the table that {@link #row} fills. */
+        /** Returns the table header for {@link #row}. */
         public static String header() {
             return "                       round trip           added to direct                               connections\n"
-                    + "path                   p50      p99         p50      p99         samples  throughput  a second";
+                    + "path                   p50      p99         p50      p99         samples  throughput  per second";
         }
 
-        /** One line of the table; latency is also given as what it adds to the direct connection's. */
+        /** Formats one table row, including the latency added to that of the direct connection. */
         public String row(LinkFigures direct) {
             return String.format(
                     Locale.ROOT,
@@ -82,11 +81,11 @@ public final class LinkBench {
         }
     }
 
-    /** A way to the server, and what was measured on it so far. */
+    /** A path to the server, and its measurements so far. */
     private record Measured(
             String path, InetSocketAddress target, Histogram roundTrips, List<Double> rates, List<Double> connections) {
         Measured(String path, InetSocketAddress target) {
-            this(path, target, new Histogram(LONGEST_NANOS, 3), new ArrayList<>(), new ArrayList<>());
+            this(path, target, new Histogram(MAX_LATENCY_NANOS, 3), new ArrayList<>(), new ArrayList<>());
         }
 
         LinkFigures figures() {
@@ -95,19 +94,21 @@ public final class LinkBench {
                     roundTrips.getValueAtPercentile(50),
                     roundTrips.getValueAtPercentile(99),
                     roundTrips.getTotalCount(),
-                    middle(rates),
-                    middle(connections));
+                    median(rates),
+                    median(connections));
         }
 
-        private static double middle(List<Double> figures) {
+        private static double median(List<Double> figures) {
             return figures.stream().sorted().toList().get(figures.size() / 2);
         }
     }
 
     /**
+     * Creates a benchmark.
+     *
      * @param nanoTime the clock
-     * @param perRound how long each measurement takes: each path has three in each of three rounds, after one
-     *     round of warming up
+     * @param perRound the duration of one measurement; each path has three in each of three rounds, after a warm-up
+     *     round
      */
     public LinkBench(LongSupplier nanoTime, Duration perRound) {
         this.nanoTime = nanoTime;
@@ -115,11 +116,11 @@ public final class LinkBench {
     }
 
     /**
-     * Measures every path, in turns, so that whatever else the machine does disturbs all of them alike.
+     * Measures all paths in alternation, so that other load affects them alike.
      *
-     * @param toxiproxy a {@code toxiproxy-server} to compare with
-     * @return the direct connection's figures first; throughput and connections are the middle ones of the rounds
-     * @throws IOException if a server cannot be started or a connection breaks
+     * @param toxiproxy a {@code toxiproxy-server} executable to compare with
+     * @return the results, direct connection first; throughput and connection rate are medians over the rounds
+     * @throws IOException if a server cannot be started or a connection fails
      */
     public List<LinkFigures> run(Optional<Path> toxiproxy) throws IOException {
         try (BenchServer server = new BenchServer();
@@ -140,7 +141,7 @@ public final class LinkBench {
 
     private List<LinkFigures> measure(List<Measured> paths) throws IOException {
         for (Measured path : paths) {
-            roundTrips(path.target(), new Histogram(LONGEST_NANOS, 3));
+            roundTrips(path.target(), new Histogram(MAX_LATENCY_NANOS, 3));
             throughput(path.target());
             connections(path.target());
         }
@@ -165,22 +166,22 @@ public final class LinkBench {
         paths.add(new Measured(engine + ", delay 1 ms", mesh.endpoint(DELAYED).listen()));
     }
 
-    /** Connections a second: each is opened, used for one round trip, and closed before the next. */
+    /** Returns connections per second. Each is opened, used for one round trip, and closed before the next. */
     private double connections(InetSocketAddress target) throws IOException {
         byte[] message = new byte[BenchServer.MESSAGE_BYTES];
         long start = nanoTime.getAsLong();
         long end = start + perRound.toNanos();
-        int made = 0;
-        while (made < MOST_CONNECTIONS && (made == 0 || nanoTime.getAsLong() < end)) {
+        int opened = 0;
+        while (opened < MAX_CONNECTIONS && (opened == 0 || nanoTime.getAsLong() < end)) {
             try (Socket socket = connect(target, BenchServer.ECHO)) {
                 socket.getOutputStream().write(message);
                 if (socket.getInputStream().readNBytes(message, 0, message.length) < message.length) {
-                    throw new IOException("a new connection to " + target + " ended before its first answer");
+                    throw new IOException("a new connection to " + target + " was closed before its first response");
                 }
-                made++;
+                opened++;
             }
         }
-        return made * 1e9 / (nanoTime.getAsLong() - start);
+        return opened * 1e9 / (nanoTime.getAsLong() - start);
     }
 
     private void roundTrips(InetSocketAddress target, Histogram histogram) throws IOException {
@@ -193,10 +194,10 @@ public final class LinkBench {
             while (now < end) {
                 out.write(message);
                 if (in.readNBytes(message, 0, message.length) < message.length) {
-                    throw new IOException("the connection to " + target + " ended in the middle of the benchmark");
+                    throw new IOException("the connection to " + target + " was closed during the benchmark");
                 }
                 long then = nanoTime.getAsLong();
-                histogram.recordValue(Math.min(then - now, LONGEST_NANOS));
+                histogram.recordValue(Math.min(then - now, MAX_LATENCY_NANOS));
                 now = then;
             }
         }
@@ -213,12 +214,12 @@ public final class LinkBench {
                 out.write(block);
                 bytes += block.length;
             }
-            // Counted when the far end has everything. A server that passes no half-close on answers with
-            // an end of the stream instead of a byte; it has handed on all bytes by then as well.
+            // Stop the clock when the server has received everything. A proxy that does not forward a half-close ends
+            // the stream instead of relaying the byte, but by then it has also forwarded all data.
             socket.shutdownOutput();
             int last = socket.getInputStream().read();
             if (last >= 0 && last != BenchServer.SINK) {
-                throw new IOException("unexpected answer from " + target + ": " + last);
+                throw new IOException("unexpected response from " + target + ": " + last);
             }
             return bytes * 1e9 / (nanoTime.getAsLong() - start);
         }

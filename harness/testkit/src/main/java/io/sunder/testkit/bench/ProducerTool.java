@@ -13,20 +13,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Kafka's own {@code kafka-producer-perf-test}, in a JVM of its own.
+ * Runs Kafka's {@code kafka-producer-perf-test} in a separate JVM.
  *
  * @param jars the tool's class path
  */
 record ProducerTool(List<Path> jars) {
     private static final Pattern RESULT =
             Pattern.compile("(\\d+) records sent, ([0-9]+[.,]?[0-9]*) records/sec .*max latency");
-    private static final int LIMIT_MINUTES = 5;
+    private static final int TIMEOUT_MINUTES = 5;
 
     /**
-     * Writes as fast as it can, every record acknowledged by all replicas in sync.
+     * Produces records at the maximum rate with acks=all.
      *
-     * @return records a second
-     * @throws IOException if it fails, doesn't end, or loses a record; says what it printed
+     * @return records per second
+     * @throws IOException if the tool fails, times out or does not send all records; the message includes its output
      */
     double write(String bootstrap, String topic, long records, int bytes) throws IOException, InterruptedException {
         Path output = Files.createTempFile("sunder-bench", ".txt");
@@ -35,12 +35,12 @@ record ProducerTool(List<Path> jars) {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            boolean ended = process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES);
+            boolean exited = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
             String text = Files.readString(output, StandardCharsets.UTF_8);
             OptionalDouble rate = rate(text, records);
-            if (!ended || process.exitValue() != 0 || rate.isEmpty()) {
+            if (!exited || process.exitValue() != 0 || rate.isEmpty()) {
                 throw new IOException("kafka-producer-perf-test did not write " + records + " records"
-                        + (ended ? "" : " in " + LIMIT_MINUTES + " minutes") + "; it said:\n" + text);
+                        + (exited ? "" : " in " + TIMEOUT_MINUTES + " minutes") + "; its output:\n" + text);
             }
             return rate.getAsDouble();
         } finally {
@@ -71,7 +71,7 @@ record ProducerTool(List<Path> jars) {
                 "acks=all");
     }
 
-    /** Records a second in the line that sums up, if it tells of so many records. */
+    /** Returns the records per second from the summary line, if that line reports the expected number of records. */
     static OptionalDouble rate(String text, long records) {
         OptionalDouble rate = OptionalDouble.empty();
         Matcher line = RESULT.matcher(text);

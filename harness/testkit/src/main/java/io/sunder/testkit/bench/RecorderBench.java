@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CyclicBarrier;
 
 /**
- * How many events a second the recorder takes, from one thread and from several, plain and compressed, and how that
- * compares with writing the same bytes raw. Bounded: two million events a round, the best of three rounds.
+ * Measures the recorder's events per second with one and several threads, with and without compression, against raw
+ * writes of the same size. Reports the best of three rounds of two million events.
  */
 public final class RecorderBench {
     private static final int EVENTS = 2_000_000;
@@ -33,13 +33,7 @@ public final class RecorderBench {
         this.out = out;
     }
 
-    /** Optional argument: the folder to write to, else the system's temporary folder. */
-    public static void main(String[] args) throws IOException, InterruptedException {
-        Path parent = args.length > 0 ? Path.of(args[0]) : Path.of(System.getProperty("java.io.tmpdir"));
-        run(parent, System.out);
-    }
-
-    /** Runs the benchmark in a new folder below {@code parent} and removes what it wrote. */
+    /** Runs the benchmark in a temporary directory below {@code parent}, and deletes that directory afterwards. */
     public static void run(Path parent, PrintStream out) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory(parent, "recorder-bench");
         try {
@@ -86,7 +80,7 @@ public final class RecorderBench {
                 "bench", 1, "none", Contract.strictest(), Optional.empty(), List.of(), Expectations.none());
         CyclicBarrier start = new CyclicBarrier(threads + 1);
         List<Thread> workers = new ArrayList<>();
-        long began;
+        long startNanos;
         try (HistoryRecorder recorder = HistoryRecorder.create(file, header, System::nanoTime)) {
             for (int t = 0; t < threads; t++) {
                 int process = t;
@@ -98,19 +92,19 @@ public final class RecorderBench {
                 worker.start();
             }
             await(start);
-            began = System.nanoTime();
+            startNanos = System.nanoTime();
             for (Thread worker : workers) {
                 worker.join();
             }
         }
-        return System.nanoTime() - began;
+        return System.nanoTime() - startNanos;
     }
 
     private static void sends(HistoryRecorder recorder, int process, int operations) {
-        String key = "orders-" + process;
+        String partition = "orders-" + process;
         for (int i = 0; i < operations; i++) {
-            recorder.invokeSend(process, key, i);
-            recorder.completeSend(EventType.OK, process, key, i, i, null);
+            recorder.invokeSend(process, partition, i);
+            recorder.completeSend(EventType.OK, process, partition, i, i, null);
         }
     }
 
@@ -125,17 +119,17 @@ public final class RecorderBench {
         }
     }
 
-    /** Writes as many bytes from one array, which is as fast as this disk takes them from Java. */
+    /** Writes the same number of bytes from one array, which is the fastest that Java can write to this disk. */
     private void raw(long bytes, long recorderNanos) throws IOException {
         Path file = folder.resolve("raw");
         byte[] chunk = new byte[RAW_CHUNK];
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         try (OutputStream stream = Files.newOutputStream(file)) {
             for (long left = bytes; left > 0; left -= RAW_CHUNK) {
                 stream.write(chunk, 0, (int) Math.min(left, RAW_CHUNK));
             }
         }
-        long nanos = System.nanoTime() - began;
+        long nanos = System.nanoTime() - startNanos;
         Files.delete(file);
         out.printf(
                 Locale.ROOT,

@@ -1,13 +1,13 @@
 package io.sunder.testkit.cli;
 
-import io.sunder.testkit.bench.BrokerBench;
 import io.sunder.harness.cli.Converters;
 import io.sunder.harness.cli.ExitCode;
 import io.sunder.harness.cli.Main;
+import io.sunder.testkit.bench.BrokerBench;
+import io.sunder.testkit.bench.CheckBench;
 import io.sunder.testkit.bench.HuntBench;
 import io.sunder.testkit.bench.LinkBench;
 import io.sunder.testkit.bench.LinkBench.LinkFigures;
-import io.sunder.testkit.bench.CheckBench;
 import io.sunder.testkit.bench.RecorderBench;
 import io.sunder.workloads.client.Clock;
 import java.io.IOException;
@@ -23,37 +23,37 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code sunder bench}: measures Sunder's own parts. Each comparison is made within one run. */
+/** {@code sunder bench}: benchmarks Sunder's components. Each comparison is made within one run. */
 @Command(
         name = "bench",
         subcommands = HuntBench.class,
         mixinStandardHelpOptions = true,
         description = "Measures parts of Sunder on this machine, each against a baseline in the same run.",
-        footer = {"", "A busy machine gives meaningless figures: compare the ratios, and run it twice."})
+        footer = {"", "Results from a busy machine are unreliable: compare the ratios, and run the benchmark twice."})
 public final class BenchCommand implements Main.Subcommand {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    private static final String FOLDER = "Folder for the temporary files (default: the system's).";
+    private static final String FOLDER = "Directory for temporary files (default: the system's temporary directory).";
 
     @Command(
             name = "links",
             mixinStandardHelpOptions = true,
             description = {
                 "Measures links against a direct loopback connection and a toxiproxy-server.",
-                "Latency, throughput and connections, without an effect and with one."
+                "Reports latency, throughput and connection rate, with and without a delay."
             })
     int links(
             @Option(
                             names = "--toxiproxy",
                             paramLabel = "PATH",
-                            description = "A toxiproxy-server program to measure as well.")
+                            description = "A toxiproxy-server executable to measure as well.")
                     Optional<Path> toxiproxy,
             @Option(
                             names = "--round",
                             paramLabel = "TIME",
                             defaultValue = "800ms",
-                            description = "Length of a measurement (default: ${DEFAULT-VALUE}).")
+                            description = "Duration of one measurement (default: ${DEFAULT-VALUE}).")
                     Duration round)
             throws IOException {
         List<LinkFigures> figures = new LinkBench(Clock.system()::nanoTime, round).run(toxiproxy);
@@ -66,9 +66,9 @@ public final class BenchCommand implements Main.Subcommand {
             name = "brokers",
             mixinStandardHelpOptions = true,
             description = {
-                "Measures the target broker against Apache Kafka.",
-                "A controller and three brokers each, in turns: time until ready, acknowledged writes by Kafka's own producer",
-                "tool, reading, and memory."
+                "Measures the built-in broker against Apache Kafka.",
+                "Alternates between clusters of a controller and three brokers. Reports startup time, acknowledged writes with",
+                "kafka-producer-perf-test, read throughput and memory."
             })
     int brokers(
             @Option(
@@ -82,7 +82,8 @@ public final class BenchCommand implements Main.Subcommand {
                             names = "--rounds",
                             paramLabel = "N",
                             defaultValue = "3",
-                            description = "How often each is measured; medians count (default: ${DEFAULT-VALUE}).")
+                            description =
+                                    "Number of measurements, of which the median is reported (default: ${DEFAULT-VALUE}).")
                     int rounds,
             @Option(
                             names = "--folder",
@@ -122,7 +123,7 @@ public final class BenchCommand implements Main.Subcommand {
             mixinStandardHelpOptions = true,
             description = {
                 "Measures checking a history against a bare Jackson pass over the same file, and against the same history in EDN.",
-                "Whole processes in turns, each in a JVM of its own with the same settings."
+                "Alternates between the measurements, each in a separate JVM with the same settings."
             })
     int check(
             @Option(
@@ -137,18 +138,18 @@ public final class BenchCommand implements Main.Subcommand {
                             names = "--heap",
                             paramLabel = "SIZE",
                             defaultValue = "512m",
-                            description = "Heap of each JVM, as -Xmx takes it (default: ${DEFAULT-VALUE}).")
+                            description = "Heap size (-Xmx) of each JVM (default: ${DEFAULT-VALUE}).")
                     String heap,
             @Option(
                             names = "--rounds",
                             paramLabel = "N",
                             defaultValue = "5",
-                            description = "How often each is measured; medians count (default: ${DEFAULT-VALUE}).")
+                            description =
+                                    "Number of measurements, of which the median is reported (default: ${DEFAULT-VALUE}).")
                     int rounds,
             @Option(
                             names = "--keep",
-                            description =
-                                    "Keep the histories (about 140 bytes an event), and use those that are there.")
+                            description = "Keep the histories (about 140 bytes per event), and reuse existing ones.")
                     boolean keep,
             @Option(
                             names = "--folder",
@@ -169,20 +170,22 @@ public final class BenchCommand implements Main.Subcommand {
     @Command(
             name = "history",
             mixinStandardHelpOptions = true,
-            description = "Writes the valid history that 'bench check' measures, for measurements of your own.")
+            description = "Writes the valid history that 'bench check' uses, for your own measurements.")
     int history(
             @Option(
                             names = "--events",
                             paramLabel = "N",
                             converter = Converters.Count.class,
                             defaultValue = "1M",
-                            description = "Its size (default: ${DEFAULT-VALUE}).")
+                            description = "Number of events (default: ${DEFAULT-VALUE}).")
                     long events,
-            @Parameters(paramLabel = "FILE", description = "Where to; compressed if it ends with .zst or .gz.")
+            @Parameters(
+                            paramLabel = "FILE",
+                            description = "The output file; compressed if its name ends with .zst or .gz.")
                     Path file) {
         if (Files.isRegularFile(file)) {
             throw new CommandLine.ParameterException(
-                    spec.commandLine().getSubcommands().get("history"), file + " exists already");
+                    spec.commandLine().getSubcommands().get("history"), file + " already exists");
         }
         CheckBench.BenchHistory.write(file, events);
         return ExitCode.VALID;

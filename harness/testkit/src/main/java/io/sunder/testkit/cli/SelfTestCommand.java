@@ -1,18 +1,16 @@
 package io.sunder.testkit.cli;
 
 import io.sunder.harness.cli.ExitCode;
+import io.sunder.harness.cli.GracefulShutdown;
 import io.sunder.harness.cli.Main;
-import io.sunder.harness.cli.OrderlyEnd;
-import io.sunder.testkit.defect.RealBugRuns;
 import io.sunder.harness.cli.StandardOutput;
-import io.sunder.harness.campaign.DefectCatalogue;
-import io.sunder.harness.campaign.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.trial.DefectCatalogue;
+import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.trial.TrialRunner;
 import io.sunder.testkit.defect.DefectResult;
-import io.sunder.testkit.defect.DefectResult.Trial;
 import io.sunder.testkit.defect.DefectTrials;
 import io.sunder.testkit.defect.RealBug;
-import io.sunder.harness.report.Console;
-import io.sunder.harness.run.OngoingRuns;
 import io.sunder.testkit.history.ConfusionMatrix;
 import io.sunder.testkit.history.SelfTest;
 import java.io.IOException;
@@ -22,26 +20,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code sunder selftest}: are Sunder's own judgements right? */
+/** {@code sunder selftest}: tests whether Sunder's verdicts are correct. */
 @Command(
         name = "selftest",
         mixinStandardHelpOptions = true,
         description = {
             "Tests that Sunder finds planted bugs and reports no false alarms.",
-            "Runs the scenario of every defect of the target broker with the defect, which must be found, and without,",
-            "which must show nothing. With --histories instead: draws valid histories, plants one anomaly in a copy of",
-            "each, checks both, and prints what was found, missed, and found besides.",
+            "Runs the scenario of every defect of the built-in broker twice: the defect must be found, and the run without it",
+            "must be valid. With --histories, it generates valid histories instead, plants one anomaly in a copy of each,",
+            "checks both, and prints the anomalies that were found, missed, or found in addition.",
             ""
         },
         footer = {
@@ -53,10 +49,10 @@ import picocli.CommandLine.Spec;
             "  sunder selftest --histories",
             "  sunder selftest --histories --count 10000 --seed 7 --json | jq .diagonal",
             "",
-            "Exit code: 0 if all that was planted was found and nothing else was, else 255; 2 if it was stopped."
+            "Exit code: 0 if every planted bug was found and nothing else was, otherwise 255; 2 if it was stopped."
         })
 public final class SelfTestCommand implements Main.Subcommand, Callable<Integer> {
-    private static final int STEP = 50;
+    private static final int PROGRESS_INTERVAL = 50;
 
     @Spec
     private CommandSpec command = CommandSpec.create();
@@ -66,20 +62,20 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
 
     @Option(
             names = "--real",
-            description = "Run the known bugs of released Kafka, each on a version with the bug and on one without.")
+            description = "Run the known bugs of Kafka releases, each on a version with the bug and on one without.")
     private boolean real;
 
     @Option(
             names = "--times",
             paramLabel = "N",
-            description = "With --real: runs on each version, with seeds from --seed on (default: 1).")
+            description = "With --real: number of runs on each version, with seeds starting at --seed (default: 1).")
     private Optional<Integer> times = Optional.empty();
 
     @Option(
             names = "--only",
             paramLabel = "DEFECT",
             split = ",",
-            description = "Only these defects or real bugs, with commas between.")
+            description = "Test only these defects or real bugs (comma-separated).")
     private List<String> only = new ArrayList<>();
 
     @Option(
@@ -93,46 +89,51 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
             names = "--count",
             paramLabel = "N",
             defaultValue = "1140",
-            description = "With --histories: mutated ones; as many valid ones are checked (default: ${DEFAULT-VALUE}).")
+            description =
+                    "With --histories: number of mutated histories, and of valid ones (default: ${DEFAULT-VALUE}).")
     private int count;
 
     @Option(
             names = "--seed",
             paramLabel = "S",
             defaultValue = "1",
-            description = "The same seed gives the same histories (default: ${DEFAULT-VALUE}).")
+            description = "The seed for --histories, or the first seed for --real (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(
-            names = "--keep",
+            names = "--folder",
             paramLabel = "DIR",
             defaultValue = "store/selftest",
-            description = "Where runs and histories go that were judged wrongly (default: ${DEFAULT-VALUE}).")
-    private Path keep;
+            description = "The directory for runs and histories with a wrong result (default: ${DEFAULT-VALUE}).")
+    private Path folder;
 
-    @Option(names = "--json", description = "End with one line of JSON; with --histories print nothing else.")
+    @Option(names = "--keep", hidden = true, description = "The former name of --folder.")
+    private Optional<Path> keep = Optional.empty();
+
+    @Option(names = "--json", description = "Print one line of JSON at the end; with --histories, print nothing else.")
     private boolean json;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        folder = keep.orElse(folder);
         if (real) {
             return realBugs();
         }
         if (times.isPresent()) {
-            throw new ParameterException(command.commandLine(), "--times belongs to --real");
+            throw usage("--times requires --real");
         }
         if (!histories) {
             return defects();
         }
         if (!only.isEmpty()) {
-            throw new ParameterException(command.commandLine(), "--only names defects; --histories has none");
+            throw usage("--only cannot be combined with --histories");
         }
         if (count < 1) {
-            throw new ParameterException(command.commandLine(), "--count must be at least 1, got " + count);
+            throw usage("--count must be at least 1, got " + count);
         }
         Path work = Files.createTempDirectory("sunder-selftest");
         try {
-            ConfusionMatrix matrix = SelfTest.run(count, seed, work, keep, progress());
+            ConfusionMatrix matrix = SelfTest.run(count, seed, work, folder, progress());
             System.out.println(json ? matrix.toJson() : matrix.toText());
             return matrix.diagonal() ? ExitCode.VALID : ExitCode.HARNESS;
         } finally {
@@ -142,45 +143,73 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
 
     private int realBugs() throws InterruptedException {
         if (histories || jobs != 1) {
-            throw new ParameterException(command.commandLine(), "--real takes neither --histories nor --jobs");
+            throw usage("--real cannot be combined with --histories or --jobs");
         }
         int runs = times.orElse(1);
         if (runs < 1) {
-            throw new ParameterException(command.commandLine(), "--times must be at least 1, not " + runs);
+            throw usage("--times must be at least 1, not " + runs);
         }
-        List<RealBug> bugs;
-        try {
-            bugs = only.isEmpty()
-                    ? RealBug.ALL
-                    : only.stream().map(RealBug::find).distinct().toList();
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), e.getMessage(), e);
+        List<RealBug> bugs = select(RealBug.ALL, RealBug::find);
+        Console console = StandardOutput.console();
+        try (GracefulShutdown shutdown = new GracefulShutdown()) {
+            DefectTrials trials = new DefectTrials(new TrialRunner(shutdown.runs()), folder);
+            List<RealBug.Rates> rates = new ArrayList<>();
+            for (RealBug bug : bugs) {
+                rates.add(trials.run(bug, seed, runs, console));
+            }
+            String summary = rates.stream().map(RealBug.Rates::row).collect(Collectors.joining("\n"));
+            boolean passed = rates.stream().allMatch(RealBug.Rates::passed);
+            return finish(shutdown, console, summary, RealBug.Rates.json(rates), passed);
         }
-        return new RealBugRuns(keep, seed, runs).run(bugs, json);
     }
 
     private int defects() throws InterruptedException {
         if (jobs < 1) {
-            throw new ParameterException(command.commandLine(), "--jobs must be at least 1, not " + jobs);
+            throw usage("--jobs must be at least 1, not " + jobs);
         }
-        DefectCatalogue catalogue = DefectCatalogue.ofTargetBroker();
+        DefectCatalogue catalogue = DefectCatalogue.ofBuiltInBroker();
+        List<PlantedDefect> withScenario = catalogue.defects().stream()
+                .filter(defect -> defect.scenarioText().isPresent())
+                .toList();
+        List<PlantedDefect> defects = select(withScenario, catalogue::find);
+        Console console = StandardOutput.console();
+        console.print(DefectResult.heading());
+        try (GracefulShutdown shutdown = new GracefulShutdown()) {
+            List<DefectResult> results = new DefectTrials(new TrialRunner(shutdown.runs()), folder)
+                    .run(defects, jobs, result -> console.print(result.row()));
+            boolean passed = results.stream().allMatch(DefectResult::passed);
+            return finish(shutdown, console, DefectResult.summary(results), DefectResult.json(results), passed);
+        }
+    }
+
+    /** Returns the bugs that {@code --only} names, or else all. */
+    private <T> List<T> select(List<T> all, Function<String, T> find) {
         try {
-            List<PlantedDefect> chosen = only.isEmpty()
-                    ? catalogue.defects().stream()
-                            .filter(defect -> defect.scenarioText().isPresent())
-                            .toList()
-                    : only.stream()
-                            .map(String::trim)
-                            .map(catalogue::find)
-                            .distinct()
-                            .toList();
-            return run(chosen);
+            return only.isEmpty()
+                    ? all
+                    : only.stream().map(String::trim).map(find).distinct().toList();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(command.commandLine(), e.getMessage(), e);
         }
     }
 
-    /** On a terminal a line that counts, else nothing: a log needs no counting. */
+    private int finish(GracefulShutdown shutdown, Console console, String summary, String jsonLine, boolean passed) {
+        if (shutdown.runs().isStopped()) {
+            console.print("stopped");
+            return ExitCode.UNKNOWN;
+        }
+        console.print(summary + (passed ? "" : "\nsee " + folder));
+        if (json) {
+            console.print(jsonLine);
+        }
+        return passed ? ExitCode.VALID : ExitCode.HARNESS;
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(command.commandLine(), message);
+    }
+
+    /** Returns a progress counter for the terminal. It prints nothing if the output is redirected. */
     private IntConsumer progress() {
         if (!StandardOutput.isTerminal()) {
             return done -> {};
@@ -189,58 +218,9 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
         return done -> {
             if (done == count) {
                 console.screen(List.of());
-            } else if (done % STEP == 0) {
-                console.working("  " + done + " of " + count + " histories");
+            } else if (done % PROGRESS_INTERVAL == 0) {
+                console.progress("  " + done + " of " + count + " histories");
             }
         };
-    }
-
-    private record Running(PlantedDefect defect, Future<Trial> with, Future<Trial> without) {}
-
-    /** Several runs at a time, and a line for each defect as it is done; the exit code tells whether everything was as it has to be. */
-    private int run(List<PlantedDefect> defects) throws InterruptedException {
-        ExecutorService threads = Executors.newFixedThreadPool(jobs);
-        try (OrderlyEnd end = new OrderlyEnd()) {
-            return results(defects, new DefectTrials(keep, end.runs()), end.runs(), threads);
-        } finally {
-            threads.shutdownNow();
-        }
-    }
-
-    private int results(List<PlantedDefect> defects, DefectTrials test, OngoingRuns runs, ExecutorService threads)
-            throws InterruptedException {
-        List<Running> running = new ArrayList<>();
-        for (PlantedDefect defect : defects) {
-            running.add(new Running(
-                    defect,
-                    threads.submit(() -> test.trial(defect, true)),
-                    threads.submit(() -> test.trial(defect, false))));
-        }
-        Console console = StandardOutput.console();
-        console.say(DefectResult.heading());
-        List<DefectResult> results = new ArrayList<>();
-        for (Running one : running) {
-            DefectResult result = new DefectResult(one.defect(), outcome(one.with()), outcome(one.without()));
-            if (runs.isStopped()) {
-                console.say("stopped");
-                return ExitCode.UNKNOWN;
-            }
-            results.add(result);
-            console.say(result.row());
-        }
-        boolean right = results.stream().allMatch(DefectResult::right);
-        console.say(DefectResult.summary(results) + (right ? "" : "; see " + keep));
-        if (json) {
-            console.say(DefectResult.json(results));
-        }
-        return right ? ExitCode.VALID : ExitCode.HARNESS;
-    }
-
-    private static Trial outcome(Future<Trial> run) throws InterruptedException {
-        try {
-            return run.get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a run broke down: " + e.getCause(), e.getCause());
-        }
     }
 }

@@ -1,172 +1,143 @@
 package io.sunder.testkit.defect;
 
-import io.sunder.harness.campaign.DefectCatalogue;
-import io.sunder.harness.campaign.DefectCatalogue.PlantedDefect;
-import io.sunder.testkit.defect.DefectResult.Mark;
-import io.sunder.testkit.defect.DefectResult.Trial;
-import io.sunder.harness.link.LinkException;
-import io.sunder.harness.run.Interruption.StoppedException;
+import io.sunder.harness.report.Console;
 import io.sunder.harness.run.LinkEngine;
-import io.sunder.harness.run.OngoingRuns;
-import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings;
-import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.target.ClusterException;
-import io.sunder.harness.yaml.ScenarioException;
-import io.sunder.histories.history.HistoryRecorder.HistoryWriteException;
-import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
-import io.sunder.histories.verdict.Findings;
-import io.sunder.histories.verdict.Verdict;
-import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.harness.trial.DefectCatalogue;
+import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.trial.Symptom;
+import io.sunder.harness.trial.Trial;
+import io.sunder.harness.trial.TrialKey;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialRunner;
+import io.sunder.testkit.defect.GradedTrial.Grade;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/**
- * Runs a defect's scenario with the defect and without, or a real bug's on a version with it and without, and judges both;
- * the folders of right runs are removed.
- */
+/** Runs the scenario of each bug with the bug and without it. Only the runs with a wrong result are kept. */
 public final class DefectTrials {
-    private static final Duration READY = Duration.ofSeconds(60);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
 
+    private final TrialRunner runner;
     private final Path store;
-    private final OngoingRuns runs;
 
-    /**
-     * @param store where the folders of wrong runs are kept
-     * @param runs carries the runs out
-     */
-    public DefectTrials(Path store, OngoingRuns runs) {
+    /** Creates trials whose runs go into the subdirectories {@code with} and {@code without} of a store. */
+    public DefectTrials(TrialRunner runner, Path store) {
+        this.runner = runner;
         this.store = store;
-        this.runs = runs;
     }
-
-    /** A run that came to no verdict is never right; its text says why. */
-    private record Ended(Optional<Verdict> verdict, String text, Runnable cleanUp) {}
 
     /**
-     * Runs the scenario once, with the defect or without. May be called by several threads.
+     * Tests planted defects of the built-in broker.
+     *
+     * @param progress receives each result as soon as it and all earlier ones are complete
+     * @return the results in the order of the defects; some are missing if the runner was stopped
      */
-    public Trial trial(PlantedDefect defect, boolean planted) throws InterruptedException {
-        Optional<String> text = defect.scenarioText();
-        if (text.isEmpty()) {
-            return new Trial(
-                    planted ? Mark.MISSED : Mark.UNPROVEN, "the library has no scenario " + defect.scenario(), 0);
-        }
-        return trial(List.of(defect.anomaly()), planted, () -> settings(defect, planted, text.get()));
-    }
-
-    /** The same for a bug of a release, on the affected version or on the other. */
-    public Trial trial(RealBug bug, boolean affected, long seed) throws InterruptedException {
-        Scenario scenario = bug.scenario(affected).withSeed(seed);
-        Path folder = store.resolve(affected ? "with" : "without");
-        return trial(
-                bug.anomalies(),
-                affected,
-                () -> new RunSettings(scenario, bug.scenarioText(), folder, new LinkEngine.Fitting(), READY));
-    }
-
-    private Trial trial(List<String> anomalies, boolean planted, Supplier<RunSettings> settings)
+    public List<DefectResult> run(List<PlantedDefect> defects, int jobs, Consumer<DefectResult> progress)
             throws InterruptedException {
-        long begun = System.nanoTime();
-        Ended ended = run(anomalies.get(0), settings);
-        Mark mark = ended.verdict()
-                .map(verdict -> mark(anomalies, planted, verdict))
-                .orElse(planted ? Mark.MISSED : Mark.UNPROVEN);
-        if (mark == Mark.RIGHT) {
-            ended.cleanUp().run();
-        }
-        return new Trial(mark, ended.text(), (System.nanoTime() - begun) / 1e9);
+        List<Trial> trials = defects.stream()
+                .filter(defect -> defect.scenarioText().isPresent())
+                .flatMap(defect -> Stream.of(trial(defect, true), trial(defect, false)))
+                .toList();
+        Map<TrialKey, TrialResult> completed = new HashMap<>();
+        List<DefectResult> results = new ArrayList<>();
+        Runnable reportCompleted = () -> {
+            for (PlantedDefect defect : defects.subList(results.size(), defects.size())) {
+                Optional<DefectResult> result = result(defect, completed);
+                if (result.isEmpty() || runner.isStopped()) {
+                    return;
+                }
+                results.add(result.get());
+                progress.accept(result.get());
+            }
+        };
+        reportCompleted.run();
+        runner.runAll(trials, jobs, (trial, result) -> {
+            completed.put(trial.key(), result);
+            reportCompleted.run();
+        });
+        return results;
     }
 
-    private static Mark mark(List<String> anomalies, boolean planted, Verdict verdict) {
-        if (planted) {
-            return anomalies.stream().anyMatch(anomaly -> finds(anomaly, verdict)) ? Mark.RIGHT : Mark.MISSED;
-        }
-        if (anomalies.stream().anyMatch(anomaly -> isFalseAlarm(anomaly, verdict))) {
-            return Mark.FALSE_ALARM;
-        }
-        return verdict.outcome() == Outcome.VALID ? Mark.RIGHT : Mark.UNPROVEN;
+    /**
+     * Tests a bug of a Kafka release with the seeds from {@code firstSeed} on. Runs one cluster at a time, because these
+     * bugs depend on timing.
+     *
+     * @param times the number of runs on each version
+     */
+    public RealBug.Rates run(RealBug bug, long firstSeed, int times, Console console) throws InterruptedException {
+        return new RealBug.Rates(
+                bug, grades(bug, true, firstSeed, times, console), grades(bug, false, firstSeed, times, console));
     }
 
-    private Ended run(String anomaly, Supplier<RunSettings> settings) throws InterruptedException {
-        try {
-            ScenarioRun.Result result = runs.execute(settings.get());
-            return new Ended(
-                    Optional.of(result.verdict()), phrase(anomaly, result.verdict()), result.directory()::delete);
-        } catch (RunException
-                | ClusterException
-                | LinkException
-                | HistoryWriteException
-                | ScenarioException
-                | StoppedException e) {
-            return new Ended(Optional.empty(), "no verdict: " + e.getMessage(), () -> {});
+    private List<Grade> grades(RealBug bug, boolean affected, long firstSeed, int times, Console console)
+            throws InterruptedException {
+        List<Grade> grades = new ArrayList<>();
+        for (int i = 0; i < times && !runner.isStopped(); i++) {
+            String name = bug.id() + "  " + bug.version(affected) + "  seed " + (firstSeed + i);
+            console.progress(name);
+            Trial trial =
+                    Trial.of(settings(bug.scenario(affected).withSeed(firstSeed + i), bug.scenarioText(), affected));
+            runner.sample(trial, runner.executor()).ifPresent(result -> {
+                GradedTrial graded = grade(result, Symptom.anyOf(bug.anomalies()), affected);
+                console.print(String.format(Locale.ROOT, "%s %4.0f s  %s", name, graded.seconds(), graded.text()));
+                grades.add(graded.grade());
+            });
         }
+        return grades;
     }
 
-    private RunSettings settings(PlantedDefect defect, boolean planted, String text) {
+    /** Returns the result of a defect, or empty if one of its two trials has not ended. */
+    private static Optional<DefectResult> result(PlantedDefect defect, Map<TrialKey, TrialResult> completed) {
+        if (defect.scenarioText().isEmpty()) {
+            String text = "the library has no scenario " + defect.scenario();
+            return Optional.of(new DefectResult(
+                    defect, new GradedTrial(Grade.MISSED, text, 0), new GradedTrial(Grade.UNPROVEN, text, 0)));
+        }
+        TrialResult with = completed.get(key(defect, true));
+        TrialResult without = completed.get(key(defect, false));
+        return with == null || without == null
+                ? Optional.empty()
+                : Optional.of(new DefectResult(
+                        defect, grade(with, defect.symptom(), true), grade(without, defect.symptom(), false)));
+    }
+
+    /** Grades a result, and deletes its run if it is correct. */
+    private static GradedTrial grade(TrialResult result, Symptom symptom, boolean affected) {
+        GradedTrial graded = GradedTrial.of(result, symptom, affected);
+        if (graded.grade() == Grade.CORRECT) {
+            result.deleteRun();
+        }
+        return graded;
+    }
+
+    private Trial trial(PlantedDefect defect, boolean planted) {
+        String text = defect.scenarioText().orElseThrow();
         Scenario scenario = ScenarioFile.parse(
                 defect.scenario(),
                 text,
                 cluster -> DefectCatalogue.plant(cluster, planted ? Set.of(defect.id()) : Set.of()));
-        String asRun = planted ? "# with --defect " + defect.id() + "\n" + text : text;
-        Path folder = store.resolve(planted ? "with" : "without");
-        return new RunSettings(scenario, asRun, folder, new LinkEngine.Fitting(), READY);
+        String heading = planted ? "# with --defect " + defect.id() + "\n" : "";
+        return new Trial(key(defect, planted), settings(scenario, heading + text, planted));
     }
 
-    /** Whether a run with the defect shows what was expected. */
-    static boolean finds(String anomaly, Verdict verdict) {
-        if (anomaly.equals(PlantedDefect.UNAVAILABLE)) {
-            return verdict.outcome() == Outcome.VALID && hasWindows(verdict);
-        }
-        return verdict.outcome() == Outcome.INVALID
-                && AnomalyKind.named(anomaly)
-                        .filter(kind -> verdict.count(kind, AnomalyClass.VIOLATION) > 0)
-                        .isPresent();
+    private static TrialKey key(PlantedDefect defect, boolean planted) {
+        return new TrialKey((planted ? "with " : "without ") + defect.id(), 0);
     }
 
-    /** Whether a run without the defect is wrongly called bad; an unknown one is not, but proves nothing either. */
-    static boolean isFalseAlarm(String anomaly, Verdict verdict) {
-        boolean windows = anomaly.equals(PlantedDefect.UNAVAILABLE) && hasWindows(verdict);
-        return verdict.outcome() == Outcome.INVALID || windows;
-    }
-
-    private static boolean hasWindows(Verdict verdict) {
-        return verdict.availability().values().stream()
-                .anyMatch(key -> !key.windows().isEmpty());
-    }
-
-    /** The verdict in one phrase: {@code invalid: 23 lost-write}, {@code unknown: no witness of f1}. */
-    static String phrase(String anomaly, Verdict verdict) {
-        String why = switch (verdict.outcome()) {
-            case INVALID -> violations(verdict);
-            case UNKNOWN -> String.join("; ", verdict.unknown());
-            case VALID -> anomaly.equals(PlantedDefect.UNAVAILABLE) && hasWindows(verdict) ? windows(verdict) : "";
-        };
-        return verdict.outcome().json() + (why.isEmpty() ? "" : ": " + why);
-    }
-
-    private static String violations(Verdict verdict) {
-        List<Findings> violations = verdict.findings().stream()
-                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
-                .toList();
-        return violations.stream()
-                .map(found -> found.count() + " " + found.kind().json())
-                .collect(Collectors.joining(", "));
-    }
-
-    private static String windows(Verdict verdict) {
-        long longest = verdict.availability().values().stream()
-                .mapToLong(key -> key.longestMs())
-                .max()
-                .orElse(0);
-        return "unavailable for " + longest + " ms";
+    private RunSettings settings(Scenario scenario, String text, boolean affected) {
+        return new RunSettings(
+                scenario, text, store.resolve(affected ? "with" : "without"), new LinkEngine.Auto(), READY_TIMEOUT);
     }
 }

@@ -1,9 +1,9 @@
 package io.sunder.testkit.defect;
 
-import io.sunder.testkit.defect.DefectResult.Mark;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.testkit.defect.GradedTrial.Grade;
 import io.sunder.workloads.workload.Workload;
 import java.util.Collections;
 import java.util.List;
@@ -14,23 +14,23 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A bug of a released Kafka. Its scenario in the library names an affected version.
+ * A bug in a Kafka release. Its scenario in the library names an affected version.
  *
- * @param id in Kafka's tracker, or else the name of its scenario
- * @param unaffected a target without it; a client, where the scenario names one
- * @param anomalies a violation of any of these kinds shows it
+ * @param id the issue in Kafka's tracker, or else the name of the scenario
+ * @param unaffected a target without the bug, or a client without it if the bug is in the client
+ * @param anomalies a violation of any of these kinds reproduces the bug
  */
 public record RealBug(String id, String unaffected, List<String> anomalies) {
-    private static final List<String> WRONG_END = List.of("G1a", "precommitted-read", "lost-write", "torn-txn");
+    private static final List<String> WRONG_TXN_OUTCOME = List.of("G1a", "precommitted-read", "lost-write", "torn-txn");
     private static final List<String> LOSS = List.of("lost-write", "vanished-read", "committed-truncation");
 
     public static final List<RealBug> ALL = List.of(
-            new RealBug("KAFKA-20734", "kafka:4.2.1", WRONG_END),
+            new RealBug("KAFKA-20734", "kafka:4.2.1", WRONG_TXN_OUTCOME),
             new RealBug("KAFKA-18991", "kafka:3.9.1", LOSS),
-            new RealBug("KAFKA-17754", "kafka:4.4.0", WRONG_END),
+            new RealBug("KAFKA-17754", "kafka:4.4.0", WRONG_TXN_OUTCOME),
             new RealBug("KAFKA-19012", "java:4.1.2", List.of("phantom")),
             new RealBug("kafka-rebootstrap", "java:3.9.1", List.of("duplicate", "end-offset-regression")),
-            // No release has a fix for these yet; the target broker has.
+            // No Kafka release has a fix for these yet, but the built-in broker does.
             new RealBug("kafka-missed-epoch", "target-broker", LOSS),
             new RealBug("KAFKA-15591", "target-broker", List.of("duplicate")),
             new RealBug("KAFKA-12207", "target-broker", List.of("duplicate")),
@@ -41,9 +41,9 @@ public record RealBug(String id, String unaffected, List<String> anomalies) {
     }
 
     /**
-     * The bug with this id, in whatever case.
+     * Returns the bug with this id, ignoring case.
      *
-     * @throws IllegalArgumentException naming all, if there is none
+     * @throws IllegalArgumentException if there is none; the message lists all ids
      */
     public static RealBug find(String id) {
         return ALL.stream()
@@ -57,64 +57,67 @@ public record RealBug(String id, String unaffected, List<String> anomalies) {
         return ScenarioLibrary.text(id.toLowerCase(Locale.ROOT)).orElseThrow();
     }
 
-    /** Its scenario, on the affected version or on the other. */
+    /** Returns the bug's scenario on the affected or the unaffected version. */
     public Scenario scenario(boolean affected) {
         Scenario scenario = ScenarioFile.parse(id, scenarioText());
         if (affected) {
             return scenario;
         }
-        return ofClient()
+        return isClientBug()
                 ? scenario.withWorkload(scenario.workload().with(Workload.CLIENT, unaffected))
                 : scenario.withTarget(unaffected);
     }
 
-    /** The release of broker or client that is tried. */
+    /** Returns the affected or the unaffected version of the broker or client. */
     public String version(boolean affected) {
         Scenario scenario = scenario(affected);
-        return ofClient() ? scenario.workload().get(Workload.CLIENT) : scenario.target();
+        return isClientBug() ? scenario.workload().get(Workload.CLIENT) : scenario.target();
     }
 
-    private boolean ofClient() {
+    private boolean isClientBug() {
         return unaffected.startsWith("java:");
     }
 
-    /** What became of its runs on the affected version ({@code with}) and on the other. */
-    public record Rates(RealBug bug, List<Mark> with, List<Mark> without) {
+    /** The grades of a bug's runs on the affected version ({@code with}) and on the unaffected one. */
+    public record Rates(RealBug bug, List<Grade> with, List<Grade> without) {
         public Rates {
             with = List.copyOf(with);
             without = List.copyOf(without);
         }
 
-        /** A race may be missed now and then, but not always; every run without the bug has to be valid. */
-        public boolean right() {
-            return with.contains(Mark.RIGHT) && without.stream().allMatch(Mark.RIGHT::equals);
+        /** Returns whether the bug was reproduced at least once, and every run without it was valid. */
+        public boolean passed() {
+            return with.contains(Grade.CORRECT) && without.stream().allMatch(Grade.CORRECT::equals);
         }
 
-        /** One line for a person. */
+        /** Returns one line for the terminal. */
         public String row() {
             return String.format(
                     Locale.ROOT,
                     "%-12s found in %d of %d runs on %s; valid in %d of %d on %s",
                     bug.id(),
-                    Collections.frequency(with, Mark.RIGHT),
+                    Collections.frequency(with, Grade.CORRECT),
                     with.size(),
                     bug.version(true),
-                    Collections.frequency(without, Mark.RIGHT),
+                    Collections.frequency(without, Grade.CORRECT),
                     without.size(),
                     bug.unaffected());
         }
 
-        /** One line: {@code {"bugs":[{"id":"KAFKA-20734","runs":3,"found":3,"false-alarms":0,"unproven":0}]}}; runs are per version. */
+        /**
+         * Returns one line of JSON, in which {@code runs} is the number per version:
+         * {@code {"bugs":[{"id":"KAFKA-20734","runs":3,"found":3,"false-alarms":0,"unproven":0}]}}.
+         */
         public static String json(List<Rates> all) {
             ObjectNode root = JsonMapper.shared().createObjectNode();
             ArrayNode bugs = root.putArray("bugs");
-            for (Rates one : all) {
+            for (Rates rates : all) {
                 bugs.addObject()
-                        .put("id", one.bug.id())
-                        .put("runs", one.with.size())
-                        .put("found", Collections.frequency(one.with, Mark.RIGHT))
-                        .put("false-alarms", Collections.frequency(one.without, Mark.FALSE_ALARM))
-                        .put("unproven", Collections.frequency(one.without, Mark.UNPROVEN));
+                        .put("id", rates.bug.id())
+                        .put("runs", rates.with.size())
+                        .put("found", Collections.frequency(rates.with, Grade.CORRECT))
+                        .put("false-alarms", Collections.frequency(rates.without, Grade.FALSE_ALARM))
+                        .put("unproven", Collections.frequency(rates.without, Grade.UNPROVEN));
             }
             return root.toString();
         }

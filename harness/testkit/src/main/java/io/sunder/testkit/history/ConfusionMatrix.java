@@ -1,8 +1,8 @@
 package io.sunder.testkit.history;
 
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.history.ConfusionMatrix.KindRow;
 import io.sunder.testkit.history.SelfTest.Trial;
-import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,15 +16,15 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What was planted against what was found.
+ * Compares the planted anomalies with the anomalies that the checkers found.
  *
- * @param rows by planted kind, in the order of reports
- * @param valid number of undamaged histories that were checked
- * @param falseAlarms how many of them were not called valid
- * @param saved the histories that were judged wrongly
+ * @param rows one row per planted kind, in report order
+ * @param valid the number of unmodified histories that were checked
+ * @param falseAlarms the number of unmodified histories whose verdict was not valid
+ * @param saved the histories that got a wrong verdict
  */
 public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, List<Misjudged> saved) {
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_LISTED = 5;
 
     public ConfusionMatrix {
         rows = List.copyOf(rows);
@@ -32,10 +32,10 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
     }
 
     /**
-     * A history that was judged wrongly.
+     * A history that got a wrong verdict.
      *
-     * @param file where it lies
-     * @param complaint what was expected of it and what came out
+     * @param file the saved history
+     * @param complaint the expected and the actual result
      */
     public record Misjudged(Path file, String complaint) {}
 
@@ -48,7 +48,7 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
             saved.addAll(trial.saved());
         }
         List<KindRow> rows = new ArrayList<>();
-        byKind.forEach((kind, some) -> rows.add(row(kind, some)));
+        byKind.forEach((kind, trialsOfKind) -> rows.add(row(kind, trialsOfKind)));
         long alarms = trials.stream().filter(trial -> !trial.alarms().isEmpty()).count();
         return new ConfusionMatrix(rows, trials.size(), alarms, saved);
     }
@@ -68,18 +68,22 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
         return rows.stream().mapToLong(KindRow::found).sum();
     }
 
-    /** Every planted anomaly was found at its place, nothing besides, and nothing where nothing was planted. */
+    /** Returns whether every planted anomaly was found at its location, and nothing else was found. */
     public boolean diagonal() {
         return falseAlarms == 0 && rows.stream().allMatch(KindRow::clean);
     }
 
-    /** Lines for a terminal: a row for each planted kind, then what was judged wrongly and how to look at it. */
+    /** Formats the matrix for a terminal: one row per planted kind, then the commands to check misjudged histories. */
     public String toText() {
         StringBuilder text = new StringBuilder();
-        text.append(line("planted", "times", "found", "missed", "found besides"));
+        text.append(line("planted", "times", "found", "missed", "also found"));
         for (KindRow row : rows) {
             text.append(line(
-                    row.kind().json(), number(row.planted()), number(row.found()), number(row.missed()), besides(row)));
+                    row.kind().json(),
+                    number(row.planted()),
+                    number(row.found()),
+                    number(row.missed()),
+                    additional(row)));
         }
         text.append(line("all", number(planted()), number(found()), number(planted() - found()), ""));
         text.append(String.format(
@@ -90,17 +94,17 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
                 "",
                 number(falseAlarms) + (falseAlarms == 1 ? " false alarm" : " false alarms")));
         saved.stream()
-                .limit(MOST_NAMED)
+                .limit(MAX_LISTED)
                 .forEach(one -> text.append("  ")
                         .append(one.complaint())
                         .append(System.lineSeparator())
                         .append("      sunder check ")
                         .append(one.file())
                         .append(System.lineSeparator()));
-        if (saved.size() > MOST_NAMED) {
+        if (saved.size() > MAX_LISTED) {
             text.append("  ... and ")
-                    .append(saved.size() - MOST_NAMED)
-                    .append(" more beside them")
+                    .append(saved.size() - MAX_LISTED)
+                    .append(" more in the same directory")
                     .append(System.lineSeparator());
         }
         text.append(
@@ -110,14 +114,14 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
         return text.toString();
     }
 
-    private static String besides(KindRow row) {
+    private static String additional(KindRow row) {
         return row.alsoFound().entrySet().stream()
                 .map(other -> other.getValue() + " " + other.getKey().json())
                 .collect(Collectors.joining(", "));
     }
 
-    private static String line(String name, String planted, String found, String missed, String besides) {
-        return String.format(Locale.ROOT, "  %-26s%9s%9s%9s   %s%n", name, planted, found, missed, besides)
+    private static String line(String name, String planted, String found, String missed, String additional) {
+        return String.format(Locale.ROOT, "  %-26s%9s%9s%9s   %s%n", name, planted, found, missed, additional)
                 .replaceAll(" +(\\R)", "$1");
     }
 
@@ -126,8 +130,9 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
     }
 
     /**
-     * One line of JSON, format {@code sunder-selftest/1}: {@code {"format":...,"diagonal":true,"planted":1140,"found":1140,
-     * "kinds":{"lost-write":{"planted":30,"found":30,"missed":0,"besides":{}}},"valid":1140,"false-alarms":0,"saved":[]}}.
+     * Returns one line of JSON in the format {@code sunder-selftest/1}: {@code {"format":...,"diagonal":true,
+     * "planted":1140,"found":1140,"kinds":{"lost-write":{"planted":30,"found":30,"missed":0,"also-found":{}}},
+     * "valid":1140,"false-alarms":0,"saved":[]}}.
      */
     public String toJson() {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
@@ -138,8 +143,8 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
         for (KindRow row : rows) {
             ObjectNode kind = kinds.putObject(row.kind().json());
             kind.put("planted", row.planted()).put("found", row.found()).put("missed", row.missed());
-            ObjectNode besides = kind.putObject("besides");
-            row.alsoFound().forEach((other, count) -> besides.put(other.json(), count));
+            ObjectNode additional = kind.putObject("also-found");
+            row.alsoFound().forEach((other, count) -> additional.put(other.json(), count));
         }
         node.put("valid", valid).put("false-alarms", falseAlarms);
         ArrayNode misjudged = node.putArray("saved");
@@ -149,12 +154,12 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
     }
 
     /**
-     * How the checkers did with one kind of anomaly.
+     * The results for one kind of anomaly.
      *
-     * @param kind what was planted
-     * @param planted in how many histories
-     * @param found in how many of them it was found at its place
-     * @param alsoFound findings besides it, by kind
+     * @param kind the planted kind
+     * @param planted the number of histories in which it was planted
+     * @param found the number of those in which it was found at its location
+     * @param alsoFound the additional findings, by kind
      */
     public record KindRow(AnomalyKind kind, long planted, long found, Map<AnomalyKind, Long> alsoFound) {
         public KindRow {
@@ -167,7 +172,7 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
             return planted - found;
         }
 
-        /** Each one found, and nothing besides. */
+        /** Returns whether every planted anomaly was found, with no additional findings. */
         public boolean clean() {
             return missed() == 0 && alsoFound.isEmpty();
         }

@@ -10,8 +10,8 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
-import io.sunder.testkit.history.Consumer.ConsumerGroup;
 import io.sunder.testkit.history.SimulatedCluster.SimulatedClient;
+import io.sunder.testkit.history.SimulatedConsumer.ConsumerGroup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Draws the history that random clients make with a correct system: it breaks no promise of its contract, its faults have
- * witnesses and are healed, and it ends with a complete final read. The same shape gives the same history.
+ * Generates the history of random clients against a correct system. The history satisfies its contract, its faults have
+ * witnesses and are healed, and it ends with a complete final read. The result is determined by the shape.
  */
 public final class HistoryGenerator {
     static final String TOPIC = "orders";
@@ -42,8 +42,8 @@ public final class HistoryGenerator {
         this.cluster = new SimulatedCluster(shape, random, journal);
     }
 
-    /** Draws a history of that shape. */
-    public static DrawnHistory draw(HistoryShape shape) {
+    /** Generates a history of the given shape. */
+    public static GeneratedHistory generate(HistoryShape shape) {
         HistoryGenerator generator = new HistoryGenerator(shape);
         generator.run();
         HistoryHeader header = new HistoryHeader(
@@ -52,104 +52,105 @@ public final class HistoryGenerator {
                 "generator",
                 shape.contract(),
                 Optional.empty(),
-                List.of(new HeaderTopic(TOPIC, shape.keys(), shape.contract().replicationFactor())),
+                List.of(new HeaderTopic(
+                        TOPIC, shape.partitions(), shape.contract().replicationFactor())),
                 Expectations.none());
-        return new DrawnHistory(header, generator.journal.rows());
+        return new GeneratedHistory(header, generator.journal.events());
     }
 
     private void run() {
         cluster.observe();
         for (int i = 0; i < SENDERS; i++) {
-            clients.add(new Sender(cluster));
+            clients.add(new SimulatedProducer(cluster));
         }
         for (int i = 0; shape.transactions() && i < TRANSACTIONAL_SENDERS; i++) {
-            clients.add(new TransactionalSender(cluster));
+            clients.add(new SimulatedTransactionalProducer(cluster));
         }
         ConsumerGroup group = new ConsumerGroup(cluster);
         for (int i = 0; i < CONSUMERS; i++) {
             clients.add(
                     shape.contract().assignment() == Assignment.SUBSCRIBE
-                            ? Consumer.of(group, cluster)
-                            : Consumer.alone(cluster, journal.newProcess()));
+                            ? SimulatedConsumer.of(group, cluster)
+                            : SimulatedConsumer.standalone(cluster, journal.newProcess()));
         }
-        Asker asker = new Asker(cluster);
+        EndOffsetClient endOffsetClient = new EndOffsetClient(cluster);
         for (int i = 0; i < shape.steps(); i++) {
-            step(asker);
+            step(endOffsetClient);
         }
-        asker.stop();
+        endOffsetClient.stop();
         clients.forEach(SimulatedClient::stop);
         cluster.settle();
-        Consumer finalReader = Consumer.alone(cluster, journal.newProcess());
-        cluster.showReplicas(true);
+        SimulatedConsumer finalReader = SimulatedConsumer.standalone(cluster, journal.newProcess());
+        cluster.readReplicas(true);
         finalReader.readEverything();
-        cluster.showReplicas(false);
+        cluster.readReplicas(false);
     }
 
-    private void step(Asker asker) {
+    private void step(EndOffsetClient endOffsetClient) {
         int percent = random.nextInt(100);
         if (percent < 30) {
             cluster.step();
         } else if (percent < 34) {
-            asker.step();
+            endOffsetClient.step();
         } else {
             clients.get(random.nextInt(clients.size())).step();
         }
     }
 
-    /** A client that asks for end offsets without regard to open transactions, so that it is told the high watermark. */
-    static final class Asker extends SimulatedClient {
-        private List<String> asked = List.of();
+    /** A client that requests end offsets with read_uncommitted, so that it receives the high watermark. */
+    static final class EndOffsetClient extends SimulatedClient {
+        private List<String> requested = List.of();
 
-        Asker(SimulatedCluster cluster) {
+        EndOffsetClient(SimulatedCluster cluster) {
             super(cluster, cluster.journal().newProcess());
         }
 
         @Override
         void step() {
-            if (asked.isEmpty()) {
-                asked = cluster.keys();
-                journal.endOffsets(process, EventType.INVOKE, asked, Map.of());
+            if (requested.isEmpty()) {
+                requested = cluster.partitions();
+                journal.endOffsets(process, EventType.INVOKE, requested, Map.of());
             } else if (random.nextInt(12) == 0) {
                 EventType type = random.nextBoolean() ? EventType.FAIL : EventType.INFO;
-                journal.endOffsets(process, type, asked, Map.of());
-                asked = List.of();
+                journal.endOffsets(process, type, requested, Map.of());
+                requested = List.of();
                 process = type == EventType.INFO ? journal.newProcess() : process;
             } else {
                 Map<String, Long> ends = new LinkedHashMap<>();
-                for (String key : asked) {
-                    ends.put(key, cluster.log(key).visibleEnd(Isolation.READ_UNCOMMITTED));
+                for (String partition : requested) {
+                    ends.put(partition, cluster.log(partition).visibleEnd(Isolation.READ_UNCOMMITTED));
                 }
-                journal.endOffsets(process, EventType.OK, asked, ends);
-                asked = List.of();
+                journal.endOffsets(process, EventType.OK, requested, ends);
+                requested = List.of();
             }
         }
 
         @Override
         void stop() {
-            asked = List.of();
+            requested = List.of();
         }
     }
 
     /**
-     * What kind of history to draw.
+     * The parameters of a generated history.
      *
-     * @param seed decides everything else that is left to chance
-     * @param contract what the system promises, and keeps
-     * @param keys number of partitions, at least 1
-     * @param steps length: moments at which somebody does something, about one and a half events each
-     * @param transactions whether some producers write transactions
-     * @param faults whether faults strike and leaders change
+     * @param seed determines all random choices
+     * @param contract the guarantees that the simulated system provides
+     * @param partitions the number of partitions, at least 1
+     * @param steps the number of simulation steps, each of which produces about 1.5 events
+     * @param transactions whether some producers use transactions
+     * @param faults whether faults are injected and leaders change
      */
     public record HistoryShape(
-            long seed, Contract contract, int keys, int steps, boolean transactions, boolean faults) {
+            long seed, Contract contract, int partitions, int steps, boolean transactions, boolean faults) {
         public HistoryShape {
-            if (keys < 1 || steps < 1) {
-                throw new IllegalArgumentException("a history needs at least one key and one step");
+            if (partitions < 1 || steps < 1) {
+                throw new IllegalArgumentException("a history needs at least one partition and one step");
             }
         }
 
-        /** Draws the kind too, the contract included; about half of them promise all that Kafka can promise. */
-        public static HistoryShape draw(long seed, int steps) {
+        /** Returns a random shape, including its contract. About half of the shapes have the strictest contract. */
+        public static HistoryShape generate(long seed, int steps) {
             Random random = new Random(seed ^ 0x5DEECE66DL);
             Contract contract = random.nextBoolean() ? Contract.strictest() : contract(random);
             boolean transactions = contract.acks() == Acks.ALL && contract.idempotence() && random.nextInt(3) == 0;
@@ -173,7 +174,10 @@ public final class HistoryGenerator {
                     true);
         }
 
-        /** Whether every acknowledged record stays, once: acks=all, idempotent, no unclean election, nothing deleted. */
+        /**
+         * Returns whether each acknowledged record is kept exactly once: acks=all, idempotence, no unclean election or
+         * deletion.
+         */
         public boolean keepsEverything() {
             return contract.acks() == Acks.ALL
                     && contract.idempotence()

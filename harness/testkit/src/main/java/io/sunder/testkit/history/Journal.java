@@ -2,19 +2,19 @@ package io.sunder.testkit.history;
 
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.testkit.history.Row.ReplicaView;
+import io.sunder.testkit.history.GeneratedEvent.ReplicaView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
-/** Where the simulated clients write down what they do; also gives out process numbers, values and the time. */
+/** Collects the events of the simulated clients, and allocates process numbers, values and times. */
 final class Journal {
-    private static final int LONGEST_PAUSE_NANOS = 8_000_000;
+    private static final int MAX_TICK_NANOS = 8_000_000;
 
     private final Random random;
-    private final List<Row> rows = new ArrayList<>();
+    private final List<GeneratedEvent> events = new ArrayList<>();
     private long time;
     private int nextProcess;
     private long nextValue = 1;
@@ -23,8 +23,8 @@ final class Journal {
         this.random = random;
     }
 
-    List<Row> rows() {
-        return rows;
+    List<GeneratedEvent> events() {
+        return events;
     }
 
     int newProcess() {
@@ -36,7 +36,7 @@ final class Journal {
     }
 
     private long tick() {
-        time += 1 + random.nextInt(LONGEST_PAUSE_NANOS);
+        time += 1 + random.nextInt(MAX_TICK_NANOS);
         return time;
     }
 
@@ -44,45 +44,50 @@ final class Journal {
         records(process, type, kind, ops, Optional.empty());
     }
 
-    void records(int process, EventType type, OperationKind kind, List<MicroOp> ops, Optional<Row.Consumed> consumed) {
-        rows.add(new Row.Records(tick(), process, type, kind, ops, consumed));
+    void records(
+            int process,
+            EventType type,
+            OperationKind kind,
+            List<MicroOp> ops,
+            Optional<GeneratedEvent.Consumed> consumed) {
+        events.add(new GeneratedEvent.Records(tick(), process, type, kind, ops, consumed));
     }
 
-    /** Invocation and success at once. */
-    void assigned(int process, OperationKind kind, List<String> keys, boolean toBeginning) {
-        rows.add(new Row.Assignment(tick(), process, EventType.INVOKE, kind, keys, toBeginning));
-        rows.add(new Row.Assignment(tick(), process, EventType.OK, kind, keys, toBeginning));
+    /** Records both the invocation and the successful completion. */
+    void assigned(int process, OperationKind kind, List<String> partitions, boolean toBeginning) {
+        events.add(new GeneratedEvent.Assignment(tick(), process, EventType.INVOKE, kind, partitions, toBeginning));
+        events.add(new GeneratedEvent.Assignment(tick(), process, EventType.OK, kind, partitions, toBeginning));
     }
 
-    void endOffsets(int process, EventType type, List<String> keys, Map<String, Long> offsets) {
-        rows.add(new Row.EndOffsets(tick(), process, type, keys, offsets));
+    void endOffsets(int process, EventType type, List<String> partitions, Map<String, Long> offsets) {
+        events.add(new GeneratedEvent.EndOffsets(tick(), process, type, partitions, offsets));
     }
 
-    /** Invocation and success at once. */
+    /** Records both the invocation and the successful completion. */
     void replicaRead(int process, int replica, Map<String, ReplicaView> logs) {
-        List<String> keys = List.copyOf(logs.keySet());
-        rows.add(new Row.ReplicaRead(tick(), process, EventType.INVOKE, replica, keys, Map.of()));
-        rows.add(new Row.ReplicaRead(tick(), process, EventType.OK, replica, keys, logs));
+        List<String> partitions = List.copyOf(logs.keySet());
+        events.add(new GeneratedEvent.ReplicaRead(tick(), process, EventType.INVOKE, replica, partitions, Map.of()));
+        events.add(new GeneratedEvent.ReplicaRead(tick(), process, EventType.OK, replica, partitions, logs));
     }
 
     void committed(int process, EventType outcome, Map<String, Long> offsets) {
-        rows.add(new Row.Commit(tick(), process, EventType.INVOKE, offsets));
-        rows.add(new Row.Commit(tick(), process, outcome, offsets));
+        events.add(new GeneratedEvent.Commit(tick(), process, EventType.INVOKE, offsets));
+        events.add(new GeneratedEvent.Commit(tick(), process, outcome, offsets));
     }
 
     void rebalanced(int process, Map<String, Long> assigned, List<String> revoked) {
-        rows.add(new Row.Rebalance(tick(), process, assigned, revoked));
+        events.add(new GeneratedEvent.Rebalance(tick(), process, assigned, revoked));
     }
 
     void crashed(int process) {
-        rows.add(new Row.Crash(tick(), process));
+        events.add(new GeneratedEvent.Crash(tick(), process));
     }
 
     void nemesis(String kind, Map<String, Object> value) {
-        rows.add(new Row.Nemesis(tick(), kind, value));
+        events.add(new GeneratedEvent.Nemesis(tick(), kind, value));
     }
 
     void observed(Map<String, Object> partitions) {
-        rows.add(new Row.Observation(tick(), partitions));
+        events.add(new GeneratedEvent.Observation(tick(), partitions));
     }
 }

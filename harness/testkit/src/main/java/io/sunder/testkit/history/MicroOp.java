@@ -13,39 +13,40 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** One step of an operation: a send or a poll. */
 public sealed interface MicroOp {
-    /** Records an event of an operation that does nothing else. */
+    /** Records an event of an operation that consists of only this micro-operation. */
     void write(HistoryRecorder recorder, EventType type, int process);
 
-    /** Writes its part of a transaction's event. */
+    /** Writes this micro-operation as part of a transaction's event. */
     void write(ArrayNode parts, EventType type);
 
     /**
      * A send.
      *
-     * @param offset the acknowledged offset; empty in invocations, and where it is unknown
+     * @param offset the acknowledged offset; empty in an invocation or if unknown
      */
-    record Send(String key, OptionalLong offset, long value) implements MicroOp {
-        public Send(String key, long value) {
-            this(key, OptionalLong.empty(), value);
+    record Send(String partition, OptionalLong offset, long value) implements MicroOp {
+        public Send(String partition, long value) {
+            this(partition, OptionalLong.empty(), value);
         }
 
         public Send at(long found) {
-            return new Send(key, OptionalLong.of(found), value);
+            return new Send(partition, OptionalLong.of(found), value);
         }
 
         @Override
         public void write(HistoryRecorder recorder, EventType type, int process) {
             if (type == EventType.INVOKE) {
-                recorder.invokeSend(process, key, value);
+                recorder.invokeSend(process, partition, value);
             } else {
-                long told = offset.orElse(HistoryRecorder.UNKNOWN_OFFSET);
-                recorder.completeSend(type, process, key, told, value, type == EventType.INFO ? "timeout" : null);
+                long recordedOffset = offset.orElse(HistoryRecorder.UNKNOWN_OFFSET);
+                recorder.completeSend(
+                        type, process, partition, recordedOffset, value, type == EventType.INFO ? "timeout" : null);
             }
         }
 
         @Override
         public void write(ArrayNode parts, EventType type) {
-            parts.add("send").add(key);
+            parts.add("send").add(partition);
             if (type != EventType.OK) {
                 parts.add(value);
             } else if (offset.isPresent()) {
@@ -59,7 +60,7 @@ public sealed interface MicroOp {
     /**
      * A poll.
      *
-     * @param records what it returned, by key; empty in invocations
+     * @param records the returned records by partition; empty in an invocation
      */
     record Poll(Map<String, List<Polled>> records) implements MicroOp {
         public Poll {
@@ -76,7 +77,7 @@ public sealed interface MicroOp {
                 case INVOKE -> recorder.invokePoll(process);
                 case OK -> {
                     PolledRecords polled = new PolledRecords();
-                    records.forEach((key, all) -> all.forEach(r -> polled.add(key, r.offset(), r.value())));
+                    records.forEach((partition, all) -> all.forEach(r -> polled.add(partition, r.offset(), r.value())));
                     recorder.okPoll(process, polled);
                 }
                 case FAIL, INFO -> recorder.completePoll(type, process, type == EventType.INFO ? "timeout" : "");
@@ -88,8 +89,8 @@ public sealed interface MicroOp {
             parts.add("poll");
             if (type != EventType.INVOKE) {
                 ObjectNode polled = parts.addObject();
-                records.forEach((key, all) -> {
-                    ArrayNode pairs = polled.putArray(key);
+                records.forEach((partition, all) -> {
+                    ArrayNode pairs = polled.putArray(partition);
                     all.forEach(r -> pairs.addArray().add(r.offset()).add(r.value()));
                 });
             }
@@ -98,7 +99,7 @@ public sealed interface MicroOp {
 
     /** A record that a poll returned. */
     record Polled(long offset, long value) {
-        /** The same where whatever is at an offset or beyond has moved up. */
+        /** Returns this record after all offsets at or above {@code from} have been shifted. */
         Polled moved(long from, int offsets) {
             return offset >= from ? new Polled(offset + offsets, value) : this;
         }

@@ -1,9 +1,9 @@
 package io.sunder.testkit.history;
 
-import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
+import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -11,95 +11,98 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Plants one kind of anomaly.
+ * Plants one kind of anomaly in a valid history.
  *
- * @param anomalyClass what the finding means under the history's contract
- * @param fits whether histories of a shape are fit for it: the contract must forbid (or, of allowed kinds, allow) the anomaly
- * @param damage plants it
+ * @param anomalyClass the expected class of the finding under the history's contract
+ * @param fits selects the applicable shapes; the contract must forbid the anomaly, or allow it for an allowed class
+ * @param change plants the anomaly
  */
-record Mutator(AnomalyKind kind, AnomalyClass anomalyClass, Predicate<HistoryShape> fits, Damage damage) {
-    /** Damages a valid history at a place that chance chooses, and says where; empty if it has no fitting place. */
-    interface Damage {
-        Optional<Place> in(Edits history);
+record Mutator(AnomalyKind kind, AnomalyClass anomalyClass, Predicate<HistoryShape> fits, Change change) {
+    /** Modifies a valid history at a random location. Returns the location, or empty if there is no suitable one. */
+    interface Change {
+        Optional<Location> applyTo(HistoryEditor history);
     }
 
-    /** A violation of a contract that keeps everything. */
-    static Mutator violation(AnomalyKind kind, Damage damage) {
-        return new Mutator(kind, AnomalyClass.VIOLATION, HistoryShape::keepsEverything, damage);
+    /** Returns a mutator that violates a contract under which all acknowledged records are kept. */
+    static Mutator violation(AnomalyKind kind, Change change) {
+        return new Mutator(kind, AnomalyClass.VIOLATION, HistoryShape::keepsEverything, change);
     }
 
-    /** The same for fewer shapes. */
+    /** Returns a copy that is restricted to matching shapes. */
     Mutator where(Predicate<HistoryShape> shape) {
-        return new Mutator(kind, anomalyClass, fits.and(shape), damage);
+        return new Mutator(kind, anomalyClass, fits.and(shape), change);
     }
 
-    /** The same where the finding is no violation. */
+    /** Returns a copy that expects a different anomaly class. */
     Mutator as(AnomalyClass other) {
-        return new Mutator(kind, other, fits, damage);
+        return new Mutator(kind, other, fits, change);
     }
 
     boolean suits(HistoryShape shape) {
         return fits.test(shape);
     }
 
-    /** A damaged copy of a valid history; empty if it has no fitting place. */
-    Optional<Mutation> mutate(DrawnHistory history, Random random) {
-        Edits edits = new Edits(history, random);
-        return damage.in(edits).map(place -> new Mutation(edits.done(), new Planted(kind, anomalyClass, place)));
+    /** Returns a mutated copy of a valid history, or empty if it has no suitable location. */
+    Optional<Mutation> mutate(GeneratedHistory history, Random random) {
+        HistoryEditor edits = new HistoryEditor(history, random);
+        return change.applyTo(edits)
+                .map(location -> new Mutation(edits.toHistory(), new Planted(kind, anomalyClass, location)));
     }
 
-    /** A damaged history and what must be found in it. */
-    record Mutation(DrawnHistory history, Planted planted) {}
+    /** A mutated history and the anomaly that must be found in it. */
+    record Mutation(GeneratedHistory history, Planted planted) {}
 
     /**
-     * What a finding names.
+     * The location that a finding must report. If a set has several elements, the finding may report any of them.
      *
-     * @param keys the topic-partition; more than one where the finding may name either, as of a cycle
-     * @param offsets where; more than one where the finding may name either, as of two copies of a record
-     * @param values what; more than one where the finding may name either, empty where it names none
+     * @param partitions the partitions; several for a cycle, for example
+     * @param offsets the offsets; several for the copies of a duplicate, for example
+     * @param values the values; empty if the finding reports none
      */
-    record Place(Set<String> keys, Set<Long> offsets, Set<Long> values) {
-        Place {
-            keys = Set.copyOf(keys);
+    record Location(Set<String> partitions, Set<Long> offsets, Set<Long> values) {
+        Location {
+            partitions = Set.copyOf(partitions);
             offsets = Set.copyOf(offsets);
             values = Set.copyOf(values);
-            if (keys.isEmpty() || offsets.isEmpty()) {
-                throw new IllegalArgumentException("a planted anomaly has a place");
+            if (partitions.isEmpty() || offsets.isEmpty()) {
+                throw new IllegalArgumentException("a planted anomaly needs a partition and an offset");
             }
         }
 
-        Place(String key, long offset, Set<Long> values) {
-            this(Set.of(key), Set.of(offset), values);
+        Location(String partition, long offset, Set<Long> values) {
+            this(Set.of(partition), Set.of(offset), values);
         }
 
-        Place(String key, long offset, long value) {
-            this(key, offset, Set.of(value));
+        Location(String partition, long offset, long value) {
+            this(partition, offset, Set.of(value));
         }
     }
 
-    /** The one finding that a damaged history must give. */
-    record Planted(AnomalyKind kind, AnomalyClass anomalyClass, Place place) {
-        /** Whether a finding of that kind and class is this one. */
+    /** The single finding that a mutated history must produce. */
+    record Planted(AnomalyKind kind, AnomalyClass anomalyClass, Location location) {
+        /** Returns whether an example of the expected kind and class is at the planted location. */
         boolean isAt(AnomalyExample found) {
             boolean where = found.offset().isPresent()
-                    && place.offsets.contains(found.offset().getAsLong());
-            boolean what = found.value().isEmpty()
-                    ? place.values.isEmpty()
-                    : place.values.contains(Long.valueOf(found.value().get().text()));
-            return place.keys.contains(found.key()) && where && what;
+                    && location.offsets.contains(found.offset().getAsLong());
+            boolean valueMatches = found.value().isEmpty()
+                    ? location.values.isEmpty()
+                    : location.values.contains(Long.valueOf(found.value().get().text()));
+            return location.partitions.contains(found.partition()) && where && valueMatches;
         }
 
-        /** For people: {@code lost-write (violation) at orders-0 offset 12 value 40}. */
+        /** Returns a description such as {@code lost-write (violation) at orders-0 offset 12 value 40}. */
         @Override
         public String toString() {
-            return kind.json() + " (" + anomalyClass.json() + ") at " + String.join(" or ", new TreeSet<>(place.keys))
-                    + " offset " + words(place.offsets)
-                    + (place.values.isEmpty() ? "" : " value " + words(place.values));
+            return kind.json() + " (" + anomalyClass.json() + ") at "
+                    + String.join(" or ", new TreeSet<>(location.partitions))
+                    + " offset " + describe(location.offsets)
+                    + (location.values.isEmpty() ? "" : " value " + describe(location.values));
         }
 
-        private static String words(Set<Long> either) {
+        private static String describe(Set<Long> alternatives) {
             return String.join(
-                    " or ", new TreeSet<>(either).stream().map(String::valueOf).toList());
+                    " or ",
+                    new TreeSet<>(alternatives).stream().map(String::valueOf).toList());
         }
     }
 }

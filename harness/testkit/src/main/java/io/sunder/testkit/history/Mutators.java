@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** All mutators. A kind that has none is named in the tests, with the reason. */
+/** The list of all mutators. The tests list the anomaly kinds that have none, with the reason. */
 final class Mutators {
     private static final List<Mutator> ALL = Stream.of(
                     RecordMutators.ALL,
@@ -20,12 +20,12 @@ final class Mutators {
 
     private Mutators() {}
 
-    /** In the order of their kinds in reports. */
+    /** Returns all mutators, in the report order of their kinds. */
     static List<Mutator> all() {
         return ALL;
     }
 
-    /** The one that plants a kind. */
+    /** Returns the mutator for an anomaly kind, if there is one. */
     static Optional<Mutator> of(AnomalyKind kind) {
         return ALL.stream().filter(mutator -> mutator.kind() == kind).findFirst();
     }

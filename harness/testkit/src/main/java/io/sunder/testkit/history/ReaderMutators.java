@@ -5,12 +5,12 @@ import static io.sunder.testkit.history.Mutator.violation;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
-import io.sunder.testkit.history.Mutator.Place;
-import io.sunder.testkit.history.SendsAndReads.Read;
-import io.sunder.testkit.history.SendsAndReads.Send;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
+import io.sunder.testkit.history.Mutator.Location;
+import io.sunder.testkit.history.SendsAndReads.Read;
+import io.sunder.testkit.history.SendsAndReads.Send;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Mutators of one reader: its polls, or the end offsets that it is told, do not go together with the rest. */
+/** Mutators that make one consumer's polls or end offsets inconsistent with the rest of the history. */
 final class ReaderMutators {
     static final List<Mutator> ALL = List.of(
             violation(AnomalyKind.INCONSISTENT_OFFSETS, ReaderMutators::readOtherValue),
@@ -33,8 +33,8 @@ final class ReaderMutators {
                     .as(AnomalyClass.NOTE)
                     .where(ReaderMutators::subscribes),
             violation(AnomalyKind.END_OFFSET_REGRESSION, ReaderMutators::lowerEndOffset),
-            // An old leader may answer with what it has, and an open transaction holds the answer back.
-            violation(AnomalyKind.STALE_END_OFFSET, ReaderMutators::answerTooEarly)
+            // A deposed leader may return a stale end offset, and an open transaction holds it back.
+            violation(AnomalyKind.STALE_END_OFFSET, ReaderMutators::staleEndOffset)
                     .where(shape -> !shape.faults() && !shape.transactions()));
 
     private ReaderMutators() {}
@@ -43,58 +43,61 @@ final class ReaderMutators {
         return shape.contract().assignment() == Contract.Assignment.SUBSCRIBE;
     }
 
-    /** One reader sees another value, of a send that timed out, where everybody else sees the record. */
-    private static Optional<Place> readOtherValue(Edits edits) {
-        SendsAndReads found = edits.found();
-        return edits.atAny(acknowledged(found), read -> {
-            long other = found.freshValue();
-            int before = found.invocationOf(read.row());
+    /** One consumer reads the value of a timed-out send at an offset where all others read the acknowledged record. */
+    private static Optional<Location> readOtherValue(HistoryEditor edits) {
+        SendsAndReads index = edits.index();
+        return edits.atAny(acknowledged(index), read -> {
+            long other = index.freshValue();
+            int before = index.invocationOf(read.event());
             edits.polled(
-                    read.key(),
-                    i -> i == read.row(),
+                    read.partition(),
+                    i -> i == read.event(),
                     all -> all.stream()
                             .map(r -> r.value() == read.value() ? new MicroOp.Polled(r.offset(), other) : r)
                             .toList());
             edits.insert(
                     before,
-                    edits.send(before, found.freshProcess(), read.key(), other, EventType.INFO, OptionalLong.empty()));
-            return new Place(read.key(), read.offset(), Set.of(read.value(), other));
+                    edits.send(
+                            before,
+                            index.freshProcess(),
+                            read.partition(),
+                            other,
+                            EventType.INFO,
+                            OptionalLong.empty()));
+            return new Location(read.partition(), read.offset(), Set.of(read.value(), other));
         });
     }
 
-    private static List<Read> acknowledged(SendsAndReads found) {
-        return found.earlierReads().stream()
-                .filter(read -> found.send(read.key(), read.value()).plainlyAcked())
+    private static List<Read> acknowledged(SendsAndReads index) {
+        return index.earlierReads().stream()
+                .filter(read -> index.send(read.partition(), read.value()).plainlyAcked())
                 .toList();
     }
 
-    /**
-     * One reader passes over a record that the final reader still sees: within a poll, or between two, where the poll begins
-     * behind the record.
-     */
-    private static Optional<Place> skip(Edits edits, boolean withinPoll) {
-        SendsAndReads found = edits.found();
-        List<Read> candidates = acknowledged(found).stream()
+    /** One consumer skips a record that the final read still returns, either within a poll or between two polls. */
+    private static Optional<Location> skip(HistoryEditor edits, boolean withinPoll) {
+        SendsAndReads index = edits.index();
+        List<Read> candidates = acknowledged(index).stream()
                 .filter(read -> withinPoll
                         ? read.nth() > 0 && read.nth() < read.of() - 1
-                        : read.nth() == 0 && read.of() > 1 && hasItsPlace(edits.rows(), found, read))
+                        : read.nth() == 0 && read.of() > 1 && hasPosition(edits.events(), index, read))
                 .toList();
         return edits.atAny(candidates, skipped -> {
-            edits.unread(skipped.key(), skipped.value(), i -> i == skipped.row());
-            return skipped.place();
+            edits.removeRead(skipped.partition(), skipped.value(), i -> i == skipped.event());
+            return skipped.location();
         });
     }
 
-    /** Whether a reader assigned itself and has its place in the key from before a poll. */
-    private static boolean hasItsPlace(List<Row> rows, SendsAndReads found, Read read) {
-        for (int i = read.row() - 1; i >= 0; i--) {
-            Row row = rows.get(i);
-            if (row instanceof Row.Assignment assignment
+    /** Returns whether a consumer uses manual assignment and had a defined position in the partition before a poll. */
+    private static boolean hasPosition(List<GeneratedEvent> events, SendsAndReads index, Read read) {
+        for (int i = read.event() - 1; i >= 0; i--) {
+            GeneratedEvent event = events.get(i);
+            if (event instanceof GeneratedEvent.Assignment assignment
                     && assignment.process() == read.process()
                     && assignment.type() == EventType.OK) {
                 return assignment.kind() == OperationKind.ASSIGN && assignment.toBeginning();
             }
-            boolean unsettled = row instanceof Row.Records records
+            boolean unsettled = event instanceof GeneratedEvent.Records records
                     && records.process() == read.process()
                     && records.kind() == OperationKind.TXN
                     && records.type() == EventType.FAIL;
@@ -102,13 +105,13 @@ final class ReaderMutators {
                 return false;
             }
             int at = i;
-            boolean placed = found.earlierReads().stream()
-                    .anyMatch(r -> r.row() == at
+            boolean positioned = index.earlierReads().stream()
+                    .anyMatch(r -> r.event() == at
                             && r.process() == read.process()
-                            && r.key().equals(read.key()));
-            if (placed) {
-                return rows.stream()
-                        .noneMatch(other -> other instanceof Row.Assignment assignment
+                            && r.partition().equals(read.partition()));
+            if (positioned) {
+                return events.stream()
+                        .noneMatch(other -> other instanceof GeneratedEvent.Assignment assignment
                                 && assignment.process() == read.process()
                                 && assignment.kind() == OperationKind.SUBSCRIBE);
             }
@@ -116,14 +119,14 @@ final class ReaderMutators {
         return false;
     }
 
-    /** A poll returns two records in the wrong order, or one of them once more behind the other. */
-    private static Optional<Place> swapWithinPoll(Edits edits) {
-        List<Read> candidates = edits.found().reads().stream()
+    /** A poll returns two records in the wrong order, or repeats the first after the second. */
+    private static Optional<Location> swapWithinPoll(HistoryEditor edits) {
+        List<Read> candidates = edits.index().reads().stream()
                 .filter(read -> read.nth() < read.of() - 1)
                 .toList();
         return edits.atAny(candidates, late -> {
             boolean twice = edits.random().nextBoolean();
-            edits.polled(late.key(), i -> i == late.row(), all -> {
+            edits.polled(late.partition(), i -> i == late.event(), all -> {
                 List<MicroOp.Polled> records = new ArrayList<>(all);
                 if (twice) {
                     records.add(late.nth() + 2, records.get(late.nth()));
@@ -132,75 +135,78 @@ final class ReaderMutators {
                 }
                 return records;
             });
-            return late.place();
+            return late.location();
         });
     }
 
-    /** A reader's next poll returns a record again: wrong where it assigned itself, a redelivery in a group. */
-    private static Optional<Place> readAgain(Edits edits, boolean inGroup) {
-        List<Read> candidates = edits.found().earlierReads().stream()
-                .filter(read -> edits.row(read.row()) instanceof Row.Records row && row.kind() == OperationKind.POLL)
-                .filter(read -> !inGroup || (read.nth() == read.of() - 1 && isUncommitted(edits.rows(), read)))
+    /** A consumer's next poll returns a record again: a violation with manual assignment, a redelivery in a group. */
+    private static Optional<Location> readAgain(HistoryEditor edits, boolean inGroup) {
+        List<Read> candidates = edits.index().earlierReads().stream()
+                .filter(read -> edits.event(read.event()) instanceof GeneratedEvent.Records event
+                        && event.kind() == OperationKind.POLL)
+                .filter(read -> !inGroup || (read.nth() == read.of() - 1 && isUncommitted(edits.events(), read)))
                 .toList();
         return edits.atAny(candidates, again -> {
-            int behind = again.row() + 1;
-            List<Row> poll = new ArrayList<>();
-            if (inGroup && edits.rows().stream().anyMatch(row -> row instanceof Row.Rebalance)) {
-                Map<String, Long> start = Map.of(again.key(), again.offset());
-                poll.add(new Row.Rebalance(edits.timeAt(behind), again.process(), start, List.of()));
+            int after = again.event() + 1;
+            List<GeneratedEvent> poll = new ArrayList<>();
+            if (inGroup && edits.events().stream().anyMatch(event -> event instanceof GeneratedEvent.Rebalance)) {
+                Map<String, Long> start = Map.of(again.partition(), again.offset());
+                poll.add(new GeneratedEvent.Rebalance(edits.timeAt(after), again.process(), start, List.of()));
             }
-            poll.addAll(edits.poll(behind, again.process(), again.key(), again.offset(), again.value()));
-            edits.insert(behind, poll);
-            return again.place();
+            poll.addAll(edits.poll(after, again.process(), again.partition(), again.offset(), again.value()));
+            edits.insert(after, poll);
+            return again.location();
         });
     }
 
-    /** A rebalance never puts a member below what was committed. */
-    private static boolean isUncommitted(List<Row> rows, Read read) {
-        return rows.subList(0, read.row()).stream()
-                .noneMatch(row -> row instanceof Row.Commit commit
-                        && commit.offsets().getOrDefault(read.key(), 0L) > read.offset());
+    /** A rebalance never moves a member below the committed offset. */
+    private static boolean isUncommitted(List<GeneratedEvent> events, Read read) {
+        return events.subList(0, read.event()).stream()
+                .noneMatch(event -> event instanceof GeneratedEvent.Commit commit
+                        && commit.offsets().getOrDefault(read.partition(), 0L) > read.offset());
     }
 
-    /** What a process was told, and what it had been told before. */
-    private record Answer(int row, String key, long previous) {}
+    /** An end offset response, and the previous end offset that the same process received. */
+    private record Response(int event, String partition, long previous) {}
 
-    /** A process is told an end offset below the one that it had been told before. */
-    private static Optional<Place> lowerEndOffset(Edits edits) {
-        List<Answer> candidates = new ArrayList<>();
-        Map<String, Long> told = new HashMap<>();
-        for (int i = 0; i < edits.rows().size(); i++) {
-            if (edits.row(i) instanceof Row.EndOffsets row) {
-                for (Map.Entry<String, Long> entry : row.offsets().entrySet()) {
-                    Long previous = told.put(row.process() + " " + entry.getKey(), entry.getValue());
+    /** A process receives an end offset below the one that it received before. */
+    private static Optional<Location> lowerEndOffset(HistoryEditor edits) {
+        List<Response> candidates = new ArrayList<>();
+        Map<String, Long> lastEndOffsets = new HashMap<>();
+        for (int i = 0; i < edits.events().size(); i++) {
+            if (edits.event(i) instanceof GeneratedEvent.EndOffsets event) {
+                for (Map.Entry<String, Long> entry : event.offsets().entrySet()) {
+                    Long previous = lastEndOffsets.put(event.process() + " " + entry.getKey(), entry.getValue());
                     if (previous != null && previous > 0) {
-                        candidates.add(new Answer(i, entry.getKey(), previous));
+                        candidates.add(new Response(i, entry.getKey(), previous));
                     }
                 }
             }
         }
-        return edits.atAny(candidates, answer -> {
-            long lower = answer.previous - 1 - edits.random().nextInt((int) Math.min(answer.previous, 5));
-            edits.replace(answer.row, ((Row.EndOffsets) edits.row(answer.row)).answering(answer.key, lower));
-            return new Place(answer.key, lower, Set.of());
+        return edits.atAny(candidates, response -> {
+            long lower = response.previous - 1 - edits.random().nextInt((int) Math.min(response.previous, 5));
+            edits.replace(
+                    response.event,
+                    ((GeneratedEvent.EndOffsets) edits.event(response.event)).withEndOffset(response.partition, lower));
+            return new Location(response.partition, lower, Set.of());
         });
     }
 
-    /** A client asks for the end offset for the first time, and the answer does not cover the newest acknowledged record. */
-    private static Optional<Place> answerTooEarly(Edits edits) {
-        SendsAndReads found = edits.found();
-        return edits.atAny(found.passedByFinalReader(), chosen -> {
+    /** A client's first end offset response does not include the newest acknowledged record. */
+    private static Optional<Location> staleEndOffset(HistoryEditor edits) {
+        SendsAndReads index = edits.index();
+        return edits.atAny(index.passedByFinalReader(), chosen -> {
             Send newest = chosen;
             int after = chosen.completed() + 1;
-            for (Send send : found.sends()) { // one acknowledged earlier may lie further on
-                boolean beyond = send.key().equals(newest.key())
+            for (Send send : index.sends()) { // a record that was acknowledged earlier may have a higher offset
+                boolean beyond = send.partition().equals(newest.partition())
                         && send.plainlyAcked()
                         && send.completed() < after
                         && send.at() > newest.at();
                 newest = beyond ? send : newest;
             }
-            edits.insert(after, edits.question(after, found.freshProcess(), newest.key(), newest.at()));
-            return newest.place();
+            edits.insert(after, edits.endOffsetRequest(after, index.freshProcess(), newest.partition(), newest.at()));
+            return newest.location();
         });
     }
 }

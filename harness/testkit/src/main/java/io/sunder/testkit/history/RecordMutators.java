@@ -8,12 +8,12 @@ import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
-import io.sunder.testkit.history.Mutator.Place;
-import io.sunder.testkit.history.SendsAndReads.Read;
-import io.sunder.testkit.history.SendsAndReads.Send;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
+import io.sunder.testkit.history.Mutator.Location;
+import io.sunder.testkit.history.SendsAndReads.Read;
+import io.sunder.testkit.history.SendsAndReads.Send;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +21,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Mutators of single records: all readers see something else than was sent and acknowledged. */
+/** Mutators of single records, after which all consumers read something other than what was sent and acknowledged. */
 final class RecordMutators {
     static final List<Mutator> ALL = List.of(
             violation(AnomalyKind.LOST_WRITE, RecordMutators::lose),
-            violation(AnomalyKind.VANISHED_READ, RecordMutators::forget),
+            violation(AnomalyKind.VANISHED_READ, RecordMutators::dropFromFinalRead),
             violation(AnomalyKind.DUPLICATE, RecordMutators::writeTwice),
             violation(AnomalyKind.PHANTOM, RecordMutators::addUnsent),
             violation(AnomalyKind.G1A, RecordMutators::failAfterAll),
@@ -35,143 +35,149 @@ final class RecordMutators {
             new Mutator(
                     AnomalyKind.LEGAL_LOSS,
                     AnomalyClass.ALLOWED,
-                    RecordMutators::leadersAloneAcknowledge,
+                    RecordMutators::allowsLeaderOnlyLoss,
                     RecordMutators::loseLegally));
 
     private RecordMutators() {}
 
-    /** An acknowledged record is in nobody's polls, though readers go past its place. */
-    private static Optional<Place> lose(Edits edits) {
-        return edits.atAny(edits.found().passedByFinalReader(), edits::lose);
+    /** An acknowledged record is missing from all polls, although consumers read past its offset. */
+    private static Optional<Location> lose(HistoryEditor edits) {
+        return edits.atAny(edits.index().passedByFinalReader(), edits::lose);
     }
 
-    /** A record that somebody had read is missing in the final read. */
-    private static Optional<Place> forget(Edits edits) {
-        SendsAndReads found = edits.found();
-        List<Send> readBefore = found.passedByFinalReader().stream()
-                .filter(send -> found.earlierReads().stream().anyMatch(send::isReadBy))
+    /** A record that was read earlier is missing from the final read. */
+    private static Optional<Location> dropFromFinalRead(HistoryEditor edits) {
+        SendsAndReads index = edits.index();
+        List<Send> readBefore = index.passedByFinalReader().stream()
+                .filter(send -> index.earlierReads().stream().anyMatch(send::isReadBy))
                 .toList();
         return edits.atAny(readBefore, gone -> {
-            edits.unread(gone.key(), gone.value(), i -> i > found.finalQuestion());
-            return gone.place();
+            edits.removeRead(gone.partition(), gone.value(), i -> i > index.finalRequest());
+            return gone.location();
         });
     }
 
-    /** A record has a second copy further on in the log, which all readers see. */
-    private static Optional<Place> writeTwice(Edits edits) {
-        SendsAndReads found = edits.found();
-        return edits.atAny(found.passedByFinalReader(), twice -> {
-            List<Read> behind = found.finalReads(twice.key()).stream()
+    /** A record has a second copy at a higher offset, which all consumers read. */
+    private static Optional<Location> writeTwice(HistoryEditor edits) {
+        SendsAndReads index = edits.index();
+        return edits.atAny(index.passedByFinalReader(), twice -> {
+            List<Read> later = index.finalReads(twice.partition()).stream()
                     .filter(read -> read.offset() >= twice.at())
                     .toList();
-            long copy = edits.any(behind).offset() + 1;
-            edits.makeRoom(twice.key(), copy, 1, found.finalQuestion());
-            edits.readBehind(twice.key(), copy - 1, List.of(new MicroOp.Polled(copy, twice.value())));
-            return new Place(Set.of(twice.key()), Set.of(twice.at(), copy), Set.of(twice.value()));
+            long copy = edits.any(later).offset() + 1;
+            edits.makeRoom(twice.partition(), copy, 1, index.finalRequest());
+            edits.insertReadsAfter(twice.partition(), copy - 1, List.of(new MicroOp.Polled(copy, twice.value())));
+            return new Location(Set.of(twice.partition()), Set.of(twice.at(), copy), Set.of(twice.value()));
         });
     }
 
-    /** All readers see a record that nobody sent. */
-    private static Optional<Place> addUnsent(Edits edits) {
-        SendsAndReads found = edits.found();
+    /** All consumers read a record that was never sent. */
+    private static Optional<Location> addUnsent(HistoryEditor edits) {
+        SendsAndReads index = edits.index();
         List<Read> reads = new ArrayList<>();
-        found.keysRead().forEach(key -> reads.addAll(found.finalReads(key)));
+        index.partitionsRead().forEach(partition -> reads.addAll(index.finalReads(partition)));
         return edits.atAny(reads, before -> {
             long offset = before.offset() + 1;
-            long value = found.freshValue();
-            edits.makeRoom(before.key(), offset, 1, found.finalQuestion());
-            edits.readBehind(before.key(), before.offset(), List.of(new MicroOp.Polled(offset, value)));
-            return new Place(before.key(), offset, value);
+            long value = index.freshValue();
+            edits.makeRoom(before.partition(), offset, 1, index.finalRequest());
+            edits.insertReadsAfter(before.partition(), before.offset(), List.of(new MicroOp.Polled(offset, value)));
+            return new Location(before.partition(), offset, value);
         });
     }
 
-    /** The client of a record that is read was told that its send failed for certain. */
-    private static Optional<Place> failAfterAll(Edits edits) {
-        return edits.atAny(edits.found().passedByFinalReader(), failed -> {
-            Row.Records row = (Row.Records) edits.row(failed.completed());
-            List<MicroOp> untold = List.of(new MicroOp.Send(failed.key(), failed.value()));
-            edits.replace(failed.completed(), row.with(EventType.FAIL, untold));
-            return failed.place();
+    /** A record is read although its send definitely failed. */
+    private static Optional<Location> failAfterAll(HistoryEditor edits) {
+        return edits.atAny(edits.index().passedByFinalReader(), failed -> {
+            GeneratedEvent.Records event = (GeneratedEvent.Records) edits.event(failed.completed());
+            List<MicroOp> withoutOffset = List.of(new MicroOp.Send(failed.partition(), failed.value()));
+            edits.replace(failed.completed(), event.with(EventType.FAIL, withoutOffset));
+            return failed.location();
         });
     }
 
-    /** A record is acknowledged at the end of the log, and the log ends before it when the final reader asks. */
-    private static Optional<Place> cutOffTail(Edits edits) {
-        SendsAndReads found = edits.found();
-        int question = found.finalQuestion();
-        return edits.atAny(List.copyOf(found.keysRead()), key -> {
-            long end = ((Row.EndOffsets) edits.row(question + 1)).offsets().get(key);
-            long value = found.freshValue();
+    /** A record is acknowledged at the end of the log, but the final end offset does not include it. */
+    private static Optional<Location> cutOffTail(HistoryEditor edits) {
+        SendsAndReads index = edits.index();
+        int finalRequest = index.finalRequest();
+        return edits.atAny(List.copyOf(index.partitionsRead()), partition -> {
+            long end = ((GeneratedEvent.EndOffsets) edits.event(finalRequest + 1))
+                    .offsets()
+                    .get(partition);
+            long value = index.freshValue();
             edits.insert(
-                    question,
-                    edits.send(question, found.freshProcess(), key, value, EventType.OK, OptionalLong.of(end)));
-            return new Place(key, end, value);
+                    finalRequest,
+                    edits.send(
+                            finalRequest, index.freshProcess(), partition, value, EventType.OK, OptionalLong.of(end)));
+            return new Location(partition, end, value);
         });
     }
 
-    /** A record of a committed transaction is in nobody's polls, though readers go past its place and see another of it. */
-    private static Optional<Place> tear(Edits edits) {
-        SendsAndReads found = edits.found();
-        Set<String> readInTransactions = found.keysReadInTransactions();
-        List<Send> candidates = found.sends().stream()
+    /**
+     * One record of a committed transaction is missing, although consumers read past it and read another of its
+     * records.
+     */
+    private static Optional<Location> tear(HistoryEditor edits) {
+        SendsAndReads index = edits.index();
+        Set<String> readInTransactions = index.partitionsReadInTransactions();
+        List<Send> candidates = index.sends().stream()
                 .filter(send -> send.kind() == OperationKind.TXN && send.type() == EventType.OK)
-                .filter(send -> send.offset().isPresent() && !readInTransactions.contains(send.key()))
-                .filter(send -> passed(send, found) && othersRead(send, found))
+                .filter(send -> send.offset().isPresent() && !readInTransactions.contains(send.partition()))
+                .filter(send -> passed(send, index) && othersRead(send, index))
                 .toList();
         return edits.atAny(candidates, edits::lose);
     }
 
-    private static boolean passed(Send send, SendsAndReads found) {
-        return found.finalReads(send.key()).stream().anyMatch(read -> read.offset() > send.at());
+    private static boolean passed(Send send, SendsAndReads index) {
+        return index.finalReads(send.partition()).stream().anyMatch(read -> read.offset() > send.at());
     }
 
-    private static boolean othersRead(Send send, SendsAndReads found) {
-        return found.sends().stream()
+    private static boolean othersRead(Send send, SendsAndReads index) {
+        return index.sends().stream()
                 .filter(other -> other.invoked() == send.invoked() && !other.equals(send))
-                .anyMatch(other -> found.finalReads(other.key()).stream().anyMatch(other::isReadBy));
+                .anyMatch(other -> index.finalReads(other.partition()).stream().anyMatch(other::isReadBy));
     }
 
-    private static boolean leadersAloneAcknowledge(HistoryShape shape) {
+    private static boolean allowsLeaderOnlyLoss(HistoryShape shape) {
         return shape.contract().acks() == Acks.LEADER
                 && shape.faults()
                 && shape.contract().cleanupPolicy() == CleanupPolicy.DELETE
                 && shape.contract().retention() == RecordRetention.UNLIMITED;
     }
 
-    /** A record that only its leader had acknowledged is gone, and the leader changed after the acknowledgement. */
-    private static Optional<Place> loseLegally(Edits edits) {
-        List<Send> candidates = edits.found().passedByFinalReader().stream()
-                .filter(send -> leaderChangesAfter(edits.rows(), send))
-                .filter(send -> aloneAtOneOffset(edits.found(), send))
+    /** A record acknowledged with acks=1 is missing, and the leader changed after the acknowledgement. */
+    private static Optional<Location> loseLegally(HistoryEditor edits) {
+        List<Send> candidates = edits.index().passedByFinalReader().stream()
+                .filter(send -> leaderChangesAfter(edits.events(), send))
+                .filter(send -> hasUniqueOffset(edits.index(), send))
                 .toList();
         return edits.atAny(candidates, edits::lose);
     }
 
-    private static boolean leaderChangesAfter(List<Row> rows, Send send) {
-        return rows.subList(send.completed(), rows.size()).stream()
-                        .map(row -> leader(row, send.key()))
+    private static boolean leaderChangesAfter(List<GeneratedEvent> events, Send send) {
+        return events.subList(send.completed(), events.size()).stream()
+                        .map(event -> leader(event, send.partition()))
                         .filter(leader -> leader > 0)
                         .distinct()
                         .count()
                 > 1;
     }
 
-    private static int leader(Row row, String key) {
-        return row instanceof Row.Observation seen
-                        && seen.partitions().get(key) instanceof Map<?, ?> state
+    private static int leader(GeneratedEvent event, String partition) {
+        return event instanceof GeneratedEvent.Observation seen
+                        && seen.partitions().get(partition) instanceof Map<?, ?> state
                         && state.get("leader") instanceof Integer leader
                 ? leader
                 : 0;
     }
 
-    /** A retry may have written it twice, and an election may have given its offset to another. */
-    private static boolean aloneAtOneOffset(SendsAndReads found, Send send) {
-        boolean read = found.reads().stream()
-                .filter(r -> r.key().equals(send.key()))
+    /** A retry may have written the record twice, and after an election another record may have its offset. */
+    private static boolean hasUniqueOffset(SendsAndReads index, Send send) {
+        boolean read = index.reads().stream()
+                .filter(r -> r.partition().equals(send.partition()))
                 .allMatch(r -> (r.value() == send.value()) == (r.offset() == send.at()));
         return read
-                && found.sends().stream()
-                        .filter(s -> s.key().equals(send.key()) && s.value() != send.value())
+                && index.sends().stream()
+                        .filter(s -> s.partition().equals(send.partition()) && s.value() != send.value())
                         .noneMatch(s -> s.offset().isPresent() && s.at() == send.at());
     }
 }

@@ -3,10 +3,10 @@ package io.sunder.testkit.history;
 import static io.sunder.testkit.history.Mutator.violation;
 
 import io.sunder.histories.history.EventType;
-import io.sunder.testkit.history.Mutator.Place;
-import io.sunder.testkit.history.Row.ReplicaView;
-import io.sunder.testkit.history.Row.ReplicaView.LeaderEpoch;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.testkit.history.GeneratedEvent.ReplicaView;
+import io.sunder.testkit.history.GeneratedEvent.ReplicaView.LeaderEpoch;
+import io.sunder.testkit.history.Mutator.Location;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +16,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Mutators of what one replica's log of one key shows: something else than it had shown before, or than the others show.
+ * Mutators that make one replica's log of one partition differ from its earlier reads or from the other replicas.
  *
- * @param reads positions of all reads of it
+ * @param reads the positions of all reads of the replica
  */
-record ReplicaMutators(Edits edits, List<Integer> reads, String key) {
+record ReplicaMutators(HistoryEditor edits, List<Integer> reads, String partition) {
     static final List<Mutator> ALL = List.of(
-            // Nodes that were started again, and new leaders, may show a smaller high watermark.
+            // Restarted nodes and new leaders may report a lower high watermark.
             onAnyReplica(AnomalyKind.HIGH_WATERMARK_REGRESSION, ReplicaMutators::lowerHighWatermark)
                     .where(shape -> !shape.faults()),
             onAnyReplica(AnomalyKind.COMMITTED_TRUNCATION, log -> log.changeRecord(false)),
@@ -30,59 +30,61 @@ record ReplicaMutators(Edits edits, List<Integer> reads, String key) {
             onAnyReplica(AnomalyKind.EPOCH_REGRESSION, ReplicaMutators::lowerEpoch),
             onAnyReplica(AnomalyKind.EPOCH_FORK, ReplicaMutators::startEpochElsewhere));
 
-    private static Mutator onAnyReplica(AnomalyKind kind, Function<ReplicaMutators, Optional<Place>> damage) {
+    private static Mutator onAnyReplica(AnomalyKind kind, Function<ReplicaMutators, Optional<Location>> mutation) {
         return violation(kind, edits -> {
-            List<Row> rows = edits.rows();
-            int node = ((Row.ReplicaRead)
-                            rows.get(rows.size() - 1 - 2 * edits.random().nextInt(3)))
+            List<GeneratedEvent> events = edits.events();
+            int node = ((GeneratedEvent.ReplicaRead)
+                            events.get(events.size() - 1 - 2 * edits.random().nextInt(3)))
                     .replica();
-            List<Integer> reads = IntStream.range(0, rows.size())
-                    .filter(i -> rows.get(i) instanceof Row.ReplicaRead read
+            List<Integer> reads = IntStream.range(0, events.size())
+                    .filter(i -> events.get(i) instanceof GeneratedEvent.ReplicaRead read
                             && read.type() == EventType.OK
                             && read.replica() == node)
                     .boxed()
                     .toList();
-            Row.ReplicaRead last = (Row.ReplicaRead) rows.get(reads.get(reads.size() - 1));
-            ReplicaMutators log = new ReplicaMutators(edits, reads, edits.any(last.keys()));
-            return log.shown().records().isEmpty() ? Optional.empty() : damage.apply(log);
+            GeneratedEvent.ReplicaRead last = (GeneratedEvent.ReplicaRead) events.get(reads.get(reads.size() - 1));
+            ReplicaMutators log = new ReplicaMutators(edits, reads, edits.any(last.partitions()));
+            return log.view().records().isEmpty() ? Optional.empty() : mutation.apply(log);
         });
     }
 
-    /** The log as the last read shows it. */
-    private ReplicaView shown() {
-        return shown(reads.size() - 1);
+    /** Returns the log in the last read. */
+    private ReplicaView view() {
+        return view(reads.size() - 1);
     }
 
-    private ReplicaView shown(int read) {
-        return ((Row.ReplicaRead) edits.row(reads.get(read))).logs().get(key);
+    private ReplicaView view(int read) {
+        return ((GeneratedEvent.ReplicaRead) edits.event(reads.get(read)))
+                .logs()
+                .get(partition);
     }
 
-    /** Changes what reads show, from one of them on. */
-    private Optional<Place> change(int first, UnaryOperator<ReplicaView> change, long offset, Set<Long> values) {
+    /** Changes the log in all reads from the {@code first} one on. */
+    private Optional<Location> change(int first, UnaryOperator<ReplicaView> change, long offset, Set<Long> values) {
         for (int read = first; read < reads.size(); read++) {
-            Row.ReplicaRead row = (Row.ReplicaRead) edits.row(reads.get(read));
-            edits.replace(reads.get(read), row.showing(key, change.apply(shown(read))));
+            GeneratedEvent.ReplicaRead event = (GeneratedEvent.ReplicaRead) edits.event(reads.get(read));
+            edits.replace(reads.get(read), event.withLog(partition, change.apply(view(read))));
         }
-        return Optional.of(new Place(key, offset, values));
+        return Optional.of(new Location(partition, offset, values));
     }
 
-    private Optional<Place> changeLast(ReplicaView changed, long offset) {
+    private Optional<Location> changeLast(ReplicaView changed, long offset) {
         return change(reads.size() - 1, log -> changed, offset, Set.of());
     }
 
-    /** Its high watermark goes back. */
-    private Optional<Place> lowerHighWatermark() {
-        long known = shown(reads.size() - 2).highWatermark() - shown().start();
+    /** The high watermark decreases. */
+    private Optional<Location> lowerHighWatermark() {
+        long known = view(reads.size() - 2).highWatermark() - view().start();
         if (known == 0) {
             return Optional.empty();
         }
-        long lower = shown().start() + edits.random().nextInt((int) known);
-        return changeLast(shown().withHighWatermark(lower), lower);
+        long lower = view().start() + edits.random().nextInt((int) known);
+        return changeLast(view().withHighWatermark(lower), lower);
     }
 
-    /** A committed record is gone or another: always, or only in the last read. */
-    private Optional<Place> changeRecord(boolean always) {
-        ReplicaView before = shown(0);
+    /** A committed record is missing or replaced, either in all reads or only in the last. */
+    private Optional<Location> changeRecord(boolean always) {
+        ReplicaView before = view(0);
         List<MicroOp.Polled> committed = before.records().stream()
                 .filter(record -> record.offset() < before.highWatermark())
                 .toList();
@@ -90,7 +92,7 @@ record ReplicaMutators(Edits edits, List<Integer> reads, String key) {
             return Optional.empty();
         }
         MicroOp.Polled chosen = edits.any(committed);
-        long other = edits.found().freshValue();
+        long other = edits.index().freshValue();
         boolean gone = edits.random().nextBoolean();
         UnaryOperator<ReplicaView> change = log -> log.withRecords(log.records().stream()
                 .filter(record -> !gone || record.offset() != chosen.offset())
@@ -100,30 +102,30 @@ record ReplicaMutators(Edits edits, List<Integer> reads, String key) {
         return change(always ? 0 : reads.size() - 1, change, chosen.offset(), values);
     }
 
-    /** Two epochs that nobody else knows, the smaller one behind the larger. */
-    private Optional<Place> lowerEpoch() {
-        List<LeaderEpoch> epochs = new ArrayList<>(shown().epochs());
+    /** Adds two leader epochs that no other replica has, the lower one after the higher one. */
+    private Optional<Location> lowerEpoch() {
+        List<LeaderEpoch> epochs = new ArrayList<>(view().epochs());
         LeaderEpoch newest = epochs.get(epochs.size() - 1);
-        long end = shown().end();
+        long end = view().end();
         long from = newest.start() + edits.random().nextInt((int) (end - newest.start()));
-        long behind = from + edits.random().nextInt((int) (end - from));
+        long laterStart = from + edits.random().nextInt((int) (end - from));
         epochs.add(new LeaderEpoch(newest.epoch() + 9, from));
-        epochs.add(new LeaderEpoch(newest.epoch() + 8, behind));
-        return changeLast(shown().withEpochs(epochs), behind);
+        epochs.add(new LeaderEpoch(newest.epoch() + 8, laterStart));
+        return changeLast(view().withEpochs(epochs), laterStart);
     }
 
-    /** An epoch starts at another offset than on the other replicas. */
-    private Optional<Place> startEpochElsewhere() {
-        List<LeaderEpoch> epochs = new ArrayList<>(shown().epochs());
+    /** A leader epoch starts at a different offset than on the other replicas. */
+    private Optional<Location> startEpochElsewhere() {
+        List<LeaderEpoch> epochs = new ArrayList<>(view().epochs());
         int chosen = edits.random().nextInt(epochs.size());
         long start = epochs.get(chosen).start();
-        long next = chosen + 1 < epochs.size() ? epochs.get(chosen + 1).start() : shown().end();
-        boolean whole = shown().start() == 0 || start > shown().start();
-        if (!whole || next - start < 2) {
+        long next = chosen + 1 < epochs.size() ? epochs.get(chosen + 1).start() : view().end();
+        boolean startIsRetained = view().start() == 0 || start > view().start();
+        if (!startIsRetained || next - start < 2) {
             return Optional.empty();
         }
         long other = start + 1 + edits.random().nextInt((int) (next - start - 1));
         epochs.set(chosen, new LeaderEpoch(epochs.get(chosen).epoch(), other));
-        return changeLast(shown().withEpochs(epochs), start);
+        return changeLast(view().withEpochs(epochs), start);
     }
 }

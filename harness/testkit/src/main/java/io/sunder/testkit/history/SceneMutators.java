@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Mutators of transactions and groups: each anomaly is a small scene of its own, in the smallest form in which it can be. A
- * scene begins with the kind, what the finding means (cycles with a write or a missed write are notes), and the record that it
- * names; where none is named, it may be any of the scene. The other lines are the script of a {@link Scene}.
+ * Mutators for transaction and consumer group anomalies, each defined as a minimal {@link Scene}. The first line of a
+ * definition has the anomaly kind, its class (cycles with a write or a missed write are notes), and the record that the
+ * finding must report. Without a record, any record of the scene is accepted. The other lines are the script.
  */
 final class SceneMutators {
     private static final String SCENES = """
@@ -180,16 +180,16 @@ final class SceneMutators {
 
     private static Mutator mutator(String scene) {
         String[] lines = scene.split("\n", 2);
-        String[] words = lines[0].split(" ", -1);
+        String[] tokens = lines[0].split(" ", -1);
         AnomalyKind kind = Arrays.stream(AnomalyKind.values())
-                .filter(one -> one.json().equals(words[0]))
+                .filter(one -> one.json().equals(tokens[0]))
                 .findFirst()
                 .orElseThrow();
-        String record = words.length > 2 ? words[2] : "";
+        String record = tokens.length > 2 ? tokens[2] : "";
         return Mutator.violation(
-                        kind, edits -> Optional.of(Scene.play(edits, lines[1]).place(record)))
-                .as(AnomalyClass.valueOf(words[1].toUpperCase(Locale.ROOT)))
-                // Open transactions may be read under read_uncommitted.
+                        kind, edits -> Optional.of(Scene.play(edits, lines[1]).location(record)))
+                .as(AnomalyClass.valueOf(tokens[1].toUpperCase(Locale.ROOT)))
+                // With read_uncommitted, records of open transactions may be read.
                 .where(shape -> shape.contract().isolation() == Isolation.READ_COMMITTED);
     }
 }

@@ -1,12 +1,12 @@
 package io.sunder.testkit.history;
 
 import io.sunder.histories.check.HistoryCheck;
-import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,13 +23,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Draws valid histories, plants one anomaly in a copy of each, and checks both. Histories go through files, as those of
- * runs do. The same seed gives the same trials, whatever the number of processors.
+ * Generates valid histories, plants one anomaly in a copy of each, and checks both. Histories are written to files, as
+ * in a real run. A seed determines the trials, regardless of the number of CPUs.
  */
 public final class SelfTest {
-    private static final int MOST_DRAWS = 2_000;
-    private static final int SHORTEST = 120;
-    private static final int LONGEST = 360;
+    private static final int MAX_ATTEMPTS = 2_000;
+    private static final int MIN_STEPS = 120;
+    private static final int MAX_STEPS = 360;
 
     private final long seed;
     private final Path work;
@@ -44,18 +44,18 @@ public final class SelfTest {
     }
 
     /**
-     * Runs the trials, in parallel.
+     * Runs the trials in parallel.
      *
-     * @param count number of damaged histories, shared out evenly among the kinds; as many valid ones are checked
-     * @param work an existing folder for the files in between, which are deleted
-     * @param keep a folder, made when needed, for histories that are judged wrongly
-     * @param progress is told the number of trials done, by several threads
+     * @param count the number of mutated histories, divided evenly among the kinds; as many valid ones are checked
+     * @param work an existing directory for temporary files
+     * @param keep the directory for histories that get a wrong verdict; created if needed
+     * @param progress receives the number of completed trials, from several threads
      */
     public static ConfusionMatrix run(int count, long seed, Path work, Path keep, IntConsumer progress) {
         return run(count, seed, work, keep, progress, verdict -> verdict);
     }
 
-    /** For tests: {@code view} stands between the checkers and the self-test, and may distort what they say. */
+    /** Visible for testing: {@code view} can alter each verdict before the self-test evaluates it. */
     static ConfusionMatrix run(
             int count, long seed, Path work, Path keep, IntConsumer progress, UnaryOperator<Verdict> view) {
         SelfTest test = new SelfTest(seed, work, keep, view);
@@ -73,30 +73,31 @@ public final class SelfTest {
     private Trial trial(int number) {
         Mutator mutator = Mutators.all().get(number % Mutators.all().size());
         Random random = new Random(seed * 1_000_003 + number);
-        for (int draw = 0; draw < MOST_DRAWS; draw++) {
-            HistoryShape shape = HistoryShape.draw(random.nextLong(), SHORTEST + random.nextInt(LONGEST - SHORTEST));
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            HistoryShape shape =
+                    HistoryShape.generate(random.nextLong(), MIN_STEPS + random.nextInt(MAX_STEPS - MIN_STEPS));
             if (!mutator.suits(shape)) {
                 continue;
             }
-            DrawnHistory original = HistoryGenerator.draw(shape);
+            GeneratedHistory original = HistoryGenerator.generate(shape);
             Optional<Mutator.Mutation> mutation = mutator.mutate(original, random);
             if (mutation.isPresent()) {
                 Verdict before = check(number + "-valid", original);
-                if (!crowded(before, mutation.get().planted())) {
+                if (!examplesAreFull(before, mutation.get().planted())) {
                     return trial(number, original, before, mutation.get());
                 }
             }
         }
         throw new IllegalStateException(
-                "no history had a place for " + mutator.kind().json() + " in " + MOST_DRAWS + " draws");
+                "no history had a location for " + mutator.kind().json() + " in " + MAX_ATTEMPTS + " attempts");
     }
 
-    /** Whether so much like it is allowed in the original that the place of one more would not be named. */
-    private static boolean crowded(Verdict before, Mutator.Planted planted) {
+    /** Returns whether the original has so many allowed findings of this kind that one more would not be listed. */
+    private static boolean examplesAreFull(Verdict before, Mutator.Planted planted) {
         return before.count(planted.kind(), planted.anomalyClass()) >= Findings.DEFAULT_EXAMPLES;
     }
 
-    private Trial trial(int number, DrawnHistory original, Verdict before, Mutator.Mutation mutation) {
+    private Trial trial(int number, GeneratedHistory original, Verdict before, Mutator.Mutation mutation) {
         Mutator.Planted planted = mutation.planted();
         Verdict after = check(number + "-" + planted.kind().json(), mutation.history());
         Map<AnomalyKind, Long> also = new EnumMap<>(AnomalyKind.class);
@@ -117,7 +118,7 @@ public final class SelfTest {
         }
         if (!found || !also.isEmpty()) {
             String complaint = "planted " + planted + ": " + (found ? "found" : "missed")
-                    + (also.isEmpty() ? "" : ", and besides " + also);
+                    + (also.isEmpty() ? "" : ", also found " + also);
             saved.add(save(number + "-" + planted.kind().json(), mutation.history(), complaint));
         }
         return new Trial(planted, found, also, alarms, saved);
@@ -133,21 +134,21 @@ public final class SelfTest {
     private static List<String> alarms(Verdict verdict) {
         List<String> alarms = new ArrayList<>();
         if (verdict.outcome() != Outcome.VALID) {
-            alarms.add("called " + verdict.outcome().json());
-            alarms.addAll(verdict.unknown());
+            alarms.add("the verdict is " + verdict.outcome().json());
+            alarms.addAll(verdict.unknownMessages());
         }
         verdict.findings().stream()
                 .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
-                .map(SelfTest::words)
+                .map(SelfTest::describe)
                 .forEach(alarms::add);
         return alarms;
     }
 
-    private static String words(Findings found) {
+    private static String describe(Findings found) {
         return found.count() + " " + found.kind().json();
     }
 
-    private Verdict check(String name, DrawnHistory history) {
+    private Verdict check(String name, GeneratedHistory history) {
         Path file = work.resolve(name + ".jsonl");
         try {
             history.write(file);
@@ -165,7 +166,7 @@ public final class SelfTest {
         }
     }
 
-    private ConfusionMatrix.Misjudged save(String name, DrawnHistory history, String complaint) {
+    private ConfusionMatrix.Misjudged save(String name, GeneratedHistory history, String complaint) {
         try {
             Files.createDirectories(keep);
         } catch (IOException e) {
@@ -177,13 +178,13 @@ public final class SelfTest {
     }
 
     /**
-     * One valid history and one damaged copy of it, both checked.
+     * The results of checking a valid history and a mutated copy.
      *
-     * @param planted what was done to the copy
-     * @param found whether the checkers found just that at its place
-     * @param alsoFound what else they found in the copy and not in the original, by kind
-     * @param alarms what they found wrong with the original, which is valid; empty if nothing
-     * @param saved where the histories lie that were judged wrongly; empty if none
+     * @param planted the anomaly in the copy
+     * @param found whether the checkers found that anomaly at its location
+     * @param alsoFound other findings in the copy that the original does not have, by kind
+     * @param alarms the false positives in the original
+     * @param saved the histories that got a wrong verdict
      */
     record Trial(
             Mutator.Planted planted,

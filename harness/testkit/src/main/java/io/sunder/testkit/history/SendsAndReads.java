@@ -2,7 +2,7 @@ package io.sunder.testkit.history;
 
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.testkit.history.Mutator.Place;
+import io.sunder.testkit.history.Mutator.Location;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -15,28 +15,28 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What a mutator looks up in a drawn history: its sends, its reads, and its final read. */
+/** An index of the sends, the reads and the final read of a generated history, for use by mutators. */
 final class SendsAndReads {
-    /** Position of a row that does not exist. */
+    /** The position of an event that does not exist. */
     static final int NONE = -1;
 
-    private final List<Row> rows;
+    private final List<GeneratedEvent> events;
     private final Map<Integer, Integer> openInvocations = new HashMap<>();
     private final Map<Integer, Integer> invocations = new HashMap<>();
     private final Map<String, Send> sends = new LinkedHashMap<>();
     private final List<Read> reads = new ArrayList<>();
-    private int finalQuestion = NONE;
+    private int finalRequest = NONE;
 
     /**
      * A send.
      *
-     * @param invoked position of its invocation
-     * @param completed position of its completion, or {@link #NONE}
-     * @param type how it ended; info where it never did
-     * @param offset the acknowledged one, if there was one
+     * @param invoked the position of the invocation
+     * @param completed the position of the completion, or {@link #NONE}
+     * @param type the outcome; info if the send never completed
+     * @param offset the acknowledged offset, if any
      */
     record Send(
-            String key,
+            String partition,
             long value,
             int process,
             OperationKind kind,
@@ -49,44 +49,44 @@ final class SendsAndReads {
         }
 
         boolean isReadBy(Read read) {
-            return read.key.equals(key) && read.value == value;
+            return read.partition.equals(partition) && read.value == value;
         }
 
-        /** The acknowledged offset, where there is one. */
+        /** Returns the acknowledged offset, which must be present. */
         long at() {
             return offset.getAsLong();
         }
 
-        Place place() {
-            return new Place(key, at(), value);
+        Location location() {
+            return new Location(partition, at(), value);
         }
     }
 
     /**
      * A record that a poll returned.
      *
-     * @param row position of the poll's completion
-     * @param nth which of the poll's records of that key, from 0
-     * @param of how many it returned of that key
+     * @param event the position of the poll's completion
+     * @param nth the record's index among the poll's records of that partition
+     * @param of the number of records that the poll returned from that partition
      */
-    record Read(String key, long offset, long value, int process, int row, int nth, int of) {
-        Place place() {
-            return new Place(key, offset, value);
+    record Read(String partition, long offset, long value, int process, int event, int nth, int of) {
+        Location location() {
+            return new Location(partition, offset, value);
         }
     }
 
-    SendsAndReads(List<Row> rows) {
-        this.rows = rows;
-        for (int i = 0; i < rows.size(); i++) {
-            Row row = rows.get(i);
-            if (row instanceof Row.Records records) {
+    SendsAndReads(List<GeneratedEvent> events) {
+        this.events = events;
+        for (int i = 0; i < events.size(); i++) {
+            GeneratedEvent event = events.get(i);
+            if (event instanceof GeneratedEvent.Records records) {
                 pair(i, records.process(), records.type());
                 for (MicroOp op : records.ops()) {
                     op(i, records, op);
                 }
-            } else if (row instanceof Row.EndOffsets question) {
-                pair(i, question.process(), question.type());
-                finalQuestion = question.type() == EventType.INVOKE ? i : finalQuestion;
+            } else if (event instanceof GeneratedEvent.EndOffsets request) {
+                pair(i, request.process(), request.type());
+                finalRequest = request.type() == EventType.INVOKE ? i : finalRequest;
             }
         }
     }
@@ -99,26 +99,26 @@ final class SendsAndReads {
         }
     }
 
-    private void op(int at, Row.Records row, MicroOp op) {
+    private void op(int at, GeneratedEvent.Records event, MicroOp op) {
         if (op instanceof MicroOp.Send send) {
-            String name = send.key() + '/' + send.value();
-            boolean invocation = row.type() == EventType.INVOKE;
+            String name = send.partition() + '/' + send.value();
+            boolean invocation = event.type() == EventType.INVOKE;
             sends.put(
                     name,
                     new Send(
-                            send.key(),
+                            send.partition(),
                             send.value(),
-                            row.process(),
-                            row.kind(),
+                            event.process(),
+                            event.kind(),
                             invocation ? at : sends.get(name).invoked(),
                             invocation ? NONE : at,
-                            invocation ? EventType.INFO : row.type(),
+                            invocation ? EventType.INFO : event.type(),
                             send.offset()));
         } else if (op instanceof MicroOp.Poll poll) {
-            poll.records().forEach((key, all) -> {
+            poll.records().forEach((partition, all) -> {
                 for (int i = 0; i < all.size(); i++) {
                     MicroOp.Polled found = all.get(i);
-                    reads.add(new Read(key, found.offset(), found.value(), row.process(), at, i, all.size()));
+                    reads.add(new Read(partition, found.offset(), found.value(), event.process(), at, i, all.size()));
                 }
             });
         }
@@ -128,10 +128,10 @@ final class SendsAndReads {
         return List.copyOf(sends.values());
     }
 
-    Send send(String key, long value) {
-        Send found = sends.get(key + '/' + value);
+    Send send(String partition, long value) {
+        Send found = sends.get(partition + '/' + value);
         if (found == null) {
-            throw new IllegalArgumentException("nobody sent " + value + " to " + key);
+            throw new IllegalArgumentException("there is no send of " + value + " to " + partition);
         }
         return found;
     }
@@ -140,77 +140,78 @@ final class SendsAndReads {
         return reads;
     }
 
-    /** Where the operation that a row completes was invoked. */
+    /** Returns the position of the invocation that belongs to a completion. */
     int invocationOf(int completion) {
         return invocations.get(completion);
     }
 
-    /** Position of the final reader's question for end offsets. */
-    int finalQuestion() {
-        return finalQuestion;
+    /** Returns the position of the final read's end offsets request. */
+    int finalRequest() {
+        return finalRequest;
     }
 
-    /** The final reader. */
+    /** Returns the process of the final read. */
     int finalProcess() {
-        return ((Row.EndOffsets) rows.get(finalQuestion)).process();
+        return ((GeneratedEvent.EndOffsets) events.get(finalRequest)).process();
     }
 
-    /** What the final reader read of a key, in order. */
-    List<Read> finalReads(String key) {
+    /** Returns the records of a partition in the final read, in order. */
+    List<Read> finalReads(String partition) {
         return reads.stream()
-                .filter(read -> read.process() == finalProcess() && read.key().equals(key))
+                .filter(read ->
+                        read.process() == finalProcess() && read.partition().equals(partition))
                 .toList();
     }
 
-    /** What all others read. */
+    /** Returns all reads except those of the final read. */
     List<Read> earlierReads() {
         return reads.stream().filter(read -> read.process() != finalProcess()).toList();
     }
 
-    /** Keys that anybody read something of. */
-    Set<String> keysRead() {
-        return reads.stream().map(Read::key).collect(Collectors.toCollection(TreeSet::new));
+    /** Returns the partitions from which any record was read. */
+    Set<String> partitionsRead() {
+        return reads.stream().map(Read::partition).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Keys of which a transaction read something. */
-    Set<String> keysReadInTransactions() {
+    /** Returns the partitions from which a transaction read a record. */
+    Set<String> partitionsReadInTransactions() {
         return reads.stream()
-                .filter(read -> ((Row.Records) rows.get(read.row())).kind() == OperationKind.TXN)
-                .map(Read::key)
+                .filter(read -> ((GeneratedEvent.Records) events.get(read.event())).kind() == OperationKind.TXN)
+                .map(Read::partition)
                 .collect(Collectors.toSet());
     }
 
     /**
-     * Positions up to the final read before which everything that had begun to send was over: committed, failed, read, or
-     * never seen at all. What is inserted there has all of it before itself and all else behind.
+     * Returns the positions, up to the final read, at which no send is in progress: every earlier send has committed,
+     * failed or been read, or is never read. Events inserted there are ordered relative to all sends.
      */
-    List<Integer> quietPlaces() {
+    List<Integer> quiescentPositions() {
         BitSet busy = new BitSet();
         for (Send send : sends.values()) {
             int over = send.completed();
             if (send.type() == EventType.INFO) {
                 over = reads.stream()
                         .filter(send::isReadBy)
-                        .mapToInt(Read::row)
+                        .mapToInt(Read::event)
                         .min()
                         .orElse(send.invoked());
             }
             busy.set(send.invoked() + 1, Math.max(send.invoked(), over) + 1);
         }
-        busy.clear(finalQuestion);
-        return IntStream.rangeClosed(0, finalQuestion)
+        busy.clear(finalRequest);
+        return IntStream.rangeClosed(0, finalRequest)
                 .filter(at -> !busy.get(at))
                 .boxed()
                 .toList();
     }
 
-    /** Plain acknowledged records that the final reader read, and not as the last of their key. */
+    /** Returns the acknowledged non-transactional records in the final read, except the last of each partition. */
     List<Send> passedByFinalReader() {
         List<Send> passed = new ArrayList<>();
-        for (String key : keysRead()) {
-            List<Read> all = finalReads(key);
+        for (String partition : partitionsRead()) {
+            List<Read> all = finalReads(partition);
             for (Read read : all.subList(0, Math.max(0, all.size() - 1))) {
-                Send send = send(key, read.value());
+                Send send = send(partition, read.value());
                 if (send.plainlyAcked() && send.at() == read.offset()) {
                     passed.add(send);
                 }
@@ -221,8 +222,8 @@ final class SendsAndReads {
 
     int freshProcess() {
         return 1
-                + rows.stream()
-                        .mapToInt(row -> row instanceof Row.OfClient event ? event.process() : 0)
+                + events.stream()
+                        .mapToInt(row -> row instanceof GeneratedEvent.OfClient event ? event.process() : 0)
                         .max()
                         .orElse(0);
     }

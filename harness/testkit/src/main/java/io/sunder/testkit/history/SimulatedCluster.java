@@ -3,8 +3,8 @@ package io.sunder.testkit.history;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.testkit.history.GeneratedEvent.ReplicaView;
 import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
-import io.sunder.testkit.history.Row.ReplicaView;
 import io.sunder.testkit.history.SimulatedPartition.RecordWrite;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** The partitions with their leaders, and what befalls them: replication, elections, faults, deletion. */
+/** Simulates partitions and their leaders, with replication, elections, faults and deletion. */
 final class SimulatedCluster {
     private static final int BROKERS = 3;
     private static final List<String> KINDS = List.of("cut", "blackhole", "stall", "isolate", "pause", "kill");
@@ -35,11 +35,13 @@ final class SimulatedCluster {
         this.shape = shape;
         this.random = random;
         this.journal = journal;
-        for (int partition = 0; partition < shape.keys(); partition++) {
-            String key = HistoryGenerator.TOPIC + "-" + partition;
-            logs.put(key, new SimulatedPartition(key, shape.keys() == 1 && random.nextInt(4) == 0 ? HUGE : 0));
-            leaders.put(key, 1 + partition % BROKERS);
-            epochs.put(key, 0);
+        for (int i = 0; i < shape.partitions(); i++) {
+            String partition = HistoryGenerator.TOPIC + "-" + i;
+            logs.put(
+                    partition,
+                    new SimulatedPartition(partition, shape.partitions() == 1 && random.nextInt(4) == 0 ? HUGE : 0));
+            leaders.put(partition, 1 + i % BROKERS);
+            epochs.put(partition, 0);
         }
     }
 
@@ -47,21 +49,21 @@ final class SimulatedCluster {
         return random;
     }
 
-    /** Where everybody writes down what they do. */
+    /** Returns the journal that records all events. */
     Journal journal() {
         return journal;
     }
 
-    List<String> keys() {
+    List<String> partitions() {
         return List.copyOf(logs.keySet());
     }
 
-    SimulatedPartition log(String key) {
-        return logs.get(key);
+    SimulatedPartition log(String partition) {
+        return logs.get(partition);
     }
 
-    String anyKey() {
-        return keys().get(random.nextInt(logs.size()));
+    String anyPartition() {
+        return partitions().get(random.nextInt(logs.size()));
     }
 
     boolean faulty() {
@@ -70,15 +72,17 @@ final class SimulatedCluster {
 
     void observe() {
         Map<String, Object> partitions = new LinkedHashMap<>();
-        logs.keySet().forEach(key -> partitions.put(key, state(key, leaders.get(key), isr(leaders.get(key)))));
+        logs.keySet()
+                .forEach(partition -> partitions.put(
+                        partition, state(partition, leaders.get(partition), isr(leaders.get(partition)))));
         journal.observed(partitions);
     }
 
-    private Map<String, Object> state(String key, int leader, List<Integer> isr) {
-        return sorted(Map.of("leader", leader, "epoch", epochs.get(key), "isr", isr));
+    private Map<String, Object> state(String partition, int leader, List<Integer> isr) {
+        return sorted(Map.of("leader", leader, "epoch", epochs.get(partition), "isr", isr));
     }
 
-    /** {@code Map.of} has another order in each JVM, but a seed must always give the same text. */
+    /** The iteration order of {@code Map.of} differs between JVMs, but a seed must always produce the same text. */
     private static Map<String, Object> sorted(Map<String, Object> fields) {
         return new TreeMap<>(fields);
     }
@@ -91,9 +95,9 @@ final class SimulatedCluster {
         return isr;
     }
 
-    /** Something happens on the brokers. */
+    /** Performs one random broker action. */
     void step() {
-        SimulatedPartition log = log(anyKey());
+        SimulatedPartition log = log(anyPartition());
         int percent = random.nextInt(100);
         if (percent < 60) {
             log.replicate(log.highWatermark() + 1 + random.nextInt(4));
@@ -124,7 +128,7 @@ final class SimulatedCluster {
         fault = Optional.of(value);
         journal.nemesis(faultKind, with(value, "begin"));
         Map<String, Object> witness = with(value, "witness");
-        witness.put("witness", (1 + random.nextInt(90_000)) + " bytes were kept from arriving");
+        witness.put("witness", (1 + random.nextInt(90_000)) + " bytes were blocked");
         journal.nemesis(faultKind, witness);
     }
 
@@ -134,30 +138,32 @@ final class SimulatedCluster {
     }
 
     private static Map<String, Object> with(Map<String, Object> value, String phase) {
-        Map<String, Object> row = new LinkedHashMap<>(value);
-        row.put("phase", phase);
-        return row;
+        Map<String, Object> event = new LinkedHashMap<>(value);
+        event.put("phase", phase);
+        return event;
     }
 
-    /** A replica of the ISR takes over, or, where that is allowed, one that may lack committed records. */
+    /** Elects an ISR member or, if unclean elections are allowed, a replica that may lack committed records. */
     private void elect(SimulatedPartition log) {
-        int old = leaders.get(log.key());
+        int old = leaders.get(log.name());
         int next = 1 + old % BROKERS;
         boolean unclean = shape.contract().uncleanLeaderElection() && random.nextBoolean();
         long kept = unclean ? log.start() : log.highWatermark();
         List<Integer> before = unclean ? List.of(old) : isr(old);
-        journal.observed(Map.of(log.key(), state(log.key(), old, before)));
-        epochs.merge(log.key(), 1, Integer::sum);
-        leaders.put(log.key(), next);
+        journal.observed(Map.of(log.name(), state(log.name(), old, before)));
+        epochs.merge(log.name(), 1, Integer::sum);
+        leaders.put(log.name(), next);
         long newEnd = kept + (log.end() == kept ? 0 : random.nextInt((int) (log.end() - kept) + 1));
         if (!unclean || !transactionsFrom(log, newEnd)) {
             log.truncate(newEnd);
         }
-        log.led(epochs.get(log.key()));
-        journal.observed(Map.of(log.key(), state(log.key(), next, isr(next))));
+        log.startEpoch(epochs.get(log.name()));
+        journal.observed(Map.of(log.name(), state(log.name(), next, isr(next))));
     }
 
-    /** Markers that an unclean election takes away would leave transactions open for ever; that is not drawn. */
+    /**
+     * Truncating transaction markers in an unclean election would leave transactions open forever, so it is avoided.
+     */
     private boolean transactionsFrom(SimulatedPartition log, long offset) {
         return shape.transactions() && offset < log.end();
     }
@@ -176,34 +182,34 @@ final class SimulatedCluster {
         }
     }
 
-    /** When a send may be acknowledged. */
+    /** Returns whether a send can be acknowledged under the contract's acks setting. */
     boolean acknowledges(RecordWrite write) {
         return switch (shape.contract().acks()) {
             case NONE -> true;
             case LEADER -> write.written();
-            case ALL -> log(write.key()).committed(write);
+            case ALL -> log(write.name()).committed(write);
         };
     }
 
-    boolean tellsOffsets() {
+    boolean returnsOffsets() {
         return shape.contract().acks() != Acks.NONE;
     }
 
-    /** Every replica shows its logs; one that has not heard of the newest high watermark yet shows an older one. */
-    void showReplicas(boolean mayLag) {
+    /** Records a read of every replica's logs. With {@code mayLag}, a replica may report an older high watermark. */
+    void readReplicas(boolean mayLag) {
         int process = journal.newProcess();
         for (int replica = 1; replica <= BROKERS; replica++) {
             Map<String, ReplicaView> views = new LinkedHashMap<>();
             for (SimulatedPartition log : logs.values()) {
                 long known = log.highWatermark() - log.start();
                 long lag = mayLag && random.nextInt(3) == 0 ? random.nextInt((int) known + 1) : 0;
-                views.put(log.key(), log.view(log.highWatermark() - lag));
+                views.put(log.name(), log.view(log.highWatermark() - lag));
             }
             journal.replicaRead(process, replica, views);
         }
     }
 
-    /** After the last fault every replica catches up. */
+    /** Heals any active fault and lets all replicas catch up. */
     void settle() {
         heal();
         logs.values().forEach(log -> log.replicate(log.end()));
@@ -219,7 +225,7 @@ final class SimulatedCluster {
         final HistoryShape shape;
         final Random random;
         final Journal journal;
-        /** Takes another number after an operation of unknown outcome. */
+        /** Changes after an operation with an unknown outcome. */
         int process;
 
         SimulatedClient(SimulatedCluster cluster, int process) {
@@ -230,10 +236,10 @@ final class SimulatedCluster {
             this.process = process;
         }
 
-        /** Does the next thing. */
+        /** Performs the client's next action. */
         abstract void step();
 
-        /** The run is over: comes to an end that a run could have. */
+        /** Stops the client in a state that is possible at the end of a real run. */
         abstract void stop();
     }
 }

@@ -1,19 +1,19 @@
 package io.sunder.testkit.history;
 
 import io.sunder.histories.history.Contract.Isolation;
-import io.sunder.testkit.history.Row.ReplicaView;
+import io.sunder.testkit.history.GeneratedEvent.ReplicaView;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One partition: records, the markers of transactions, a high watermark that follows the end. Readers see what is below
- * the high watermark, and under read_committed nothing from the first open transaction on and nothing aborted.
+ * Simulates one partition, with records, transaction markers and a high watermark. Consumers see the records below the
+ * high watermark. With read_committed they see no aborted records, and nothing from the first open transaction on.
  */
 final class SimulatedPartition {
-    /** A copy of a write; one that was retried without idempotence has two. */
+    /** One copy of a write. A write that was retried without idempotence has two. */
     private record Entry(long offset, RecordWrite write) {}
 
-    private final String key;
+    private final String name;
     private final List<Entry> entries = new ArrayList<>();
     private long start;
     private long highWatermark;
@@ -21,16 +21,16 @@ final class SimulatedPartition {
     private final List<Long> truncations = new ArrayList<>();
     private final List<ReplicaView.LeaderEpoch> epochs = new ArrayList<>();
 
-    SimulatedPartition(String key, long firstOffset) {
-        this.key = key;
+    SimulatedPartition(String name, long firstOffset) {
+        this.name = name;
         this.start = firstOffset;
         this.highWatermark = firstOffset;
         this.end = firstOffset;
         epochs.add(new ReplicaView.LeaderEpoch(0, firstOffset));
     }
 
-    String key() {
-        return key;
+    String name() {
+        return name;
     }
 
     long start() {
@@ -52,7 +52,7 @@ final class SimulatedPartition {
         entries.add(new Entry(end++, write));
     }
 
-    /** A marker takes an offset that no reader ever sees. */
+    /** Appends a transaction marker, whose offset no consumer sees. */
     void mark() {
         end++;
     }
@@ -65,7 +65,7 @@ final class SimulatedPartition {
         highWatermark = Math.max(highWatermark, Math.min(upTo, end));
     }
 
-    /** The new leader's log ends here, and the others follow it. */
+    /** Truncates the log to the new leader's log end offset. */
     void truncate(long newEnd) {
         entries.removeIf(entry -> {
             boolean gone = entry.offset >= newEnd;
@@ -79,50 +79,50 @@ final class SimulatedPartition {
         highWatermark = Math.min(highWatermark, newEnd);
     }
 
-    /** A leader takes over where the log ends; an epoch that left no record is forgotten. */
-    void led(int epoch) {
+    /** Starts a leader epoch at the log end offset. Epochs without records are removed. */
+    void startEpoch(int epoch) {
         epochs.removeIf(earlier -> earlier.start() >= end);
         epochs.add(new ReplicaView.LeaderEpoch(epoch, end));
     }
 
-    /** What a replica shows that has everything and has heard of a high watermark. */
-    ReplicaView view(long heardOf) {
-        List<ReplicaView.LeaderEpoch> told = new ArrayList<>();
+    /** Returns the log of a fully caught-up replica that has the given high watermark. */
+    ReplicaView view(long knownHighWatermark) {
+        List<ReplicaView.LeaderEpoch> retainedEpochs = new ArrayList<>();
         for (int i = 0; i < epochs.size(); i++) {
             boolean gone = i + 1 < epochs.size() && epochs.get(i + 1).start() <= start;
             if (!gone && epochs.get(i).start() < end) {
-                told.add(new ReplicaView.LeaderEpoch(
+                retainedEpochs.add(new ReplicaView.LeaderEpoch(
                         epochs.get(i).epoch(), Math.max(start, epochs.get(i).start())));
             }
         }
         List<MicroOp.Polled> records = entries.stream()
                 .map(entry -> new MicroOp.Polled(entry.offset, entry.write.value()))
                 .toList();
-        return new ReplicaView(start, heardOf, end, records, told);
+        return new ReplicaView(start, knownHighWatermark, end, records, retainedEpochs);
     }
 
-    /** How often the log has been truncated. */
+    /** Returns the number of truncations so far. */
     int truncations() {
         return truncations.size();
     }
 
-    /** Where a reader at a position goes on that knows of the first truncations only. */
+    /** Returns a consumer's position after the truncations that followed the first {@code known} ones. */
     long positionAfter(int known, long position) {
         return truncations.subList(known, truncations.size()).stream().reduce(position, Math::min);
     }
 
-    /** Retention: everything below an offset goes. */
+    /** Deletes all records below an offset, as retention does. */
     void deleteBefore(long offset) {
         start = Math.max(start, offset);
         entries.removeIf(entry -> entry.offset < start);
     }
 
-    /** Compaction: one record goes. */
+    /** Removes one record, as compaction does. */
     void compactAway(long offset) {
         entries.removeIf(entry -> entry.offset == offset);
     }
 
-    /** What an end offset tells: the high watermark, or under read_committed the first open transaction's offset. */
+    /** Returns the high watermark or, with read_committed, the last stable offset. */
     long visibleEnd(Isolation isolation) {
         if (isolation == Isolation.READ_UNCOMMITTED) {
             return highWatermark;
@@ -133,7 +133,7 @@ final class SimulatedPartition {
                 .reduce(highWatermark, Math::min);
     }
 
-    /** The records from an offset on that a reader may see. */
+    /** Returns the records from an offset on that are visible to a consumer. */
     List<MicroOp.Polled> visible(long from, Isolation isolation) {
         long limit = visibleEnd(isolation);
         return entries.stream()
@@ -143,25 +143,25 @@ final class SimulatedPartition {
                 .toList();
     }
 
-    /** A record that a client wants written, and where the log has it now. */
+    /** A record that a client sends, and its current offset in the log. */
     static final class RecordWrite {
         private static final long NOWHERE = -1;
 
-        private final String key;
+        private final String name;
         private final long value;
         private final boolean inTransaction;
         private long offset = NOWHERE;
         private boolean decided;
         private boolean aborted;
 
-        RecordWrite(String key, long value, boolean inTransaction) {
-            this.key = key;
+        RecordWrite(String name, long value, boolean inTransaction) {
+            this.name = name;
             this.value = value;
             this.inTransaction = inTransaction;
         }
 
-        String key() {
-            return key;
+        String name() {
+            return name;
         }
 
         long value() {
@@ -180,12 +180,12 @@ final class SimulatedPartition {
             offset = found;
         }
 
-        /** An election threw it away. */
+        /** Marks the record as truncated by an election. */
         void truncated() {
             offset = NOWHERE;
         }
 
-        /** The marker of its transaction is in its partition. */
+        /** Marks that the transaction's marker has been written to the record's partition. */
         void decide(boolean abort) {
             decided = true;
             aborted = abort;

@@ -1,6 +1,6 @@
 /**
- * Checks the checkers: draws valid histories, damages copies of them in one place each, and counts what is found, missed
- * and found besides. The result is a confusion matrix, which must be a diagonal.
+ * Tests the checkers: generates valid histories, plants one anomaly in a copy of each, and counts the found, missed and
+ * additional anomalies. The resulting confusion matrix must be diagonal.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.testkit.history;

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rows read straight from their bytes say the same as by way of a parser, which gets every row that has a blank more. */
+/** The fast path gives the same result as the JSON parser. An extra space forces a row through the parser. */
 class PlainRowsTest {
     private static final int TRIES = 1_500;
 
@@ -32,7 +32,7 @@ class PlainRowsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"JSONL", "EDN"})
-    void aDamagedHistoryReadsTheSameEitherWay(ExportFormat format) throws IOException {
+    void fastPathAndParserAgreeOnCorruptedHistories(ExportFormat format) throws IOException {
         SplittableRandom random = new SplittableRandom(20);
         String history = drawn(300, format);
         int refused = 0;
@@ -46,7 +46,7 @@ class PlainRowsTest {
     }
 
     @Test
-    void whereBlocksEndMakesNoDifference() throws IOException {
+    void bufferBoundariesDoNotChangeTheResult() throws IOException {
         SplittableRandom random = new SplittableRandom(21);
         StringBuilder text = new StringBuilder();
         long index = 0;
@@ -63,7 +63,7 @@ class PlainRowsTest {
     }
 
     @Test
-    void theFormsOfTheRecorderArePlain() throws IOException {
+    void recorderOutputUsesTheFastPath() throws IOException {
         String history = drawn(50, ExportFormat.JSONL);
         assertNotEquals(0, plain(history), "rows that were read as bytes");
         assertEquals(0, plain(spaced(history)));
@@ -77,13 +77,13 @@ class PlainRowsTest {
                 "#jepsen.history.Op{:index 0, :time 7, :type :invoke, :process 3, :f :poll, :value [[:poll]]}",
                 "{:index 0, :time 7, :process 3, :type :invoke, :f :send, :value [[:send \"orders-0\" 10]]}"
             })
-    void theFormsOfJepsenArePlain(String row) throws IOException {
+    void jepsenInvocationsUseTheFastPath(String row) throws IOException {
         assertEquals(1, plain(row));
         assertSame(row);
     }
 
     @Test
-    void whatJepsenPolledIsPlain() throws IOException {
+    void jepsenPollResultsUseTheFastPath() throws IOException {
         String invoked = "{:index 0, :time 7, :type :invoke, :process 3, :f :poll, :value [[:poll]]}\n";
         String polled = "[[:poll {5 [[0 10] [2 11]], 6 [[3 12]], \"a-0\" []}]]";
         String history = invoked + "{:index 1, :time 8, :type :ok, :process 3, :f :poll, :value " + polled + "}\n";
@@ -95,20 +95,20 @@ class PlainRowsTest {
         int[] taken = {0};
         try (RowFeed feed = HistorySource.of(Files.writeString(folder.resolve("counted.jsonl"), text))
                 .open()) {
-            EventParser parser = new EventParser(Rows.MAPPER, new Keys(), new ValueNumbers());
+            EventParser parser = new EventParser(Rows.MAPPER, new PartitionIds(), new ValueIds());
             Event event = new Event();
-            RowFeed.ByteTaker taker = new RowFeed.ByteTaker() {
+            RowFeed.FastPath taker = new RowFeed.FastPath() {
                 @Override
-                public int take(byte[] buffer, int from) {
+                public int tryParse(byte[] buffer, int from) {
                     return parser.parsePlain(buffer, from, event);
                 }
 
                 @Override
-                public void taken(long line) {
+                public void accepted(long line) {
                     taken[0]++;
                 }
             };
-            while (feed.nextRun(taker)) {
+            while (feed.nextChunk(taker)) {
                 feed.readAllBytes();
             }
         } catch (InterruptedException e) {
@@ -138,13 +138,13 @@ class PlainRowsTest {
 
     private String drawn(int steps, ExportFormat format) throws IOException {
         Path file = folder.resolve("drawn.jsonl");
-        HistoryGenerator.draw(HistoryShape.draw(7, steps)).write(file);
+        HistoryGenerator.generate(HistoryShape.generate(7, steps)).write(file);
         StringWriter text = new StringWriter();
         HistoryExport.export(HistorySource.of(file), format, text);
         return text.toString();
     }
 
-    /** A send or a poll, of any length, and now and then something else or a form that is not plain. */
+    /** Generates sends and polls of any length, and occasionally an event that the fast path declines. */
     private static long rows(StringBuilder text, long index, SplittableRandom random) {
         String head = "{\"index\":" + index + ",\"time\":" + 1000 * index + ",\"process\":" + random.nextInt(5);
         switch (random.nextInt(12)) {

@@ -1,12 +1,11 @@
 package io.sunder.testkit.bench;
 
-import io.sunder.harness.cli.SunderProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.campaign.JsonFile;
-import io.sunder.testkit.bench.HuntBench.EndedTry;
+import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
-import io.sunder.harness.hunt.SearchCost;
+import io.sunder.harness.trial.JsonFile;
+import io.sunder.testkit.bench.HuntBench.SavedSearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,10 +21,10 @@ class HuntBenchTest {
     private Path folder;
 
     @Test
-    void takesTheTriesThatItsFolderHasAndCountsAMissAsTheDearest() throws IOException, InterruptedException {
-        tried("none", MISSED, 5, MISSED);
-        tried("KIP-101", 90, MISSED, 30);
-        tried("KIP-279", MISSED, MISSED, 40);
+    void reusesSavedTrialsAndCountsAMissAsTheMostExpensive() throws IOException, InterruptedException {
+        saveTrials("none", MISSED, 5, MISSED);
+        saveTrials("KIP-101", 90, MISSED, 30);
+        saveTrials("KIP-279", MISSED, MISSED, 40);
 
         Ended ended = SunderProcess.run(
                 folder,
@@ -41,8 +40,8 @@ class HuntBenchTest {
     }
 
     @Test
-    void leavesOutATryThatCannotChangeTheMedian() throws IOException, InterruptedException {
-        tried("KIP-101", MISSED, MISSED);
+    void skipsATrialThatCannotChangeTheMedian() throws IOException, InterruptedException {
+        saveTrials("KIP-101", MISSED, MISSED);
 
         Ended ended = SunderProcess.run(
                 folder, Duration.ofMinutes(1), "bench", "hunt", "--only=KIP-101", "--searches=guided", "--folder=.");
@@ -51,14 +50,14 @@ class HuntBenchTest {
         assertThat(folder.resolve("KIP-101-guided-seed3-jobs2-600s")).doesNotExist();
     }
 
-    private void tried(String defect, int... seconds) throws IOException {
+    private void saveTrials(String defect, int... seconds) throws IOException {
         for (int seed = 1; seed <= seconds.length; seed++) {
-            Duration processor = Duration.ofSeconds(seconds[seed - 1]);
+            Duration cpu = Duration.ofSeconds(seconds[seed - 1]);
             JsonFile.write(
                     Files.createDirectory(folder.resolve(defect + "-guided-seed" + seed + "-jobs2-600s"))
-                            .resolve("try.json"),
-                    new EndedTry(Optional.of(new SearchCost(processor.dividedBy(2), processor))
-                            .filter(cost -> !processor.isZero())));
+                            .resolve("trial.json"),
+                    new SavedSearch(
+                            Optional.of(new SearchCost(cpu.dividedBy(2), cpu)).filter(cost -> !cpu.isZero())));
         }
     }
 }

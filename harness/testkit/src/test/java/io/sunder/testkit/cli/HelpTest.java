@@ -1,10 +1,11 @@
 package io.sunder.testkit.cli;
 
-import io.sunder.harness.cli.Main;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.cli.Main;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -12,32 +13,60 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** What every command says of itself. */
+/** Tests the help texts of all commands. */
 class HelpTest {
     static Stream<CommandSpec> commands() {
-        return withThoseBelow(Main.commandLine());
+        return withSubcommands(Main.commandLine());
     }
 
-    private static Stream<CommandSpec> withThoseBelow(CommandLine command) {
+    private static Stream<CommandSpec> withSubcommands(CommandLine command) {
         return Stream.concat(
                 Stream.of(command.getCommandSpec()),
-                command.getSubcommands().values().stream().flatMap(HelpTest::withThoseBelow));
+                command.getSubcommands().values().stream().flatMap(HelpTest::withSubcommands));
     }
 
-    /** The list of commands shows the first line alone; cut in the middle of a sentence it says nothing. */
+    /** The command list shows only the first line of a description, so that line must be a complete sentence. */
     @ParameterizedTest
     @MethodSource("commands")
-    void isListedWithAWholeSentence(CommandSpec command) {
+    void isListedWithACompleteSentence(CommandSpec command) {
         UsageMessageSpec usage = command.usageMessage();
         String listed = (usage.header().length > 0 ? usage.header() : usage.description())[0];
 
         assertTrue(listed.matches("[A-Z].*\\."), listed);
+    }
+
+    @Test
+    void theMainHelpListsCommandsInGroupsAndFitsATerminal() {
+        String help = Main.commandLine().getUsageMessage();
+        assertThat(help)
+                .containsSubsequence(
+                        "Run:", "  run ", "  broker ", "Search:", "  hunt ", "Analyse:", "  check ", "Set up:");
+        assertThat(help.lines()).allMatch(line -> line.length() <= 80);
+        assertThat(Main.commandLine().getSubcommands().keySet())
+                .allMatch(name -> help.contains("\n  " + name + " ") || help.contains("'sunder " + name));
+    }
+    /** Options that select the same thing share their label, and must then share their name. */
+    @ParameterizedTest
+    @CsvSource({
+        "PARTITION, --partition",
+        "TARGET, --target",
+        "RUNTIME, --runtime",
+        "K/N, --shard",
+        "KEY=VALUE, --property"
+    })
+    void theSameThingHasTheSameOptionEverywhere(String label, String option) {
+        assertThat(commands()
+                        .flatMap(command -> command.options().stream())
+                        .filter(one -> one.paramLabel().equals(label)))
+                .hasSizeGreaterThan(1)
+                .allMatch(one -> one.longestName().equals(option));
     }
 
     @Test
@@ -48,7 +77,7 @@ class HelpTest {
         assertFalse(commands.get("campaign").getUsageMessage().contains("--seed="));
     }
 
-    /** Picocli takes all texts for format strings: a lone percent sign puts a warning above the help. */
+    /** Picocli treats help texts as format strings, and prints a warning for a lone percent sign. */
     @ParameterizedTest
     @MethodSource("commands")
     void hasNoLonePercentSign(CommandSpec command) {
@@ -63,7 +92,7 @@ class HelpTest {
         }
     }
 
-    /** Words that a newcomer did not understand. */
+    /** Rejects words that new users did not understand. */
     @ParameterizedTest
     @MethodSource("commands")
     void usesPlainWords(CommandSpec command) {

@@ -1,16 +1,16 @@
 package io.sunder.testkit.cli;
 
-import io.sunder.harness.cli.ListCommand;
-import io.sunder.harness.cli.Main;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.campaign.DefectCatalogue;
-import io.sunder.harness.campaign.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.cli.ListCommand;
+import io.sunder.harness.cli.Main;
 import io.sunder.harness.fault.FaultKinds;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.trial.DefectCatalogue;
+import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
@@ -30,11 +30,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The reference says what the registries in the code say; {@code -Dsunder.docs.rewrite=true} makes it so. The table of anomalies
- * belongs to {@code ContractTableTest}, beside the checkers.
+ * Verifies that the generated reference pages match the code; {@code -Dsunder.docs.rewrite=true} regenerates them.
+ * {@code ContractTableTest} generates the table of anomalies.
  */
 class ReferencePagesTest {
-    private static final Path DOCS = Path.of("..", "docs");
+    private static final Path DOCS = Path.of("../../docs");
     private static final String REWRITE = "sunder.docs.rewrite";
 
     @Test
@@ -43,10 +43,12 @@ class ReferencePagesTest {
                 "reference/faults.md",
                 "faults",
                 table(
-                        "Fault | What it does: its keys | Example",
+                        "Fault | Description and keys | Example",
                         FaultKinds.ALL.stream()
                                 .map(kind -> row(
-                                        code(kind.word()), kind.about(), code(kind.word() + ": " + kind.example())))));
+                                        code(kind.name()),
+                                        kind.description(),
+                                        code(kind.name() + ": " + kind.example())))));
     }
 
     @Test
@@ -56,20 +58,22 @@ class ReferencePagesTest {
                 "nemeses",
                 table(
                         "Kind | Faults",
-                        Stream.of(NemesisKind.values()).map(kind -> row(code(kind.word()), kind.about()))));
+                        Stream.of(NemesisKind.values()).map(kind -> row(code(kind.label()), kind.description()))));
     }
 
     @Test
     void workloadsAreUpToDate() throws IOException {
-        Stream<String> kinds = Workload.all().stream().map(one -> row(code(one.name()), one.about()));
+        Stream<String> kinds = Workload.all().stream().map(one -> row(code(one.name()), one.description()));
         Stream<String> settings = Workload.all().stream()
                 .flatMap(one -> one.settings().stream())
                 .distinct()
                 .map(ReferencePagesTest::setting);
 
-        assertSection("reference/workloads.md", "workloads", table("Workload | What the clients do", kinds));
+        assertSection("reference/workloads.md", "workloads", table("Workload | Description", kinds));
         assertSection(
-                "reference/workloads.md", "workload-settings", table("Key | Workloads | Default | Meaning", settings));
+                "reference/workloads.md",
+                "workload-settings",
+                table("Key | Workloads | Default | Description", settings));
     }
 
     private static String setting(Setting<?> setting) {
@@ -83,7 +87,7 @@ class ReferencePagesTest {
                         ? "all"
                         : owners.stream().map(one -> code(one.name())).collect(Collectors.joining(", ")),
                 standard instanceof Duration time ? DurationText.format(time) : standard.toString(),
-                setting.about());
+                setting.description());
     }
 
     @Test
@@ -96,40 +100,47 @@ class ReferencePagesTest {
                         DurationText.format(one.limits().time()),
                         one.expect()));
 
-        assertSection("reference/library.md", "library", table("Scenario | About | Time limit | Expected", rows));
+        assertSection(
+                "reference/library.md",
+                "library",
+                table("Scenario | Description | Time limit | Expected verdict", rows));
     }
 
     @Test
     void plantedBugsAreUpToDate() throws IOException {
-        Path list = Path.of("../target-broker/src/main/resources/io/sunder/broker/defect/defects.tsv");
+        Path list = Path.of("../../target-broker/src/main/resources/io/sunder/broker/defect/defects.tsv");
         List<PlantedDefect> defects =
                 DefectCatalogue.parse(Files.readString(list)).defects();
         Stream<String> rows = defects.stream()
                 .map(one -> row(
                         code(one.id()),
                         one.source(),
-                        one.about(),
+                        one.description(),
                         code(one.anomaly()),
                         one.scenarioText().isPresent()
                                 ? code("./sunder run " + one.scenario() + " --defect " + one.id())
                                 : "no scenario"));
 
-        assertSection("track-record.md", "defects", table("Defect | Source | The bug | Anomaly | Reproduce it", rows));
+        assertSection(
+                "track-record.md",
+                "defects",
+                table("Defect | Source | Description | Anomaly | Command to reproduce", rows));
         String claim = "finds "
                 + defects.stream().filter(one -> one.scenarioText().isPresent()).count() + " historical bugs";
-        assertTrue(Files.readString(Path.of("../README.md")).contains(claim), "README.md should say: " + claim);
+        assertTrue(Files.readString(Path.of("../../README.md")).contains(claim), "README.md should say: " + claim);
     }
 
     @Test
     void commandsAreUpToDate() throws IOException {
-        List<CommandSpec> commands = below(Main.commandLine().getCommandSpec()).toList();
+        List<CommandSpec> commands =
+                subcommands(Main.commandLine().getCommandSpec()).toList();
         Stream<String> rows = commands.stream()
                 .map(one -> row(
                         "[" + code(one.name()) + "](commands/" + one.name() + ".md)",
                         text(one.usageMessage().description()[0])));
         Path folder = DOCS.resolve("reference/commands");
 
-        assertSection("reference/commands.md", "commands", table("Command | What it does", rows));
+        assertSection("reference/commands.md", "commands", table("Command | Description", rows));
         for (CommandSpec command : commands) {
             assertPage(
                     folder.resolve(command.name() + ".md"),
@@ -140,7 +151,7 @@ class ReferencePagesTest {
         }
     }
 
-    private static Stream<CommandSpec> below(CommandSpec command) {
+    private static Stream<CommandSpec> subcommands(CommandSpec command) {
         return command.subcommands().values().stream()
                 .map(CommandLine::getCommandSpec)
                 .filter(one -> !one.helpCommand() && !one.usageMessage().hidden());
@@ -159,9 +170,9 @@ class ReferencePagesTest {
         String footer = text(command.usageMessage().footer());
         return heading + " " + command.qualifiedName() + "\n\n"
                 + text(command.usageMessage().description()) + "\n"
-                + (arguments.isEmpty() ? "" : "\n" + table("Argument | Meaning", arguments.stream()))
+                + (arguments.isEmpty() ? "" : "\n" + table("Argument | Description", arguments.stream()))
                 + (footer.isEmpty() ? "" : "\n```\n" + footer + "\n```\n")
-                + below(command)
+                + subcommands(command)
                         .map(one -> "\n" + page(one, heading + "#"))
                         .sorted()
                         .collect(Collectors.joining());

@@ -4,9 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.campaign.DefectCatalogue.PlantedDefect;
-import io.sunder.testkit.defect.DefectResult.Mark;
-import io.sunder.testkit.defect.DefectResult.Trial;
+import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
+import io.sunder.testkit.defect.GradedTrial.Grade;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,39 +13,40 @@ class DefectResultTest {
     private static final PlantedDefect KIP_101 =
             new PlantedDefect("KIP-101", "KIP_320", "lost-write", "KIP-101", "truncates too much");
 
-    private static DefectResult result(Mark with, Mark without) {
+    private static DefectResult result(Grade with, Grade without) {
         return new DefectResult(
-                KIP_101, new Trial(with, "invalid: 3 lost-write", 12.34), new Trial(without, "valid", 10));
+                KIP_101, new GradedTrial(with, "invalid: 3 lost-write", 12.34), new GradedTrial(without, "valid", 10));
     }
 
     @Test
-    void theLineForProgramsHasWhatWasFound() {
+    void theJsonListsFoundDefectsAndFalseAlarms() {
         assertEquals(
                 "{\"defects\":[{\"id\":\"KIP-101\",\"expected\":\"lost-write\",\"found\":true,\"seconds\":12.3}],"
                         + "\"false-alarms\":0}",
-                DefectResult.json(List.of(result(Mark.RIGHT, Mark.RIGHT))));
+                DefectResult.json(List.of(result(Grade.CORRECT, Grade.CORRECT))));
         assertEquals(
                 "{\"defects\":[{\"id\":\"KIP-101\",\"expected\":\"lost-write\",\"found\":false,\"seconds\":12.3}],"
                         + "\"false-alarms\":1}",
-                DefectResult.json(List.of(result(Mark.MISSED, Mark.FALSE_ALARM))));
+                DefectResult.json(List.of(result(Grade.MISSED, Grade.FALSE_ALARM))));
     }
 
     @Test
-    void aRunWithoutTheDefectThatProvesNothingIsNoAlarmAndNotRightEither() {
-        DefectResult unclear = result(Mark.RIGHT, Mark.UNPROVEN);
-        assertFalse(unclear.right());
+    void anInconclusiveRunWithoutTheDefectIsNeitherAnAlarmNorAPass() {
+        DefectResult unclear = result(Grade.CORRECT, Grade.UNPROVEN);
+        assertFalse(unclear.passed());
         assertTrue(DefectResult.json(List.of(unclear)).endsWith("\"false-alarms\":0,\"unproven\":1}"));
         assertTrue(unclear.row().contains("UNCLEAR"));
     }
 
     @Test
-    void theTableNamesWhatIsWrong() {
-        assertTrue(result(Mark.RIGHT, Mark.RIGHT).row().contains(" found "));
-        assertTrue(result(Mark.MISSED, Mark.RIGHT).row().contains(" MISSED "));
-        assertTrue(result(Mark.RIGHT, Mark.FALSE_ALARM).row().contains(" ALARM "));
-        assertTrue(result(Mark.RIGHT, Mark.RIGHT).row().contains("with it invalid: 3 lost-write; without valid"));
+    void theTableLabelsEachResult() {
+        assertTrue(result(Grade.CORRECT, Grade.CORRECT).row().contains(" found "));
+        assertTrue(result(Grade.MISSED, Grade.CORRECT).row().contains(" MISSED "));
+        assertTrue(result(Grade.CORRECT, Grade.FALSE_ALARM).row().contains(" ALARM "));
+        assertTrue(result(Grade.CORRECT, Grade.CORRECT).row().contains("with it invalid: 3 lost-write; without valid"));
         assertEquals(
-                "1 of 2 found, 1 false alarms, 0 runs without a defect that prove nothing",
-                DefectResult.summary(List.of(result(Mark.RIGHT, Mark.RIGHT), result(Mark.MISSED, Mark.FALSE_ALARM))));
+                "1 of 2 found, 1 false alarms, 0 inconclusive runs without a defect",
+                DefectResult.summary(
+                        List.of(result(Grade.CORRECT, Grade.CORRECT), result(Grade.MISSED, Grade.FALSE_ALARM))));
     }
 }

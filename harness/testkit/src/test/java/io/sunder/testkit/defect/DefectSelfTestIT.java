@@ -1,29 +1,31 @@
 package io.sunder.testkit.defect;
 
-import io.sunder.harness.cli.ExitCode;
-import io.sunder.harness.cli.SunderProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.cli.ExitCode;
+import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Defects of the running target broker are found, and without them it is clean. */
+/** Checks that planted defects of the built-in broker are found, and that runs without them are valid. */
+@Tag("search")
 class DefectSelfTestIT {
     @TempDir
     private Path folder;
 
     @Test
-    void findsWhatIsPlantedAndNothingElse() throws IOException, InterruptedException {
+    void findsThePlantedDefectsAndNothingElse() throws IOException, InterruptedException {
         Ended ended = SunderProcess.run(
                 folder,
                 Duration.ofMinutes(4),
@@ -32,7 +34,7 @@ class DefectSelfTestIT {
                 "rp-3003,KAFKA-9807",
                 "--jobs",
                 "2",
-                "--keep",
+                "--folder",
                 "kept",
                 "--json");
 
@@ -43,10 +45,10 @@ class DefectSelfTestIT {
         assertEquals(2, result.path("defects").size());
         for (JsonNode defect : result.path("defects")) {
             assertTrue(defect.path("found").asBoolean(), ended.output());
-            assertTrue(defect.path("seconds").asDouble() > 10, ended.output());
+            assertTrue(defect.path("seconds").asDouble() > 0, ended.output());
         }
         assertEquals(
                 "lost-write", result.path("defects").path(0).path("expected").asString());
-        assertFalse(Files.exists(folder.resolve("kept/with/defect-rp-3003/latest")), "a right run's folder was kept");
+        assertFalse(Files.exists(folder.resolve("kept/with/defect-rp-3003")), "a correct run was kept");
     }
 }

@@ -4,80 +4,53 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.histories.check.HistoryCheck;
-import io.sunder.histories.verdict.Verdict;
-import io.sunder.histories.verdict.Verdict.Availability;
-import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.trial.Results;
+import io.sunder.harness.trial.TrialExecutor;
+import io.sunder.harness.trial.TrialResult.Status;
+import io.sunder.harness.trial.TrialRunner;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DefectTrialsTest {
-    private static final Availability OUTAGE = new Availability(9000, List.of(new Availability.Window(2000, 11_000)));
-    private static final Availability HICCUP = new Availability(900, List.of());
-
-    private static Verdict example(String name) {
-        return HistoryCheck.check(Path.of("../histories/examples/" + name + ".jsonl"));
-    }
-
-    private static Verdict with(Verdict verdict, Outcome outcome, List<String> unknown, Availability availability) {
-        return new Verdict(
-                outcome,
-                verdict.history(),
-                verdict.events(),
-                verdict.operations(),
-                verdict.contract(),
-                verdict.claim(),
-                verdict.findings(),
-                unknown,
-                verdict.faults(),
-                Map.of("orders-0", availability),
-                verdict.unavailableLimitMs(),
-                verdict.warnings());
-    }
+    @TempDir
+    private Path store;
 
     @Test
-    void anAnomalyIsFoundIfTheVerdictNamesItAsAViolation() {
-        assertTrue(DefectTrials.finds("lost-write", example("lost-write")));
-        assertEquals("invalid: 1 lost-write", DefectTrials.phrase("lost-write", example("lost-write")));
-    }
+    void runsEachDefectTwiceAndKeepsOnlyWrongRuns() throws InterruptedException {
+        // This broker loses writes only with KIP-101.
+        TrialExecutor executor = (trial, created) -> {
+            Scenario scenario = trial.settings().scenario();
+            boolean lost = "KIP-101".equals(scenario.cluster().properties().get("sunder.defect"));
+            RunDirectory run = RunDirectory.create(trial.settings().store(), scenario.name(), Instant.EPOCH);
+            return Results.of("s", 1, lost ? Status.INVALID : Status.VALID, lost ? Map.of("lost-write", 1L) : Map.of())
+                    .withFolder(run.path().toString());
+        };
+        List<PlantedDefect> defects = Stream.of("NO-SCENARIO", "KIP-101", "RP-3003")
+                .map(id -> new PlantedDefect(id, "", "lost-write", "", ""))
+                .toList();
+        List<DefectResult> reported = new ArrayList<>();
 
-    @Test
-    void anotherAnomalyIsNotTheOneExpected() {
-        assertFalse(DefectTrials.finds("vanished-read", example("lost-write")));
-        assertFalse(DefectTrials.finds("no-such-word", example("lost-write")));
-    }
+        List<DefectResult> results = new DefectTrials(
+                        new TrialRunner(new OngoingRuns(), executor, System::nanoTime), store)
+                .run(defects, 2, reported::add);
 
-    @Test
-    void whatTheContractAllowsIsNotFound() {
-        assertEquals(Outcome.VALID, example("legal-loss-acks-1").outcome());
-        assertFalse(DefectTrials.finds("legal-loss", example("legal-loss-acks-1")));
-        assertFalse(DefectTrials.isFalseAlarm("lost-write", example("legal-loss-acks-1")));
-    }
-
-    @Test
-    void anOutageIsFoundInAValidRunAlone() {
-        Verdict valid = with(example("healed-partition"), Outcome.VALID, List.of(), OUTAGE);
-        assertTrue(DefectTrials.finds("unavailable", valid));
-        assertFalse(DefectTrials.finds("unavailable", with(valid, Outcome.VALID, List.of(), HICCUP)));
-        assertFalse(DefectTrials.finds("unavailable", with(valid, Outcome.UNKNOWN, List.of("torn"), OUTAGE)));
-        assertEquals("valid: unavailable for 9000 ms", DefectTrials.phrase("unavailable", valid));
-    }
-
-    @Test
-    void anOutageIsAnAlarmOnlyWhereTheDefectWouldCauseOne() {
-        Verdict valid = with(example("healed-partition"), Outcome.VALID, List.of(), OUTAGE);
-        assertTrue(DefectTrials.isFalseAlarm("unavailable", valid));
-        assertFalse(DefectTrials.isFalseAlarm("lost-write", valid));
-        assertTrue(DefectTrials.isFalseAlarm("vanished-read", example("lost-write")));
-    }
-
-    @Test
-    void anUnknownRunFindsNothingAndSaysWhy() {
-        Verdict unknown = with(example("lost-write"), Outcome.UNKNOWN, List.of("no witness of f1"), HICCUP);
-        assertFalse(DefectTrials.finds("lost-write", unknown));
-        assertFalse(DefectTrials.isFalseAlarm("lost-write", unknown));
-        assertEquals("unknown: no witness of f1", DefectTrials.phrase("lost-write", unknown));
+        assertEquals(results, reported);
+        assertEquals(
+                List.of(false, true, false),
+                results.stream().map(DefectResult::passed).toList());
+        assertTrue(Files.exists(store.resolve("with/defect-rp-3003")));
+        assertFalse(Files.exists(store.resolve("with/defect-kip-101")));
+        assertFalse(Files.exists(store.resolve("without/defect-rp-3003")));
     }
 }

@@ -6,15 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.testkit.defect.DefectResult.Mark;
 import io.sunder.harness.target.Target;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.testkit.defect.GradedTrial.Grade;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RealBugTest {
-    private static RealBug.Rates rates(Mark with, Mark without) {
-        return new RealBug.Rates(RealBug.find("kafka-18991"), List.of(Mark.MISSED, with), List.of(Mark.RIGHT, without));
+    private static RealBug.Rates rates(Grade with, Grade without) {
+        return new RealBug.Rates(
+                RealBug.find("kafka-18991"), List.of(Grade.MISSED, with), List.of(Grade.CORRECT, without));
     }
 
     @Test
@@ -29,19 +30,20 @@ class RealBugTest {
 
     @Test
     void mustBeFoundOnceAndBeValidAlwaysOnTheOtherVersion() {
-        assertTrue(rates(Mark.RIGHT, Mark.RIGHT).right());
-        assertFalse(rates(Mark.MISSED, Mark.RIGHT).right());
-        assertFalse(rates(Mark.RIGHT, Mark.FALSE_ALARM).right());
-        assertFalse(rates(Mark.RIGHT, Mark.UNPROVEN).right());
+        assertTrue(rates(Grade.CORRECT, Grade.CORRECT).passed());
+        assertFalse(rates(Grade.MISSED, Grade.CORRECT).passed());
+        assertFalse(rates(Grade.CORRECT, Grade.FALSE_ALARM).passed());
+        assertFalse(rates(Grade.CORRECT, Grade.UNPROVEN).passed());
     }
 
     @Test
-    void tellsItsCounts() {
+    void reportsItsCounts() {
         assertEquals(
                 "KAFKA-18991  found in 1 of 2 runs on kafka:3.9.0; valid in 2 of 2 on kafka:3.9.1",
-                rates(Mark.RIGHT, Mark.RIGHT).row());
+                rates(Grade.CORRECT, Grade.CORRECT).row());
         assertEquals(
                 "{'bugs':[{'id':'KAFKA-18991','runs':2,'found':1,'false-alarms':0,'unproven':1}]}",
-                RealBug.Rates.json(List.of(rates(Mark.RIGHT, Mark.UNPROVEN))).replace("\"", "'"));
+                RealBug.Rates.json(List.of(rates(Grade.CORRECT, Grade.UNPROVEN)))
+                        .replace("\"", "'"));
     }
 }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.Assignment;
-import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict;
+import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the generator draws is valid, varied, and the same each time. */
+/** Generated histories are valid, varied and deterministic. */
 class HistoryGeneratorTest {
     private static final int SEEDS = Integer.getInteger("sunder.generator.seeds", 150);
     private static final int STEPS = 400;
@@ -27,14 +27,14 @@ class HistoryGeneratorTest {
 
     private Verdict verdict(HistoryShape shape) {
         Path file = folder.resolve("history-" + shape.seed() + ".jsonl");
-        HistoryGenerator.draw(shape).write(file);
+        HistoryGenerator.generate(shape).write(file);
         return HistoryCheck.check(file);
     }
 
     @Test
     void everyHistoryIsValid() {
         for (long seed = 0; seed < SEEDS; seed++) {
-            HistoryShape shape = HistoryShape.draw(seed, STEPS);
+            HistoryShape shape = HistoryShape.generate(seed, STEPS);
             Verdict verdict = verdict(shape);
             assertEquals("valid", verdict.outcome().json(), () -> shape + "\n" + verdict.toPrettyJson());
         }
@@ -47,7 +47,7 @@ class HistoryGeneratorTest {
         Set<Assignment> assignments = new HashSet<>();
         Set<String> operations = new HashSet<>();
         for (long seed = 0; seed < SEEDS; seed++) {
-            Verdict verdict = verdict(HistoryShape.draw(seed, STEPS));
+            Verdict verdict = verdict(HistoryShape.generate(seed, STEPS));
             verdict.findings().forEach(f -> found.merge(f.kind(), f.count(), Long::sum));
             acks.add(verdict.contract().acks());
             assignments.add(verdict.contract().assignment());
@@ -71,7 +71,7 @@ class HistoryGeneratorTest {
 
     @Test
     void theSameShapeGivesTheSameHistory() {
-        HistoryShape shape = HistoryShape.draw(7, STEPS);
-        assertEquals(HistoryGenerator.draw(shape), HistoryGenerator.draw(shape));
+        HistoryShape shape = HistoryShape.generate(7, STEPS);
+        assertEquals(HistoryGenerator.generate(shape), HistoryGenerator.generate(shape));
     }
 }

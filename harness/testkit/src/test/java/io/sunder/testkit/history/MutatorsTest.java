@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every kind of anomaly can be planted, and a mutator changes one place only when it says so. */
+/** Every kind of anomaly can be planted, and mutators are deterministic. */
 class MutatorsTest {
-    /** Kinds without a mutator, by name, with the reason; a kind that is neither here nor planted fails the test. */
+    /** The kinds without a mutator, with the reason. A kind that has neither a mutator nor a reason fails the test. */
     private static final Map<String, String> EXEMPT = Map.of();
 
     @Test
@@ -43,9 +43,9 @@ class MutatorsTest {
     void theSameSeedPlantsTheSame(AnomalyKind kind) {
         Mutator mutator = Mutators.of(kind).orElseThrow();
         for (long seed = 0; seed < 2_000; seed++) {
-            HistoryShape shape = HistoryShape.draw(seed, 200);
+            HistoryShape shape = HistoryShape.generate(seed, 200);
             if (mutator.suits(shape)) {
-                DrawnHistory history = HistoryGenerator.draw(shape);
+                GeneratedHistory history = HistoryGenerator.generate(shape);
                 Optional<Mutator.Mutation> once = mutator.mutate(history, new Random(seed));
                 if (once.isPresent()) {
                     assertEquals(once, mutator.mutate(history, new Random(seed)));

@@ -5,17 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.check.HistoryCheck;
-import io.sunder.testkit.history.ConfusionMatrix.KindRow;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.testkit.history.ConfusionMatrix.KindRow;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The matrix of our checkers is a diagonal, and that of worse ones is not. */
+/** The confusion matrix is diagonal for the real checkers, but not for deliberately broken ones. */
 class SelfTestTest {
     private static final int COUNT = Integer.getInteger("sunder.selftest.count", 190);
     private static final int FEW = 2 * Mutators.all().size();
@@ -59,7 +59,7 @@ class SelfTestTest {
     }
 
     @Test
-    void aCheckerThatIsBlindToAKindMissesIt() {
+    void aCheckerThatIgnoresAKindMissesIt() {
         ConfusionMatrix matrix = SelfTest.run(FEW, 2, folder, folder.resolve("kept"), done -> {}, SelfTestTest::blind);
         KindRow row = matrix.rows().stream()
                 .filter(r -> r.kind() == AnomalyKind.LOST_WRITE)
@@ -75,7 +75,7 @@ class SelfTestTest {
     }
 
     @Test
-    void aCheckerThatTrustsNothingRaisesFalseAlarms() {
+    void aCheckerThatRejectsEverythingRaisesFalseAlarms() {
         ConfusionMatrix matrix = SelfTest.run(
                 FEW,
                 3,

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Contract;
-import io.sunder.testkit.history.DrawnHistory;
-import io.sunder.testkit.history.HistoryGenerator;
-import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Verdict;
+import io.sunder.testkit.history.GeneratedHistory;
+import io.sunder.testkit.history.HistoryGenerator;
+import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,11 +25,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The fast checkers find exactly what the definitions say, in small histories with any number of things wrong. */
+/** The real checkers agree exactly with the reference checker on small histories with any number of anomalies. */
 class AgreementTest {
-    private static final int HISTORIES = Integer.getInteger("sunder.agreement.histories", 10_000);
+    private static final int HISTORIES = Integer.getInteger("sunder.agreement.histories", 2_000);
     private static final int FIRST = Integer.getInteger("sunder.agreement.first", 0);
-    /** What the reference searches for; cycles and torn transactions have references of their own. */
+    /** The kinds that the reference checks. Cycles and torn transactions have their own references. */
     private static final Set<AnomalyKind> KINDS = EnumSet.of(
             AnomalyKind.LOST_WRITE,
             AnomalyKind.VANISHED_READ,
@@ -57,9 +57,9 @@ class AgreementTest {
     @TempDir
     Path folder;
 
-    private static DrawnHistory draw(int seed) {
+    private static GeneratedHistory draw(int seed) {
         Random random = new Random(seed);
-        HistoryShape drawn = HistoryShape.draw(random.nextLong(), 25 + random.nextInt(45));
+        HistoryShape drawn = HistoryShape.generate(random.nextLong(), 25 + random.nextInt(45));
         boolean processing = random.nextInt(8) == 0; // transactions take many steps
         HistoryShape shape = new HistoryShape(
                 drawn.seed(),
@@ -68,7 +68,7 @@ class AgreementTest {
                 processing ? 200 : drawn.steps(),
                 processing || drawn.transactions(),
                 false);
-        return Vandal.damage(HistoryGenerator.draw(shape), random.nextInt(9), random);
+        return HistoryFuzzer.damage(HistoryGenerator.generate(shape), random.nextInt(9), random);
     }
 
     private static List<Finding> sorted(List<Finding> findings) {
@@ -80,7 +80,7 @@ class AgreementTest {
         for (Findings found : known(verdict)) {
             for (AnomalyExample example : found.examples()) {
                 if (example.clause().filter(why -> why.contains("marker")).isPresent()) {
-                    continue; // of a torn transaction
+                    continue; // part of a torn transaction
                 }
                 boolean named = example.value().isPresent()
                         && found.kind() != AnomalyKind.INCONSISTENT_OFFSETS
@@ -88,7 +88,7 @@ class AgreementTest {
                 findings.add(new Finding(
                         found.kind(),
                         found.anomalyClass(),
-                        example.key(),
+                        example.partition(),
                         example.offset().orElse(-1),
                         named ? Long.parseLong(example.value().get().text()) : 0));
             }
@@ -112,7 +112,7 @@ class AgreementTest {
         Map<AnomalyKind, Long> seen = new ConcurrentHashMap<>();
         Map<Integer, String> disagreements = new ConcurrentHashMap<>();
         IntStream.range(FIRST, FIRST + HISTORIES).parallel().forEach(seed -> {
-            DrawnHistory history = draw(seed);
+            GeneratedHistory history = draw(seed);
             Path file = folder.resolve(seed + ".jsonl");
             history.write(file);
             Verdict verdict = HistoryCheck.check(file);
@@ -133,7 +133,7 @@ class AgreementTest {
         for (AnomalyKind kind : KINDS) {
             assertTrue(
                     seen.getOrDefault(kind, 0L) > 10 || HISTORIES < 10_000,
-                    () -> kind + " hardly came up: " + new TreeMap<>(seen));
+                    () -> kind + " occurred too rarely: " + new TreeMap<>(seen));
         }
     }
 

@@ -3,5 +3,5 @@ package io.sunder.testkit.reference;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 
-/** A finding as far as two checkers must agree on it; -1 where there is no offset, 0 where there is no value. */
+/** The fields of a finding on which both checkers must agree. A missing offset is -1, and a missing value is 0. */
 record Finding(AnomalyKind kind, AnomalyClass anomalyClass, String key, long offset, long value) {}

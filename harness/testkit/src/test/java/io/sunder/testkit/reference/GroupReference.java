@@ -3,11 +3,11 @@ package io.sunder.testkit.reference;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.testkit.history.DrawnHistory;
-import io.sunder.testkit.history.MicroOp;
-import io.sunder.testkit.history.Row;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.testkit.history.GeneratedEvent;
+import io.sunder.testkit.history.GeneratedHistory;
+import io.sunder.testkit.history.MicroOp;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,13 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where the members of a drawn history's group start and go on in one key, as the design defines it. Such a group always has two
- * members, so that it may rebalance at any time, unless its rows tell when it does.
+ * The reference for the positions of group members in one partition. A generated group always has two members, so it
+ * may rebalance at any time unless the history records its rebalances.
  */
 final class GroupReference {
     private static final long NOWHERE = -1;
 
-    /** A commit; drawn ones complete at once. */
+    /** A commit. Generated commits complete immediately. */
     private record Commit(long offset, int invoked, EventType type) {
         int ended() {
             return invoked + 1;
@@ -36,27 +36,30 @@ final class GroupReference {
         }
     }
 
-    /** Where a member stands: the next offset if known, the last that it read, what says so, and after which event it asked. */
-    private record Stand(long next, long last, int event, int asked) {}
+    /**
+     * A member's position: the next offset if known, the last offset read, the event that shows it, and the event after
+     * which the member requested it.
+     */
+    private record Position(long next, long last, int event, int requested) {}
 
     private final ReferenceChecker checker;
-    private final List<Row> rows;
-    private final KeyStory story;
+    private final List<GeneratedEvent> rows;
+    private final PartitionEvents story;
     private final boolean limited;
     private final boolean told;
     private final List<Commit> commits = new ArrayList<>();
     private final Set<Long> received = new HashSet<>();
-    private final Map<Integer, Stand> stands = new HashMap<>();
+    private final Map<Integer, Position> stands = new HashMap<>();
     private final Map<Integer, Integer> polls = new HashMap<>();
     private final Set<Integer> lostAt = new HashSet<>();
     private long reached = NOWHERE;
 
-    GroupReference(ReferenceChecker checker, DrawnHistory history, KeyStory story) {
+    GroupReference(ReferenceChecker checker, GeneratedHistory history, PartitionEvents story) {
         this.checker = checker;
-        this.rows = history.rows();
+        this.rows = history.events();
         this.story = story;
         this.limited = history.header().contract().retention() == RecordRetention.LIMITED;
-        this.told = rows.stream().anyMatch(row -> row instanceof Row.Rebalance);
+        this.told = rows.stream().anyMatch(row -> row instanceof GeneratedEvent.Rebalance);
         story.reads.stream()
                 .filter(read -> story.sessions.get(read.session()).ofGroup())
                 .forEach(read -> received.add(read.offset()));
@@ -64,23 +67,23 @@ final class GroupReference {
 
     void run() {
         for (int at = 0; at < rows.size(); at++) {
-            Row row = rows.get(at);
-            if (row instanceof Row.Assignment place && place.type() == EventType.OK) {
+            GeneratedEvent row = rows.get(at);
+            if (row instanceof GeneratedEvent.Assignment place && place.type() == EventType.OK) {
                 stands.remove(place.process());
                 if (place.kind() == OperationKind.SUBSCRIBE) {
-                    stands.put(place.process(), new Stand(NOWHERE, NOWHERE, -1, at - 1));
+                    stands.put(place.process(), new Position(NOWHERE, NOWHERE, -1, at - 1));
                 }
-            } else if (row instanceof Row.Rebalance given) {
+            } else if (row instanceof GeneratedEvent.Rebalance given) {
                 given(at, given);
-            } else if (row instanceof Row.Commit commit && commit.type() == EventType.INVOKE) {
-                committed(at, commit, ((Row.Commit) rows.get(at + 1)).type());
-            } else if (row instanceof Row.Records records && stands.containsKey(records.process())) {
+            } else if (row instanceof GeneratedEvent.Commit commit && commit.type() == EventType.INVOKE) {
+                committed(at, commit, ((GeneratedEvent.Commit) rows.get(at + 1)).type());
+            } else if (row instanceof GeneratedEvent.Records records && stands.containsKey(records.process())) {
                 polled(at, records);
             }
         }
     }
 
-    private void polled(int at, Row.Records row) {
+    private void polled(int at, GeneratedEvent.Records row) {
         if (row.type() == EventType.INVOKE) {
             polls.put(row.process(), at);
             return;
@@ -91,90 +94,90 @@ final class GroupReference {
                 List<Long> offsets = poll.records().get(story.key).stream()
                         .map(MicroOp.Polled::offset)
                         .toList();
-                Stand stand = stands.get(row.process());
+                Position position = stands.get(row.process());
                 long least = Collections.min(offsets);
-                if (least != stand.next || least <= stand.last) {
-                    moved(stand, least, at, false);
+                if (least != position.next || least <= position.last) {
+                    moved(position, least, at, false);
                 }
                 long last = Collections.max(offsets);
                 reached = Math.max(reached, last + 1);
-                stands.put(row.process(), new Stand(last + 1, last, at, Math.max(stand.asked, invoked)));
+                stands.put(row.process(), new Position(last + 1, last, at, Math.max(position.requested, invoked)));
             }
         }
     }
 
-    private void given(int at, Row.Rebalance row) {
-        Stand stand = stands.get(row.process());
-        Stand moved = new Stand(NOWHERE, stand.last, stand.event, stand.asked);
+    private void given(int at, GeneratedEvent.Rebalance row) {
+        Position position = stands.get(row.process());
+        Position moved = new Position(NOWHERE, position.last, position.event, position.requested);
         if (row.assigned().containsKey(story.key)) {
-            int asked = Math.max(stand.asked, polls.getOrDefault(row.process(), at));
+            int requested = Math.max(position.requested, polls.getOrDefault(row.process(), at));
             long start = row.assigned().get(story.key);
-            moved(new Stand(NOWHERE, stand.last, stand.event, asked), start, at, true);
-            moved = new Stand(start, stand.last, at, asked);
+            moved(new Position(NOWHERE, position.last, position.event, requested), start, at, true);
+            moved = new Position(start, position.last, at, requested);
         }
         stands.put(row.process(), moved);
     }
 
-    private void committed(int at, Row.Commit row, EventType outcome) {
+    private void committed(int at, GeneratedEvent.Commit row, EventType outcome) {
         if (!row.offsets().containsKey(story.key)) {
             return;
         }
         long offset = row.offsets().get(story.key);
         commits.add(new Commit(offset, at, outcome));
         if (outcome == EventType.OK) {
-            Stand stand = stands.get(row.process());
-            long given = stand.next == NOWHERE ? reached : stand.next;
+            Position position = stands.get(row.process());
+            long given = position.next == NOWHERE ? reached : position.next;
             if (given != NOWHERE) {
                 first(given, offset, false)
                         .ifPresent(v -> checker.add(AnomalyKind.COMMIT_AHEAD, AnomalyClass.NOTE, story.home(v), v));
             }
-            stands.put(row.process(), new Stand(stand.next, stand.last, stand.event, at + 2));
+            stands.put(row.process(), new Position(position.next, position.last, position.event, at + 2));
         }
     }
 
-    /** The newest commit that was acknowledged before an event. */
-    private Optional<Commit> newest(int asked) {
-        return commits.stream().filter(c -> c.acked() && c.ended() < asked).reduce((one, next) -> next);
+    /** Returns the newest commit that was acknowledged before an event. */
+    private Optional<Commit> newest(int requested) {
+        return commits.stream().filter(c -> c.acked() && c.ended() < requested).reduce((one, next) -> next);
     }
 
-    /** Whether who asks after an event may still be told a commit's offset. */
-    private boolean stands(Commit commit, int asked) {
+    /** Returns whether an offset fetch after an event may still return a commit's offset. */
+    private boolean stands(Commit commit, int requested) {
         return commit.type() == EventType.FAIL
-                ? commit.ended() >= asked
-                : commits.stream().noneMatch(c -> c.acked() && commit.ended() < c.invoked() && c.ended() < asked);
+                ? commit.ended() >= requested
+                : commits.stream().noneMatch(c -> c.acked() && commit.ended() < c.invoked() && c.ended() < requested);
     }
 
-    private void moved(Stand stand, long to, int at, boolean byRebalance) {
-        boolean stood = stand.next != NOWHERE;
-        Optional<Commit> newest = newest(stand.asked);
+    private void moved(Position position, long to, int at, boolean byRebalance) {
+        boolean stood = position.next != NOWHERE;
+        Optional<Commit> newest = newest(position.requested);
         long least = commits.stream()
-                .filter(c -> stands(c, stand.asked))
+                .filter(c -> stands(c, position.requested))
                 .mapToLong(Commit::offset)
                 .min()
                 .orElse(0);
         long highest = commits.stream().mapToLong(Commit::offset).max().orElse(NOWHERE);
-        boolean again = !byRebalance && to <= stand.last;
+        boolean again = !byRebalance && to <= position.last;
         boolean rebalanced = !stood || !told;
-        boolean back = stood ? to < stand.next : again;
+        boolean back = stood ? to < position.next : again;
         if (newest.isPresent() && to < least && (rebalanced || back)) {
             lostAt.add(at);
             boolean allowed = checker.uncleanAfter(newest.get().ended());
             checker.judge(AnomalyKind.LOST_COMMIT, allowed, to, 0);
         } else if (back) {
-            wentBack(stand, to, rebalanced);
+            wentBack(position, to, rebalanced);
         } else {
-            if (again && !lostAt.contains(stand.event)) {
-                wentBack(stand, to, true);
+            if (again && !lostAt.contains(position.event)) {
+                wentBack(position, to, true);
             }
             if (stood && !rebalanced) {
-                skipped(stand, stand.next, to, at);
+                skipped(position, position.next, to, at);
             } else if (newest.isPresent() && to > highest) {
-                skipped(stand, highest, to, at);
+                skipped(position, highest, to, at);
             }
         }
     }
 
-    private void wentBack(Stand stand, long to, boolean rebalanced) {
+    private void wentBack(Position position, long to, boolean rebalanced) {
         List<Long> values = checker.valuesAt(to);
         long value = values.get(0);
         if (values.size() > 1
@@ -185,23 +188,24 @@ final class GroupReference {
         if (rebalanced) {
             checker.add(AnomalyKind.REDELIVERY, AnomalyClass.NOTE, to, value);
         } else {
-            checker.judge(AnomalyKind.NONMONOTONIC_POLL, checker.uncleanAfter(stand.event), to, value);
+            checker.judge(AnomalyKind.NONMONOTONIC_POLL, checker.uncleanAfter(position.event), to, value);
         }
     }
 
-    private void skipped(Stand stand, long from, long to, int at) {
+    private void skipped(Position position, long from, long to, int at) {
         Optional<Long> unreceived = first(from, to, false);
-        boolean between = from == stand.next;
+        boolean between = from == position.next;
         if (unreceived.isPresent()) {
             long value = unreceived.get();
-            boolean end = checker.standing().stream().noneMatch(s -> s.offset() >= to && s.completed() < stand.asked);
+            boolean end =
+                    checker.standing().stream().noneMatch(s -> s.offset() >= to && s.completed() < position.requested);
             boolean lost = !between && end;
             boolean allowed = checker.deleted(false, value, at)
                     || checker.uncleanAfter(checker.firstRead(value))
                     || (lost && limited && !checker.olderFound(from + 1, at))
                     || (lost
                             && checker.uncleanAfter(
-                                    newest(stand.asked).orElseThrow().ended()));
+                                    newest(position.requested).orElseThrow().ended()));
             checker.judge(
                     lost ? AnomalyKind.LOST_COMMIT : AnomalyKind.GROUP_SKIP,
                     allowed,
@@ -217,10 +221,12 @@ final class GroupReference {
         }
     }
 
-    /** The first sound value between two offsets that some member received, or that none did. */
+    /**
+     * Returns the first anomaly-free value between two offsets that some member received, or that no member received.
+     */
     private Optional<Long> first(long from, long to, boolean byMember) {
         return story.reads.stream()
-                .map(KeyStory.Read::value)
+                .map(PartitionEvents.Read::value)
                 .distinct()
                 .filter(checker::sound)
                 .filter(v ->

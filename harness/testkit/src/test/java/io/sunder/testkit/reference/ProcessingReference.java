@@ -4,10 +4,10 @@ import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.EventType;
-import io.sunder.testkit.history.DrawnHistory;
-import io.sunder.testkit.history.MicroOp;
-import io.sunder.testkit.history.Row;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.testkit.history.GeneratedEvent;
+import io.sunder.testkit.history.GeneratedHistory;
+import io.sunder.testkit.history.MicroOp;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** What the transactions of a drawn history's groups consumed of one key, as the design defines it. */
+/** The reference for the offsets of one partition that the transactions of a group consumed. */
 final class ProcessingReference {
     private record Consumption(long from, long to, int completed, Optional<Boolean> committed) {
         boolean covers(long offset) {
@@ -25,11 +25,11 @@ final class ProcessingReference {
     }
 
     private final ReferenceChecker checker;
-    private final DrawnHistory history;
-    private final KeyStory story;
+    private final GeneratedHistory history;
+    private final PartitionEvents story;
     private final Map<String, ReferenceChecker> others = new HashMap<>();
 
-    ProcessingReference(ReferenceChecker checker, DrawnHistory history, KeyStory story) {
+    ProcessingReference(ReferenceChecker checker, GeneratedHistory history, PartitionEvents story) {
         this.checker = checker;
         this.history = history;
         this.story = story;
@@ -37,10 +37,10 @@ final class ProcessingReference {
 
     void run() {
         Map<String, List<Consumption>> groups = new HashMap<>();
-        for (int at = 0; at < history.rows().size(); at++) {
-            if (history.rows().get(at) instanceof Row.Records row
+        for (int at = 0; at < history.events().size(); at++) {
+            if (history.events().get(at) instanceof GeneratedEvent.Records row
                     && row.consumed().isPresent()) {
-                Row.Consumed consumed = row.consumed().get();
+                GeneratedEvent.Consumed consumed = row.consumed().get();
                 if (consumed.from().containsKey(story.key)) {
                     groups.computeIfAbsent(consumed.group(), name -> new ArrayList<>())
                             .add(new Consumption(
@@ -52,7 +52,8 @@ final class ProcessingReference {
             }
         }
         for (List<Consumption> group : groups.values()) {
-            group.sort(Comparator.comparingLong(Consumption::from)); // keeps the order of completion otherwise
+            // the stable sort keeps the order of completion for ties
+            group.sort(Comparator.comparingLong(Consumption::from));
             List<Consumption> committed = with(group, Optional.of(true));
             for (int i = 0; i < committed.size(); i++) {
                 twice(committed.subList(0, i), committed.get(i));
@@ -65,8 +66,11 @@ final class ProcessingReference {
         return group.stream().filter(one -> one.committed.equals(committed)).toList();
     }
 
-    /** Whether a transaction committed. If nobody was told, any output that was read says so, and all that are missing deny it. */
-    private Optional<Boolean> committed(Row.Records row, int ended) {
+    /**
+     * Returns whether a transaction committed. With an unknown outcome, it did if any output was read, and did not if
+     * all output is missing.
+     */
+    private Optional<Boolean> committed(GeneratedEvent.Records row, int ended) {
         if (row.type() != EventType.INFO) {
             return Optional.of(row.type() == EventType.OK);
         }
@@ -81,7 +85,7 @@ final class ProcessingReference {
                 .anyMatch(output -> !story(output).readsOf(output.value()).isEmpty())) {
             return Optional.of(true);
         }
-        boolean missing = outputs.stream().allMatch(output -> ended < latestSentRead(output.key()));
+        boolean missing = outputs.stream().allMatch(output -> ended < latestSentRead(output.partition()));
         return missing ? Optional.of(false) : Optional.empty();
     }
 
@@ -89,22 +93,24 @@ final class ProcessingReference {
         return others.computeIfAbsent(key, name -> new ReferenceChecker(name, history));
     }
 
-    private KeyStory story(MicroOp.Send output) {
-        return other(output.key()).story();
+    private PartitionEvents story(MicroOp.Send output) {
+        return other(output.partition()).story();
     }
 
-    /** When the latest of the records was sent that a complete final read of a log from which nothing is deleted shows. */
+    /**
+     * Returns when the latest record in the final read was sent, if that read is complete and the log deletes nothing.
+     */
     private int latestSentRead(String key) {
         ReferenceChecker there = other(key);
         boolean whole = there.finalComplete()
                 && history.header().contract().cleanupPolicy() == CleanupPolicy.DELETE
                 && history.header().contract().retention() == RecordRetention.UNLIMITED;
         return there.story().sends.stream()
-                .filter(send -> whole && there.firstRead(send.value()) != KeyStory.NEVER)
+                .filter(send -> whole && there.firstRead(send.value()) != PartitionEvents.NEVER)
                 .filter(send -> !there.atTwoOffsets(send.value()) && !there.sharesAnOffset(send.value()))
-                .mapToInt(KeyStory.Send::invoked)
+                .mapToInt(PartitionEvents.Send::invoked)
                 .max()
-                .orElse(KeyStory.NEVER);
+                .orElse(PartitionEvents.NEVER);
     }
 
     private void twice(List<Consumption> before, Consumption one) {
@@ -112,7 +118,7 @@ final class ProcessingReference {
                 .filter(offset -> before.stream().anyMatch(other -> other.covers(offset)))
                 .boxed()
                 .flatMap(offset -> checker.standsAt(offset).stream())
-                .filter(value -> checker.firstRead(value) != KeyStory.NEVER)
+                .filter(value -> checker.firstRead(value) != PartitionEvents.NEVER)
                 .findFirst()
                 .ifPresent(value -> checker.judge(
                         AnomalyKind.TWICE_PROCESSED, checker.uncleanAfter(one.completed), story.home(value), value));
@@ -128,7 +134,7 @@ final class ProcessingReference {
                         .map(Consumption::from)
                         .orElse(Long.MAX_VALUE));
         story.reads.stream()
-                .map(KeyStory.Read::value)
+                .map(PartitionEvents.Read::value)
                 .distinct()
                 .filter(checker::sound)
                 .filter(value -> reached <= story.home(value) && story.home(value) < one.from)
@@ -141,7 +147,9 @@ final class ProcessingReference {
                         value));
     }
 
-    /** Whether the log already went on behind where a group went on, when its first transaction aborted. */
+    /**
+     * Returns whether the log already extended past the group's position when the group's first transaction aborted.
+     */
     private boolean wentOn(Consumption aborted, Consumption next) {
         return checker.standing().stream()
                 .anyMatch(send -> story.home(send.value()) >= next.from && send.completed() < aborted.completed);

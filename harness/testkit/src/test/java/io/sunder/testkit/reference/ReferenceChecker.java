@@ -8,10 +8,10 @@ import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.testkit.history.DrawnHistory;
-import io.sunder.testkit.history.Row;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.testkit.history.GeneratedEvent;
+import io.sunder.testkit.history.GeneratedHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,57 +24,63 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * The anomalies of one key as the design defines them, each by a search through everything. Knows histories without
- * faults, whose last reader asks for the end offsets itself.
+ * Finds the anomalies of one partition by exhaustive search, directly from their definitions. Supports histories
+ * without faults in which the final consumer requests the end offsets itself.
  */
 final class ReferenceChecker {
-    /** Offsets that one reader passed over, and how. */
+    /** A range of offsets that one consumer skipped, and the circumstances. */
     private record Pass(
-            KeyStory.Session session, long from, long to, boolean within, boolean fresh, int before, int event) {}
+            PartitionEvents.Session session,
+            long from,
+            long to,
+            boolean within,
+            boolean fresh,
+            int before,
+            int event) {}
 
-    private final DrawnHistory history;
-    private final KeyStory story;
+    private final GeneratedHistory history;
+    private final PartitionEvents story;
     private final Contract contract;
     private final List<Finding> findings = new ArrayList<>();
     private final List<Pass> passes = new ArrayList<>();
     private final Set<Long> values = new TreeSet<>();
     private final Map<Long, List<Long>> valuesByOffset = new HashMap<>();
     private final Set<Long> gone = new HashSet<>();
-    /** Those of them that the log's policy may have deleted. */
+    /** The subset that the log's cleanup policy may have deleted. */
     private final Set<Long> deletedOnes = new HashSet<>();
 
-    /** Values of which another one of the same transaction, of any key, was read after it was sent. */
+    /** The values for which another value of the same transaction, in any partition, was read after it was sent. */
     private final Set<Long> matesSeen;
-    /** Values that were read in another key, to which nobody had sent them. */
+    /** The values that were read from another partition, to which they were never sent. */
     private final Set<Long> strangers;
 
-    private final KeyStory.Answer finalAnswer;
+    private final PartitionEvents.EndOffsetResponse finalAnswer;
     private final boolean finalComplete;
 
-    ReferenceChecker(String key, DrawnHistory history) {
+    ReferenceChecker(String key, GeneratedHistory history) {
         this.history = history;
         contract = history.header().contract();
         matesSeen = Transactions.matesSeen(history);
         strangers = Transactions.strangers(history, key);
-        story = new KeyStory(key, history, contract.assignment() == Assignment.SUBSCRIBE);
+        story = new PartitionEvents(key, history, contract.assignment() == Assignment.SUBSCRIBE);
         story.sends.forEach(s -> values.add(s.value()));
         story.reads.forEach(r -> values.add(r.value()));
         finalAnswer = story.answers.get(story.answers.size() - 1);
         long reached = story.reads.stream()
                 .filter(r -> r.process() == finalAnswer.process() && r.event() > finalAnswer.event())
-                .mapToLong(KeyStory.Read::offset)
+                .mapToLong(PartitionEvents.Read::offset)
                 .max()
                 .orElse(-1);
-        boolean markersOnly =
-                history.rows().stream().anyMatch(row -> row instanceof Row.Records r && r.kind() == OperationKind.TXN)
-                        && finalAnswer.endOffset() - reached - 1 <= 1_000
-                        && values.stream()
-                                .flatMap(v -> story.sightings(v).stream())
-                                .noneMatch(seen -> seen[1] > reached && seen[1] < finalAnswer.endOffset());
+        boolean markersOnly = history.events().stream()
+                        .anyMatch(row -> row instanceof GeneratedEvent.Records r && r.kind() == OperationKind.TXN)
+                && finalAnswer.endOffset() - reached - 1 <= 1_000
+                && values.stream()
+                        .flatMap(v -> story.sightings(v).stream())
+                        .noneMatch(seen -> seen[1] > reached && seen[1] < finalAnswer.endOffset());
         finalComplete = reached + 1 >= finalAnswer.endOffset() || markersOnly;
     }
 
-    static List<Finding> findings(String key, DrawnHistory history) {
+    static List<Finding> findings(String key, GeneratedHistory history) {
         ReferenceChecker checker = new ReferenceChecker(key, history);
         checker.run();
         return checker.findings;
@@ -96,11 +102,11 @@ final class ReferenceChecker {
         new ProcessingReference(this, history, story).run();
     }
 
-    KeyStory story() {
+    PartitionEvents story() {
         return story;
     }
 
-    /** Whether the final reader came to the end. */
+    /** Returns whether the final read reached the end offset. */
     boolean finalComplete() {
         return finalComplete;
     }
@@ -116,11 +122,11 @@ final class ReferenceChecker {
     private void collectPasses() {
         for (int s = 0; s < story.sessions.size(); s++) {
             int session = s;
-            List<KeyStory.Read> reads =
+            List<PartitionEvents.Read> reads =
                     story.reads.stream().filter(r -> r.session() == session).toList();
             long farthest = -1;
             for (int i = 0; i < reads.size(); i++) {
-                KeyStory.Read read = reads.get(i);
+                PartitionEvents.Read read = reads.get(i);
                 boolean counts = i > 0 || story.sessions.get(s).fromBeginning();
                 long from =
                         read.place() > 0 && story.sessions.get(s).ofGroup() ? farthestInPoll(reads, read) : farthest;
@@ -137,17 +143,18 @@ final class ReferenceChecker {
         passes.sort(Comparator.comparingInt(Pass::event));
     }
 
-    /** A rebalance may have moved a member back; what matters then is what the poll itself returned. */
-    private static long farthestInPoll(List<KeyStory.Read> session, KeyStory.Read read) {
+    /** A rebalance may have moved a member back. In that case only the poll's own records matter. */
+    private static long farthestInPoll(List<PartitionEvents.Read> session, PartitionEvents.Read read) {
         return session.stream()
                 .filter(r -> r.event() == read.event() && r.place() < read.place())
-                .mapToLong(KeyStory.Read::offset)
+                .mapToLong(PartitionEvents.Read::offset)
                 .max()
                 .orElseThrow();
     }
 
-    /** What the same poll still brings afterwards was not passed over. */
-    private void pass(List<KeyStory.Read> session, KeyStory.Read read, long farthest, boolean fresh, int before) {
+    /** An offset that the same poll returns later was not skipped. */
+    private void pass(
+            List<PartitionEvents.Read> session, PartitionEvents.Read read, long farthest, boolean fresh, int before) {
         TreeSet<Long> cuts = new TreeSet<>();
         session.stream()
                 .filter(r -> r.event() == read.event() && r.place() > read.place())
@@ -179,20 +186,21 @@ final class ReferenceChecker {
                 && story.uncleanElections.stream().anyMatch(e -> e > event);
     }
 
-    private boolean lossAllowed(KeyStory.Send send) {
+    private boolean lossAllowed(PartitionEvents.Send send) {
         return acks(send) == Acks.NONE
                 || (acks(send) == Acks.LEADER && electedAfter(send.invoked()))
                 || uncleanAfter(send.invoked());
     }
 
-    /** Transactions always wait for all in sync. */
-    private Acks acks(KeyStory.Send send) {
+    /** Transactions always use acks=all. */
+    private Acks acks(PartitionEvents.Send send) {
         return send.inTransaction() ? Acks.ALL : contract.acks();
     }
 
     /**
-     * Compaction keeps the newest record of each record key; drawn ones have none, so only the newest of all is sure.
-     * Retention takes the oldest records: not one above another that somebody who began later still finds first.
+     * Compaction keeps the newest record of each record key. Generated records have no keys, so only the newest record
+     * is certain to remain. Retention deletes the oldest records, so never one above a record that a later consumer
+     * reads first.
      */
     boolean deleted(boolean within, long value, int shown) {
         boolean limited = contract.retention() == RecordRetention.LIMITED;
@@ -215,7 +223,7 @@ final class ReferenceChecker {
         return values.stream()
                 .filter(other -> !failed(other))
                 .anyMatch(other -> atTwoOffsets(other)
-                        || (story.home(other) == KeyStory.UNKNOWN
+                        || (story.home(other) == PartitionEvents.UNKNOWN
                                 ? !finalComplete
                                         || Math.max(
                                                         story.send(other)
@@ -224,30 +232,31 @@ final class ReferenceChecker {
                                                         story.send(other)
                                                                 .orElseThrow()
                                                                 .completed())
-                                                >= finalAnswer.asked()
+                                                >= finalAnswer.requested()
                                 : story.home(other) > story.home(value)));
     }
 
     private void lost(long value) {
-        Optional<KeyStory.Send> send = story.send(value).filter(KeyStory.Send::acked);
+        Optional<PartitionEvents.Send> send = story.send(value).filter(PartitionEvents.Send::acked);
         if (send.isEmpty() || !story.readsOf(value).isEmpty()) {
             return;
         }
         long offset = send.get().offset();
-        boolean known = offset != KeyStory.UNKNOWN;
+        boolean known = offset != PartitionEvents.UNKNOWN;
         boolean replaced = known
-                && story.reads.stream().anyMatch(r -> r.offset() == offset); // another value, for nobody read this one
+                // necessarily another value, because this one was never read
+                && story.reads.stream().anyMatch(r -> r.offset() == offset);
         Optional<Pass> passed = passes.stream()
                 .filter(p -> known && !movedByGroup(p) && p.from < offset && offset < p.to)
                 .findFirst();
-        Optional<KeyStory.Read> beyond = story.reads.stream()
+        Optional<PartitionEvents.Read> beyond = story.reads.stream()
                 .filter(r -> !story.sessions.get(r.session()).placed()
                         && !story.sessions.get(r.session()).ofGroup())
-                .max(Comparator.comparingLong(KeyStory.Read::offset)
-                        .thenComparing(
-                                Comparator.comparingInt(KeyStory.Read::event).reversed()))
+                .max(Comparator.comparingLong(PartitionEvents.Read::offset)
+                        .thenComparing(Comparator.comparingInt(PartitionEvents.Read::event)
+                                .reversed()))
                 .filter(r -> known && r.offset() > offset);
-        boolean ended = finalComplete && send.get().completed() < finalAnswer.asked();
+        boolean ended = finalComplete && send.get().completed() < finalAnswer.requested();
         boolean allowed = lossAllowed(send.get());
         if (replaced) {
             loss(AnomalyKind.LOST_WRITE, allowed, offset, value);
@@ -266,8 +275,8 @@ final class ReferenceChecker {
         }
     }
 
-    /** Readers may have to wait for a transaction, or for the followers of a leader that acknowledged alone. */
-    private boolean mayWait(KeyStory.Send send) {
+    /** Consumers may have to wait for an open transaction, or for replication of a record acknowledged with acks=1. */
+    private boolean mayWait(PartitionEvents.Send send) {
         return heldBack(finalAnswer, Integer.MAX_VALUE) || (acks(send) == Acks.LEADER && !electedAfter(send.invoked()));
     }
 
@@ -278,7 +287,7 @@ final class ReferenceChecker {
         loss(AnomalyKind.LOST_WRITE, allowed || deleted, offset, value);
     }
 
-    /** A transaction of which a part was seen is torn, and what it lacks is no loss of its own. */
+    /** A partially observed transaction is torn. Its missing records are not reported as separate losses. */
     private void loss(AnomalyKind kind, boolean allowed, long offset, long value) {
         gone.add(value);
         if (matesSeen.contains(value) || strangers.contains(value)) {
@@ -300,7 +309,7 @@ final class ReferenceChecker {
                 .anyMatch(seen -> valuesAt(seen[1]).size() > 1);
     }
 
-    /** The values seen at an offset, in the order in which they were. */
+    /** Returns the values observed at an offset, in order of observation. */
     List<Long> valuesAt(long offset) {
         return valuesByOffset.computeIfAbsent(offset, this::findValuesAt);
     }
@@ -317,27 +326,27 @@ final class ReferenceChecker {
                 .toList();
     }
 
-    /** What is at an offset: what readers found there first, else what was acknowledged first. */
+    /** Returns the value at an offset: the first that was read there, or else the first that was acknowledged. */
     Optional<Long> standsAt(long offset) {
         return story.reads.stream()
                 .filter(read -> read.offset() == offset)
-                .map(KeyStory.Read::value)
+                .map(PartitionEvents.Read::value)
                 .findFirst()
                 .or(() -> valuesAt(offset).stream().findFirst());
     }
 
     int firstRead(long value) {
         return story.readsOf(value).stream()
-                .mapToInt(KeyStory.Read::event)
+                .mapToInt(PartitionEvents.Read::event)
                 .min()
-                .orElse(KeyStory.NEVER);
+                .orElse(PartitionEvents.NEVER);
     }
 
     private int lastRead(long value) {
         return story.readsOf(value).stream()
-                .mapToInt(KeyStory.Read::event)
+                .mapToInt(PartitionEvents.Read::event)
                 .max()
-                .orElse(KeyStory.NEVER);
+                .orElse(PartitionEvents.NEVER);
     }
 
     private boolean failed(long value) {
@@ -346,7 +355,7 @@ final class ReferenceChecker {
 
     boolean sound(long value) {
         return story.send(value).isPresent()
-                && firstRead(value) != KeyStory.NEVER
+                && firstRead(value) != PartitionEvents.NEVER
                 && !failed(value)
                 && !atTwoOffsets(value)
                 && !sharesAnOffset(value)
@@ -360,7 +369,8 @@ final class ReferenceChecker {
         long offset = story.home(value);
         boolean allowed = uncleanAfter(story.send(value).orElseThrow().invoked());
         Optional<Pass> passed = provenGone(value, lastRead(value));
-        boolean beyond = finalComplete && offset >= finalAnswer.endOffset() && lastRead(value) < finalAnswer.asked();
+        boolean beyond =
+                finalComplete && offset >= finalAnswer.endOffset() && lastRead(value) < finalAnswer.requested();
         if (passed.isPresent()) {
             gone.add(value);
             boolean deleted = deleted(passed.get().within, value, passed.get().event);
@@ -374,7 +384,9 @@ final class ReferenceChecker {
         }
     }
 
-    /** A reader that went to the beginning since passed over it, or two others did. */
+    /**
+     * A record has vanished if a consumer skipped it after a later seek to the beginning, or two other consumers did.
+     */
     private Optional<Pass> provenGone(long value, int lastRead) {
         long offset = story.home(value);
         Optional<Integer> first = Optional.empty();
@@ -412,12 +424,12 @@ final class ReferenceChecker {
     }
 
     private void replaced(long value, long other) {
-        boolean acked = story.send(value).filter(KeyStory.Send::acked).isPresent();
+        boolean acked = story.send(value).filter(PartitionEvents.Send::acked).isPresent();
         boolean before = acked
-                && firstRead(value) != KeyStory.NEVER
+                && firstRead(value) != PartitionEvents.NEVER
                 && !gone.contains(value)
-                && lastRead(value) < finalAnswer.asked();
-        if (before && lastRead(other) > finalAnswer.asked()) {
+                && lastRead(value) < finalAnswer.requested();
+        if (before && lastRead(other) > finalAnswer.requested()) {
             gone.add(value);
             judge(
                     AnomalyKind.VANISHED_READ,
@@ -447,11 +459,13 @@ final class ReferenceChecker {
         }
     }
 
-    /** What a member passes over within a poll, and some member receives, may have been shared out. */
+    /** A record that one member skips within a poll and some member receives may have been reassigned. */
     private boolean maybeShared(Pass pass, long value) {
         return pass.within
                 && pass.session.ofGroup()
-                && history.rows().stream().noneMatch(row -> row instanceof Row.Commit || row instanceof Row.Rebalance)
+                && history.events().stream()
+                        .noneMatch(
+                                row -> row instanceof GeneratedEvent.Commit || row instanceof GeneratedEvent.Rebalance)
                 && story.reads.stream()
                         .anyMatch(r -> r.offset() == story.home(value)
                                 && story.sessions.get(r.session()).ofGroup());
@@ -478,15 +492,15 @@ final class ReferenceChecker {
 
     private int firstSeen(long value) {
         return story.send(value)
-                .filter(KeyStory.Send::acked)
-                .map(KeyStory.Send::completed)
+                .filter(PartitionEvents.Send::acked)
+                .map(PartitionEvents.Send::completed)
                 .orElseGet(() -> firstRead(value));
     }
 
     private void origin(long value) {
-        Optional<KeyStory.Send> send = story.send(value);
+        Optional<PartitionEvents.Send> send = story.send(value);
         int read = firstRead(value);
-        if (read == KeyStory.NEVER) {
+        if (read == PartitionEvents.NEVER) {
             return;
         }
         if (send.isEmpty() || read < send.get().invoked()) {
@@ -499,7 +513,7 @@ final class ReferenceChecker {
 
     private void duplicate(long value) {
         if (sharesAnOffset(value)) {
-            return; // it moved, and that is the finding
+            return; // the record moved, which is reported instead
         }
         long home = story.home(value);
         story.sightings(value).stream()
@@ -509,7 +523,7 @@ final class ReferenceChecker {
                         AnomalyKind.DUPLICATE,
                         !contract.idempotence()
                                 || uncleanAfter((int) Math.min(
-                                        firstRead(value) == KeyStory.NEVER ? firstSeen(value) : earliest(value),
+                                        firstRead(value) == PartitionEvents.NEVER ? firstSeen(value) : earliest(value),
                                         second[0])),
                         second[1],
                         value));
@@ -518,7 +532,7 @@ final class ReferenceChecker {
     private void stepsBack() {
         for (int s = 0; s < story.sessions.size(); s++) {
             int session = s;
-            List<KeyStory.Read> reads =
+            List<PartitionEvents.Read> reads =
                     story.reads.stream().filter(r -> r.session() == session).toList();
             for (int i = 1; i < reads.size(); i++) {
                 if (reads.get(i).offset() <= reads.get(i - 1).offset()) {
@@ -528,12 +542,12 @@ final class ReferenceChecker {
         }
     }
 
-    /** Where a reader may stand if the polls before one were taken back: behind the last one that was kept. */
-    private long takenBackTo(KeyStory.Read read) {
+    /** Returns a consumer's position if the preceding polls were rolled back: after the last poll that was kept. */
+    private long takenBackTo(PartitionEvents.Read read) {
         long to = Long.MAX_VALUE;
         long last = -1;
-        int event = KeyStory.NEVER;
-        for (KeyStory.Read earlier : story.reads) {
+        int event = PartitionEvents.NEVER;
+        for (PartitionEvents.Read earlier : story.reads) {
             if (earlier.session() == read.session() && earlier.event() < read.event()) {
                 if (earlier.event() != event) {
                     to = earlier.kept() ? Long.MAX_VALUE : Math.min(to, last);
@@ -545,7 +559,7 @@ final class ReferenceChecker {
         return to;
     }
 
-    private void stepBack(KeyStory.Read before, KeyStory.Read read) {
+    private void stepBack(PartitionEvents.Read before, PartitionEvents.Read read) {
         long value = read.value();
         if (before.event() != read.event() && read.offset() > takenBackTo(read)) {
             return;
@@ -560,27 +574,27 @@ final class ReferenceChecker {
         }
     }
 
-    /** Acknowledged, its place known, with no finding that says why it may be odd. */
-    List<KeyStory.Send> standing() {
+    /** Returns whether a send is acknowledged with a known offset and has no finding of its own. */
+    List<PartitionEvents.Send> standing() {
         return story.sends.stream()
-                .filter(s -> s.acked() && story.home(s.value()) != KeyStory.UNKNOWN)
-                .filter(s -> s.offset() != KeyStory.UNKNOWN || acks(s) != Acks.NONE)
-                .filter(s -> firstRead(s.value()) == KeyStory.NEVER || firstRead(s.value()) > s.invoked())
+                .filter(s -> s.acked() && story.home(s.value()) != PartitionEvents.UNKNOWN)
+                .filter(s -> s.offset() != PartitionEvents.UNKNOWN || acks(s) != Acks.NONE)
+                .filter(s -> firstRead(s.value()) == PartitionEvents.NEVER || firstRead(s.value()) > s.invoked())
                 .filter(s -> !gone.contains(s.value()) && !atTwoOffsets(s.value()) && !sharesAnOffset(s.value()))
                 .toList();
     }
 
     private void sendOrder() {
-        List<KeyStory.Send> all = standing();
-        for (KeyStory.Send send : all) {
+        List<PartitionEvents.Send> all = standing();
+        for (PartitionEvents.Send send : all) {
             long offset = story.home(send.value());
-            List<KeyStory.Send> own = all.stream()
+            List<PartitionEvents.Send> own = all.stream()
                     .filter(s -> s.process() == send.process())
                     .filter(s -> all.indexOf(s) < all.indexOf(send))
                     .toList();
             boolean belowOwn = own.stream().anyMatch(s -> story.home(s.value()) > offset);
             if (belowOwn) {
-                KeyStory.Send before = own.get(own.size() - 1);
+                PartitionEvents.Send before = own.get(own.size() - 1);
                 if (story.home(before.value()) > offset && before.invoked() != send.invoked()) {
                     judge(AnomalyKind.NONMONOTONIC_SEND, reuse(before.invoked()), offset, send.value());
                 }
@@ -593,10 +607,10 @@ final class ReferenceChecker {
         }
     }
 
-    /** Of those acknowledged at once, in one transaction, the farthest on. */
-    private Comparator<KeyStory.Send> firstAcked() {
-        return Comparator.comparingInt(KeyStory.Send::completed)
-                .thenComparing(Comparator.<KeyStory.Send>comparingLong(s -> story.home(s.value()))
+    /** Orders sends by acknowledgement. Within one transaction, the highest offset comes first. */
+    private Comparator<PartitionEvents.Send> firstAcked() {
+        return Comparator.comparingInt(PartitionEvents.Send::completed)
+                .thenComparing(Comparator.<PartitionEvents.Send>comparingLong(s -> story.home(s.value()))
                         .reversed());
     }
 
@@ -605,8 +619,8 @@ final class ReferenceChecker {
     }
 
     private void endOffsets() {
-        for (KeyStory.Answer answer : story.answers) {
-            Optional<KeyStory.Answer> before = story.answers.stream()
+        for (PartitionEvents.EndOffsetResponse answer : story.answers) {
+            Optional<PartitionEvents.EndOffsetResponse> before = story.answers.stream()
                     .filter(a -> a.process() == answer.process() && a.event() < answer.event())
                     .reduce((a, b) -> b);
             if (before.filter(a -> a.endOffset() > answer.endOffset()).isPresent()) {
@@ -617,30 +631,30 @@ final class ReferenceChecker {
         }
     }
 
-    private void regression(KeyStory.Answer before, KeyStory.Answer answer) {
+    private void regression(PartitionEvents.EndOffsetResponse before, PartitionEvents.EndOffsetResponse answer) {
         boolean explained = values.stream()
                 .filter(v -> gone.contains(v) || sharesAnOffset(v))
                 .mapToLong(story::home)
-                .anyMatch(o -> o != KeyStory.UNKNOWN && o >= answer.endOffset() && o < before.endOffset());
+                .anyMatch(o -> o != PartitionEvents.UNKNOWN && o >= answer.endOffset() && o < before.endOffset());
         if (!explained) {
             judge(AnomalyKind.END_OFFSET_REGRESSION, uncleanAfter(before.event()), answer.endOffset(), 0);
         }
     }
 
     /**
-     * Whether the end offset that was told may be the place of an open transaction's first record: nobody had come
-     * beyond it, and the record there is such a one; or nobody knows what is there, and a transaction was at work when
-     * it was written.
+     * Returns whether the returned end offset may be that of an open transaction's first record. That requires that
+     * no client had passed the offset, and that its record is the first of a transaction, or is unknown and was
+     * written while a transaction was open.
      *
-     * @param beyond an event at which something lay beyond it
+     * @param beyond an event at which the log extended past the offset
      */
-    private boolean heldBack(KeyStory.Answer answer, int beyond) {
+    private boolean heldBack(PartitionEvents.EndOffsetResponse answer, int beyond) {
         long end = answer.endOffset();
         boolean passed = story.reads.stream()
                         .filter(r -> story.home(r.value()) == r.offset() && r.offset() >= end)
                         .filter(r -> !atTwoOffsets(r.value()) && !sharesAnOffset(r.value()))
-                        .anyMatch(r -> r.event() < answer.asked())
-                || story.answers.stream().anyMatch(a -> a.endOffset() > end && a.event() < answer.asked());
+                        .anyMatch(r -> r.event() < answer.requested())
+                || story.answers.stream().anyMatch(a -> a.endOffset() > end && a.event() < answer.requested());
         if (contract.isolation() != Isolation.READ_COMMITTED || passed) {
             return false;
         }
@@ -653,36 +667,38 @@ final class ReferenceChecker {
         }
         int below = sentBelow(end);
         return story.sends.stream()
-                .filter(s -> s.inTransaction() && story.home(s.value()) == KeyStory.UNKNOWN)
+                .filter(s -> s.inTransaction() && story.home(s.value()) == PartitionEvents.UNKNOWN)
                 .filter(s -> s.invoked() <= Math.min(answer.event(), beyond))
                 .anyMatch(s -> s.type() == EventType.INFO || s.completed() > below);
     }
 
-    private boolean isFirst(KeyStory.Send send) {
+    private boolean isFirst(PartitionEvents.Send send) {
         return story.sends.stream()
                 .filter(s -> s.inTransaction() && s.invoked() == send.invoked())
                 .mapToLong(s -> story.home(s.value()))
-                .noneMatch(o -> o != KeyStory.UNKNOWN && o < story.home(send.value()));
+                .noneMatch(o -> o != PartitionEvents.UNKNOWN && o < story.home(send.value()));
     }
 
     private int sentBelow(long end) {
         for (long offset = end - 1; offset >= 0 && offset >= end - 8; offset--) {
             Optional<Long> below = standsAt(offset);
             if (below.isPresent()) {
-                return story.send(below.get()).map(KeyStory.Send::invoked).orElse(KeyStory.NEVER);
+                return story.send(below.get())
+                        .map(PartitionEvents.Send::invoked)
+                        .orElse(PartitionEvents.NEVER);
             }
         }
-        return KeyStory.NEVER;
+        return PartitionEvents.NEVER;
     }
 
-    private void stale(KeyStory.Answer answer) {
+    private void stale(PartitionEvents.EndOffsetResponse answer) {
         boolean toldBeyond = story.sends.stream()
-                .anyMatch(s -> s.acked() && s.offset() >= answer.endOffset() && s.completed() < answer.asked());
+                .anyMatch(s -> s.acked() && s.offset() >= answer.endOffset() && s.completed() < answer.requested());
         if (!toldBeyond) {
             return;
         }
         standing().stream()
-                .filter(s -> s.completed() < answer.asked() && story.home(s.value()) >= answer.endOffset())
+                .filter(s -> s.completed() < answer.requested() && story.home(s.value()) >= answer.endOffset())
                 .min(firstAcked())
                 .ifPresent(s -> judge(
                         AnomalyKind.STALE_END_OFFSET,

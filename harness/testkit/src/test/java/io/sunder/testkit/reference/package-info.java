@@ -1,3 +1,3 @@
-/** A second checker, slow and straight from the definitions, and what the real one must agree with it on. */
+/** A slow reference checker, written directly from the definitions, and tests that the real checkers agree with it. */
 @org.jspecify.annotations.NullMarked
 package io.sunder.testkit.reference;

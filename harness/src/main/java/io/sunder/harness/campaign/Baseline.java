@@ -1,0 +1,39 @@
+package io.sunder.harness.campaign;
+
+import io.sunder.harness.summary.CampaignPlan;
+import io.sunder.harness.summary.CampaignReport;
+import io.sunder.harness.summary.CampaignTrend;
+import io.sunder.harness.summary.Comparison;
+import io.sunder.harness.trial.ResultFile;
+import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.TrialResult;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * An earlier campaign to compare with. It is read in advance, because the new campaign may replace it.
+ *
+ * @param results the results of the scenarios that the new campaign also has
+ * @param differences one line for each difference in settings
+ */
+record Baseline(Path directory, List<TrialResult> results, List<String> differences, CampaignTrend trend) {
+    static Baseline read(Path directory, CampaignPlan plan) {
+        ResultFile file = new ResultFile(directory);
+        if (!file.exists()) {
+            throw new SettingsException("--compare: " + directory + " has no results of a campaign");
+        }
+        return new Baseline(
+                directory,
+                file.latest().stream()
+                        .filter(result ->
+                                plan.settings().containsKey(result.key().scenario()))
+                        .toList(),
+                new SettingsFile(directory).differences(plan.settings()),
+                CampaignTrend.read(directory));
+    }
+
+    /** Returns the report with a comparison to this baseline. */
+    CampaignReport compare(CampaignReport report) {
+        return report.withComparison(Comparison.of(directory.toString(), results, report.results(), differences));
+    }
+}

@@ -1,0 +1,173 @@
+package io.sunder.harness.campaign;
+
+import io.sunder.harness.run.LinkEngine;
+import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.summary.CampaignPlan;
+import io.sunder.harness.summary.CampaignReport;
+import io.sunder.harness.summary.CampaignTrend;
+import io.sunder.harness.trial.ResultFile;
+import io.sunder.harness.trial.RunStore;
+import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.TimeBudget;
+import io.sunder.harness.trial.TrialListener;
+import io.sunder.harness.trial.TrialRunner;
+import io.sunder.harness.yaml.ScenarioException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs every scenario with every seed, and saves the results and summaries in a directory. A campaign on a directory
+ * that already has results runs only the missing cases.
+ *
+ * <pre>{@code
+ * CampaignReport report = new Campaign(List.of("quickstart"), Seeds.parse("1..10"), Path.of("nightly"))
+ *         .jobs(2)
+ *         .run(new TrialRunner(new OngoingRuns()), (trial, result) -> System.out.println(result.reason()));
+ * }</pre>
+ */
+public final class Campaign {
+    /** The default for {@link #keep}. */
+    public static final int DEFAULT_RUNS_WITH_NODES = 5;
+
+    private static final Duration DEFAULT_READY_TIMEOUT = Duration.ofSeconds(60);
+
+    private final List<String> sources;
+    private final Seeds seeds;
+    private final Path path;
+    private int jobs = 1;
+    private Duration budget = TimeBudget.UNLIMITED;
+    private WorkShard shard = WorkShard.ALL;
+    private boolean fresh;
+    private boolean keepAll;
+    private int runsWithNodes = DEFAULT_RUNS_WITH_NODES;
+    private Optional<Path> compareWith = Optional.empty();
+    private List<String> runOptions = List.of();
+    private RunConfigurer configurer = (source, text, store) -> new RunSettings(
+            ScenarioFile.parse(source, text), text, store, new LinkEngine.Auto(), DEFAULT_READY_TIMEOUT);
+
+    /** Decides how a scenario is run. The campaign sets only the seed. */
+    @FunctionalInterface
+    public interface RunConfigurer {
+        /**
+         * Returns the settings for the runs of a scenario.
+         *
+         * @param source the scenario's file, or its name in the library
+         * @param text the scenario's YAML
+         * @param store the directory for the runs
+         */
+        RunSettings settings(String source, String text, Path store);
+    }
+
+    /**
+     * Creates a campaign that runs its scenarios as they are written, one at a time, on local processes.
+     *
+     * @param sources scenario files, directories of them, or names from the library
+     * @param directory receives results, summaries, and the runs that did not end as expected
+     */
+    public Campaign(List<String> sources, Seeds seeds, Path directory) {
+        this.sources = List.copyOf(sources);
+        this.seeds = seeds;
+        this.path = directory;
+    }
+
+    /** Sets the number of parallel runs, at least 1. */
+    public Campaign jobs(int jobs) {
+        this.jobs = jobs;
+        return this;
+    }
+
+    /** Sets the time after which no new run starts. */
+    public Campaign budget(Duration budget) {
+        this.budget = budget;
+        return this;
+    }
+
+    /** Restricts the campaign to one shard of the cases. A {@link Merge} joins the directories of the shards. */
+    public Campaign shard(WorkShard shard) {
+        this.shard = shard;
+        return this;
+    }
+
+    /** Sets whether the earlier results and runs in the directory are deleted first. */
+    public Campaign fresh(boolean fresh) {
+        this.fresh = fresh;
+        return this;
+    }
+
+    /**
+     * Sets which files of the runs are kept.
+     *
+     * @param all whether to keep everything, including the runs that ended as expected
+     * @param runsWithNodes for how many unexpected runs per scenario and status the nodes' logs and data are kept
+     */
+    public Campaign keep(boolean all, int runsWithNodes) {
+        this.keepAll = all;
+        this.runsWithNodes = runsWithNodes;
+        return this;
+    }
+
+    /** Compares the results with those in the directory of an earlier campaign, and continues its trend. */
+    public Campaign compareWith(Path earlier) {
+        this.compareWith = Optional.of(earlier);
+        return this;
+    }
+
+    /**
+     * Changes how scenarios are run.
+     *
+     * @param runOptions the equivalent arguments of {@code sunder run}, for the commands in the summaries
+     */
+    public Campaign configure(RunConfigurer configurer, List<String> runOptions) {
+        this.configurer = configurer;
+        this.runOptions = List.copyOf(runOptions);
+        return this;
+    }
+
+    /**
+     * Runs the missing cases until all have a result, the budget is used up or the runner is stopped.
+     *
+     * @throws ScenarioException if any scenario is invalid; nothing has run then
+     * @throws SettingsException if the directory is in use, or has results of other settings
+     */
+    public CampaignReport run(TrialRunner runner, TrialListener listener) throws InterruptedException {
+        CampaignSources scenarios = new CampaignSources(sources, configurer, new RunStore(path).root());
+        CampaignPlan all = new CampaignPlan(scenarios.cases(seeds), seeds.text(), scenarios.settings(), runOptions);
+        CampaignPlan plan = all.withCases(shard.of(all.cases()));
+        Optional<Baseline> baseline = compareWith.map(earlier -> Baseline.read(earlier, plan));
+        try (CampaignDirectory directory = CampaignDirectory.lock(path)) {
+            prepare(directory, all, baseline);
+            ResultFile results = directory.results();
+            runner.resume(
+                    plan.cases().stream().map(scenarios::trial).toList(),
+                    jobs,
+                    results,
+                    new TimeBudget(budget),
+                    new KeepPolicy(keepAll, runsWithNodes, results.latest()),
+                    listener);
+            directory.runs().unlink();
+            CampaignReport report = CampaignReport.of(plan, results, directory.runs());
+            return directory.summarize(
+                    baseline.map(earlier -> earlier.compare(report)).orElse(report));
+        }
+    }
+
+    private void prepare(CampaignDirectory directory, CampaignPlan all, Optional<Baseline> baseline) {
+        SettingsFile settings = new SettingsFile(path);
+        directory.runs().requireOwn(directory.results().exists() || settings.exists());
+        if (fresh) {
+            directory.results().clear();
+            CampaignTrend.read(path).closed().write(path);
+        }
+        if (!directory.results().exists()) {
+            settings.clear();
+        }
+        directory.register(new ShardFile(shard, all, Optional.empty(), false), ", or start again with --fresh");
+        baseline.ifPresent(
+                earlier -> CampaignTrend.read(path).after(earlier.trend()).write(path));
+        // Runs without a result were in progress when an earlier call was killed.
+        directory.runs().removeAllBut(directory.results().latest());
+    }
+}

@@ -1,0 +1,57 @@
+package io.sunder.harness.campaign;
+
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialResult.Category;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Limits the disk usage of a campaign. Runs that ended as expected are deleted. Of the other runs, the first few per
+ * scenario and status are kept completely, and the rest without their nodes' logs and data. Thread-safe.
+ */
+final class KeepPolicy implements UnaryOperator<TrialResult> {
+    private static final Logger LOG = LoggerFactory.getLogger(KeepPolicy.class);
+
+    private final boolean keepAll;
+    private final int runsWithNodes;
+    private final Map<String, Integer> keptByScenarioAndStatus = new ConcurrentHashMap<>();
+
+    /** Creates a policy that also counts the kept runs of earlier results. Harness errors are rerun and do not count. */
+    KeepPolicy(boolean keepAll, int runsWithNodes, List<TrialResult> earlier) {
+        this.keepAll = keepAll;
+        this.runsWithNodes = runsWithNodes;
+        earlier.stream()
+                .filter(result -> result.directory().isPresent() && result.hasVerdict())
+                .forEach(this::count);
+    }
+
+    /** Deletes the files that are not needed. Returns the result, without its run directory if that was deleted. */
+    @Override
+    public TrialResult apply(TrialResult result) {
+        if (keepAll || result.directory().isEmpty()) {
+            return result;
+        }
+        try {
+            if (result.category() == Category.AS_EXPECTED) {
+                return result.deleteRun();
+            }
+            if (count(result) > runsWithNodes) {
+                result.directory().ifPresent(RunDirectory::deleteNodes);
+            }
+        } catch (RunException e) {
+            // A failed deletion must not lose the result.
+            LOG.warn("the files of a run could not be deleted", e);
+        }
+        return result;
+    }
+
+    private int count(TrialResult result) {
+        return keptByScenarioAndStatus.merge(result.key().scenario() + " " + result.status(), 1, Integer::sum);
+    }
+}

@@ -1,0 +1,146 @@
+package io.sunder.harness.campaign;
+
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.run.RunSettings.Containers;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.target.Target;
+import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.SecretSettings;
+import io.sunder.histories.history.IoReason;
+import io.sunder.workloads.workload.Workload;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/**
+ * The file {@code settings.tsv}, with the name and settings of each scenario that a campaign ran. It prevents a campaign
+ * from being resumed with other options, which would mix the results of different brokers. All methods throw
+ * {@link RunException} if the file cannot be read or written.
+ */
+final class SettingsFile {
+    private final Path file;
+
+    SettingsFile(Path directory) {
+        this.file = directory.resolve("settings.tsv");
+    }
+
+    /** Describes the settings of a scenario in one line. Runs with equal lines differ only in their seeds. */
+    static String describe(Scenario scenario, Containers containers, String text) {
+        // The checksum of a file that contains a secret would confirm a guess at the secret.
+        boolean hasSecrets = !scenario.withoutSecrets().equals(scenario);
+        CRC32 checksum = new CRC32();
+        checksum.update(
+                (hasSecrets ? ScenarioWriter.text(scenario.withSeed(0)) : text).getBytes(StandardCharsets.UTF_8));
+        Scenario.ClusterSettings cluster = scenario.cluster();
+        RuntimeKind runtime = containers.runtime();
+
+        StringJoiner parts = new StringJoiner(", ").add(scenario.target());
+        Target.parse(scenario.target()).build().ifPresent(build -> parts.add("build " + build));
+        parts.add("runtime " + runtime.name().toLowerCase(Locale.ROOT)
+                        + (runtime == RuntimeKind.PROCESS ? "" : " with " + containers.images()))
+                .add(cluster.brokers() + " brokers")
+                .add(cluster.controllers() + " controllers")
+                .add(new TreeMap<>(SecretSettings.masked(cluster.properties())).toString())
+                .add(DurationText.format(scenario.limits().time()))
+                .add(scenario.workload().get(Workload.PRODUCERS) + " producers")
+                .add("rate " + scenario.workload().get(Workload.RATE))
+                .add("client " + scenario.workload().get(Workload.CLIENT).replaceAll("\\s+", " "));
+        scenario.nemesis().ifPresent(nemesis -> parts.add(nemesis.toString()));
+        return parts.add("file " + Long.toHexString(checksum.getValue())).toString();
+    }
+
+    boolean exists() {
+        return Files.isRegularFile(file);
+    }
+
+    /** Describes the first scenario whose saved settings differ from the given ones, if any. */
+    Optional<String> conflict(Map<String, String> settings) {
+        return conflict(read(), settings);
+    }
+
+    /** Describes the first scenario that has different settings in the two maps, if any. */
+    static Optional<String> conflict(Map<String, String> first, Map<String, String> second) {
+        return second.keySet().stream()
+                .filter(name -> first.containsKey(name) && !first.get(name).equals(second.get(name)))
+                .map(name -> name + " ran with [" + first.get(name) + "] instead of [" + second.get(name) + "]")
+                .findFirst();
+    }
+
+    /** Returns one line for each difference between the saved and the given settings, with the affected scenarios. */
+    List<String> differences(Map<String, String> settings) {
+        Map<String, String> saved = read();
+        Map<String, List<String>> scenariosByDifference = new LinkedHashMap<>();
+        settings.forEach((scenario, now) -> {
+            String then = saved.getOrDefault(scenario, now);
+            if (!then.equals(now)) {
+                String difference = Stream.of(onlyIn(then, now, "then "), onlyIn(now, then, "now "))
+                        .flatMap(Optional::stream)
+                        .collect(Collectors.joining("; "));
+                scenariosByDifference
+                        .computeIfAbsent(difference, unused -> new ArrayList<>())
+                        .add(scenario);
+            }
+        });
+        return scenariosByDifference.entrySet().stream()
+                .map(entry -> "other settings (" + entry.getKey() + "): " + String.join(", ", entry.getValue()))
+                .toList();
+    }
+
+    private static Optional<String> onlyIn(String settings, String other, String prefix) {
+        List<String> parts = new ArrayList<>(parts(settings));
+        parts.removeAll(parts(other));
+        parts.remove("");
+        return parts.isEmpty() ? Optional.empty() : Optional.of(prefix + String.join(", ", parts));
+    }
+
+    private static List<String> parts(String settings) {
+        return List.of(settings.replaceAll("[{}]", "").split(", ", -1));
+    }
+
+    /** Saves the settings of these scenarios, and keeps those of others. */
+    void add(Map<String, String> settings) {
+        Map<String, String> all = read();
+        all.putAll(settings);
+        StringBuilder text = new StringBuilder();
+        all.forEach((scenario, line) -> text.append(scenario + "\t" + line + "\n"));
+        RunDirectory.write(file, text);
+    }
+
+    void clear() {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw new RunException(file + " cannot be deleted: " + IoReason.of(e), e);
+        }
+    }
+
+    private Map<String, String> read() {
+        Map<String, String> settings = new LinkedHashMap<>();
+        try {
+            for (String line : exists() ? Files.readAllLines(file) : List.<String>of()) {
+                String[] columns = line.split("\t", 2);
+                if (columns.length == 2) {
+                    settings.put(columns[0], columns[1]);
+                }
+            }
+            return settings;
+        } catch (IOException e) {
+            throw new RunException(file + " cannot be read: " + IoReason.of(e), e);
+        }
+    }
+}

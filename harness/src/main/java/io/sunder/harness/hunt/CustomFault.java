@@ -1,0 +1,72 @@
+package io.sunder.harness.hunt;
+
+import io.sunder.harness.fault.ClusterNames;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
+import io.sunder.harness.nemesis.FaultDraw;
+import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.nemesis.FaultTemplate;
+import io.sunder.harness.nemesis.FaultTemplate.Traffic;
+import io.sunder.harness.nemesis.ScheduleReader;
+import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.yaml.ScenarioException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A fault given with {@code --fault}: YAML as in a scenario, in which {@code <a|b>} is a random choice, {@code $A},
+ * {@code $B} and {@code $C} are the brokers in a random order, {@code $P} is a partition and {@code $T} its topic.
+ */
+record CustomFault(String pattern) {
+    /** Puts the fault into about every fourth episode. */
+    private static final int WEIGHT = 18;
+
+    /** Enough expansions to find an error in any one choice. */
+    private static final int VALIDATION_SAMPLES = 50;
+
+    private static final Pattern CHOICE = Pattern.compile("<([^<>]*)>");
+
+    /** Returns the template. Its generator throws {@link ScenarioException} if the fault is invalid with this load. */
+    FaultTemplate template(EpisodeLoad load) {
+        return new FaultTemplate(name(), Optional.empty(), WEIGHT, 0, Traffic.ANY, draw -> parse(draw, load));
+    }
+
+    /** The pattern may contain secrets, so the corpus gets only its hash. */
+    private String name() {
+        return "custom-" + Integer.toHexString(pattern.hashCode());
+    }
+
+    /** Passes samples of the fault to {@code build}, and reports its {@link ScenarioException} as a usage error. */
+    void validate(Consumer<PlannedFault> build) {
+        for (int seed = 0; seed < VALIDATION_SAMPLES; seed++) {
+            try {
+                build.accept(new PlannedFault(0, 1_000, name(), seed));
+            } catch (ScenarioException e) {
+                throw new SettingsException("--fault '" + pattern + "': " + e.getMessage());
+            }
+        }
+    }
+
+    private Fault parse(FaultDraw draw, EpisodeLoad load) {
+        List<Integer> brokers = draw.elementOf(FaultDraw.BROKER_ORDERS);
+        String text = CHOICE.matcher(pattern)
+                .replaceAll(choice ->
+                        Matcher.quoteReplacement(draw.oneOf(choice.group(1).split("\\|", -1))))
+                .replace("$A", brokers.get(0).toString())
+                .replace("$B", brokers.get(1).toString())
+                .replace("$C", brokers.get(2).toString())
+                .replace("$P", draw.partition)
+                .replace("$T", draw.topic());
+        List<String> partitions = load.topic(draw.topic()).partitionNames().toList();
+        List<String> internalTopics = load.workload(draw.topic()).kind().coordinatorTopics();
+        FaultSpec spec =
+                ScheduleReader.readOne("", "{" + text + "}", new ClusterNames(partitions, internalTopics, 3, 1));
+        if (!spec.lastsToTheEnd()) {
+            throw new ScenarioException(text, 0, 0, "remove the duration; the hunt chooses it");
+        }
+        return spec.fault();
+    }
+}

@@ -1,0 +1,117 @@
+package io.sunder.harness.hunt;
+
+import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.ReusableCluster;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunListener;
+import io.sunder.harness.run.RunListener.LiveRun;
+import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs episodes on one cluster, and replaces the cluster when it is worn out or does not suit the next episode. */
+final class ReusedClusterExecutor implements EpisodeExecutor {
+    /** Bounds the disk space of a cluster. */
+    private static final int MAX_EPISODES_PER_CLUSTER = 40;
+
+    private static final Duration LOAD_AFTER_LAST_HEAL = Duration.ofMillis(150);
+
+    private final OngoingRuns runs;
+    private @Nullable ReusableCluster cluster;
+    private Optional<CheckedHistory> checked = Optional.empty();
+    private int episodes;
+
+    ReusedClusterExecutor(OngoingRuns runs) {
+        this.runs = runs;
+    }
+
+    @Override
+    public CheckedHistory execute(RunSettings episode, RunDirectory directory, Supplier<Optional<Scenario>> next)
+            throws InterruptedException {
+        checked = Optional.empty();
+        if (cluster != null && (episodes >= MAX_EPISODES_PER_CLUSTER || !cluster.supports(episode.scenario()))) {
+            close();
+        }
+        if (cluster == null) {
+            cluster = new ReusableCluster(episode, runs, directory);
+        }
+        episodes++;
+        checked = Optional.of(cluster.execute(episode.scenario(), directory, new UntilHealed(next)));
+        return checked.get();
+    }
+
+    @Override
+    public Path nodes() {
+        return Objects.requireNonNull(cluster).nodes();
+    }
+
+    @Override
+    public void saveEvidence(RunDirectory directory, boolean stopCluster) throws IOException {
+        if (cluster == null || Files.exists(directory.nodes())) {
+            return;
+        }
+        if (stopCluster || checked.isEmpty() || cluster.hasSmallDisks()) {
+            cluster.stopAndSaveTo(directory, checked);
+            close();
+        } else {
+            cluster.copyInto(directory, checked.get());
+        }
+    }
+
+    @Override
+    public void close() {
+        ReusableCluster closing = cluster;
+        cluster = null;
+        episodes = 0;
+        if (closing != null) {
+            closing.close();
+        }
+    }
+
+    /** Stops the load shortly after the last fault is healed. */
+    private final class UntilHealed implements RunListener {
+        private final Supplier<Optional<Scenario>> next;
+        private Optional<LiveRun> live = Optional.empty();
+
+        UntilHealed(Supplier<Optional<Scenario>> next) {
+            this.next = next;
+        }
+
+        @Override
+        public void started(LiveRun run) {
+            live = Optional.of(run);
+        }
+
+        @Override
+        public boolean isOver(Duration elapsed) {
+            LiveRun run = live.orElseThrow();
+            long healed = run.nemesis().injected().stream()
+                    .flatMap(fault -> fault.ended().stream())
+                    .filter(end -> elapsed.minus(end).compareTo(LOAD_AFTER_LAST_HEAL) > 0)
+                    .count();
+            return elapsed.compareTo(run.scenario().limits().time()) >= 0
+                    || (healed == run.scenario().faults().size() && elapsed.toSeconds() >= 1);
+        }
+
+        /** Creates the next episode's topic during the final read and the check. Its faults would disturb the read. */
+        @Override
+        public void healed() {
+            if (episodes < MAX_EPISODES_PER_CLUSTER) {
+                next.get().ifPresent(Objects.requireNonNull(cluster)::prepare);
+            }
+        }
+
+        @Override
+        public boolean sendsWhileRecovering() {
+            return false;
+        }
+    }
+}

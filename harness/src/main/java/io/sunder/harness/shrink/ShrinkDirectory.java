@@ -1,0 +1,110 @@
+package io.sunder.harness.shrink;
+
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.trial.ResultFile;
+import io.sunder.harness.trial.RunStore;
+import io.sunder.harness.trial.SettingsException;
+import io.sunder.histories.explain.FindingChoice;
+import io.sunder.histories.explain.Slicer;
+import io.sunder.histories.explain.Slicer.SliceException;
+import io.sunder.histories.history.IoReason;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The directory in which {@code sunder shrink} works and leaves its results. All methods throw {@link RunException} if
+ * it cannot be written.
+ */
+public final class ShrinkDirectory {
+    private static final String TASK = "task.txt";
+    private static final String SCENARIO = "scenario.yaml";
+    private static final String SUMMARY = "summary.md";
+    private static final String HISTORY = "history.jsonl";
+    private static final int MAX_NAME_LENGTH = 90;
+
+    private final Path path;
+
+    public ShrinkDirectory(Path path) {
+        this.path = path.toAbsolutePath().normalize();
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /** Returns the file with the smallest scenario so far. */
+    public Path scenario() {
+        return path.resolve(SCENARIO);
+    }
+
+    /** Returns the Markdown file with all decisions. */
+    public Path summary() {
+        return path.resolve(SUMMARY);
+    }
+
+    /**
+     * Prepares the existing directory to start or resume a task.
+     *
+     * @param task one line that identifies the task
+     * @param fresh whether to delete earlier results first
+     * @throws SettingsException if the directory has the results of another task
+     */
+    void open(String task, boolean fresh) {
+        Path taskFile = path.resolve(TASK);
+        RunStore runs = new RunStore(path);
+        runs.requireOwn(Files.exists(taskFile));
+        try {
+            if (fresh) {
+                new ResultFile(path).clear();
+                runs.removeAllBut(List.of());
+                for (String name : List.of(TASK, SCENARIO, SUMMARY, HISTORY)) {
+                    Files.deleteIfExists(path.resolve(name));
+                }
+            }
+            String earlier = Files.exists(taskFile) ? Files.readString(taskFile).strip() : task;
+            if (!earlier.equals(task)) {
+                throw new SettingsException(path + " has the results of another task (" + earlier
+                        + "); choose another directory with --folder, or start again with --fresh");
+            }
+        } catch (IOException e) {
+            throw new RunException(path + " cannot be used: " + IoReason.of(e), e);
+        }
+        RunDirectory.write(taskFile, task + "\n");
+    }
+
+    /** Writes the smallest scenario, with the lines of {@code heading} as leading comments. */
+    void writeScenario(Scenario smallest, String heading) {
+        String name = smallest.name();
+        Scenario renamed = name.endsWith("-shrunk") || name.length() > MAX_NAME_LENGTH
+                ? smallest
+                : smallest.withName(name + "-shrunk");
+        String comments = heading.lines().map(line -> "# " + line + "\n").collect(Collectors.joining());
+        RunDirectory.write(scenario(), comments + ScenarioWriter.text(renamed));
+    }
+
+    /**
+     * Writes the part of a run's history that proves an anomaly.
+     *
+     * @param run the directory of a run that shows the anomaly
+     * @return the new file, or the run's complete history if no small part proves the anomaly
+     */
+    public Path writeHistory(Path run, AnomalyKind kind) {
+        Path complete = RunDirectory.of(run).history();
+        Path slice = path.resolve(HISTORY);
+        try {
+            Slicer.cut(complete, new FindingChoice.OfKind(kind, 1), slice);
+            return slice;
+        } catch (SliceException e) {
+            return complete;
+        } catch (IOException e) {
+            throw new RunException(slice + " cannot be written: " + IoReason.of(e), e);
+        }
+    }
+}

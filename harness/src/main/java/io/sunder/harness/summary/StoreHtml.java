@@ -1,0 +1,210 @@
+package io.sunder.harness.summary;
+
+import io.sunder.harness.report.HtmlTemplates;
+import io.sunder.harness.report.HtmlTemplates.FileLink;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.summary.CampaignTrend.GridCell;
+import io.sunder.harness.summary.CampaignTrend.TrendEntry;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+
+/** Renders the HTML views of a store from the current content of its directories. */
+final class StoreHtml {
+    /** The search depth, sufficient for {@code downloads/2026-12-24/nightly/runs/quickstart/RUN}. */
+    private static final int DEPTH = 7;
+
+    private final Path store;
+    private final List<RunDirectory> runs = new ArrayList<>();
+    private final List<Path> campaigns = new ArrayList<>();
+
+    /** Scans a store without following symbolic links. */
+    StoreHtml(Path store) {
+        this.store = store;
+        search(store, DEPTH);
+        runs.sort(Comparator.comparing(RunDirectory::startTime).reversed());
+    }
+
+    private void search(Path directory, int depth) {
+        if (RunDirectory.isName(String.valueOf(directory.getFileName()))) {
+            runs.add(RunDirectory.of(directory));
+            return;
+        }
+        if (Files.isRegularFile(directory.resolve(CampaignTrend.FILE))) {
+            campaigns.add(directory);
+        }
+        // listFiles returns null if a campaign has just deleted the directory.
+        File[] children = depth == 0
+                ? null
+                : directory.toFile().listFiles(file -> Files.isDirectory(file.toPath(), LinkOption.NOFOLLOW_LINKS));
+        Stream.ofNullable(children).flatMap(Stream::of).sorted().forEach(file -> search(file.toPath(), depth - 1));
+    }
+
+    /** A run in the store. Two runs are compared by their facts. */
+    record StoredRun(FileLink link, String verdict, String summary, Map<String, String> facts) {}
+
+    private StoredRun read(RunDirectory run) {
+        JsonNode json;
+        try {
+            json = JsonMapper.shared().readTree(run.verdict());
+        } catch (JacksonException e) {
+            json = MissingNode.getInstance();
+        }
+        String verdict = json.path("verdict").asString(run.live().isPresent() ? "running" : "no verdict");
+        Map<String, String> facts = new LinkedHashMap<>(Map.of("verdict", verdict));
+        facts.putAll(settings(run));
+        json.path("anomalies")
+                .forEachEntry((kind, found) -> facts.put(
+                        kind, found.path("count") + " (" + found.path("class").asString("") + ")"));
+        json.path("contract").forEachEntry((field, value) -> facts.put(field, value.asString("")));
+        json.path("faults")
+                .forEach(fault -> facts.put(
+                        "fault " + fault.path("id").asString(""),
+                        fault.path("kind").asString("") + " "
+                                + fault.path("targets")
+                                        .valueStream()
+                                        .map(target -> target.asString(""))
+                                        .collect(Collectors.joining(", "))));
+        json.path("operations")
+                .forEachEntry((f, counts) -> facts.put(
+                        f,
+                        counts.path("ok") + " ok, " + counts.path("fail") + " failed, " + counts.path("info")
+                                + " unknown"));
+        json.path("availability")
+                .forEachEntry((key, times) -> facts.put("longest outage of " + key, times.path("longest-ms") + " ms"));
+        String summary = json.path("anomalies")
+                .valueStream()
+                .filter(found -> found.path("class").asString("").equals("violation"))
+                .map(found -> found.at("/extents/0/summary"))
+                .findFirst()
+                .orElse(json.at("/unknown/0"))
+                .asString("");
+        Path shown = Stream.of(run.report(), run.verdict())
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(run.log());
+        return new StoredRun(FileLink.to(store.relativize(shown), name(run)), verdict, summary, facts);
+    }
+
+    /** Returns the target and the seed from the run's schedule. */
+    private static Map<String, String> settings(RunDirectory run) {
+        try {
+            return Pattern.compile("(?m)^(target|seed): (.*)$")
+                    .matcher(Files.readString(run.schedule()))
+                    .results()
+                    .collect(Collectors.toMap(line -> line.group(1), line -> line.group(2), (one, other) -> one));
+        } catch (IOException e) {
+            return Map.of();
+        }
+    }
+
+    private String name(RunDirectory run) {
+        return store.relativize(run.path()).toString();
+    }
+
+    /** The campaigns and runs of one date. */
+    record StoreDay(LocalDate date, List<Map<String, Object>> campaigns, List<StoredRun> runs) {
+        StoreDay(LocalDate date) {
+            this(date, new ArrayList<>(), new ArrayList<>());
+        }
+    }
+
+    /** Renders a grid of scenarios by date, followed by the campaigns and runs, the newest first. */
+    String overview() {
+        Map<LocalDate, StoreDay> days = new TreeMap<>(Comparator.reverseOrder());
+        List<String> problems = new ArrayList<>();
+        CampaignTrend known = CampaignTrend.EMPTY;
+        for (Path campaign : campaigns) {
+            CampaignTrend nights;
+            try {
+                nights = CampaignTrend.read(campaign);
+            } catch (RunException e) {
+                problems.add(String.valueOf(e.getMessage()));
+                continue;
+            }
+            known = known.after(nights);
+            FileLink link = FileLink.to(
+                    store.relativize(campaign.resolve(CampaignHtml.FILE)),
+                    store.resolveSibling("").relativize(campaign).toString());
+            nights.own().stream()
+                    .findFirst()
+                    .ifPresent(night -> days.computeIfAbsent(night.date(), StoreDay::new)
+                            .campaigns
+                            .add(Map.of("link", link, "cell", GridCell.of(nights.own()))));
+        }
+        List<TrendEntry> all = new ArrayList<>(known.all());
+        for (RunDirectory run : runs) {
+            StoredRun stored = read(run);
+            int ok = stored.verdict.equals("valid") ? 1 : 0;
+            int failed = stored.verdict.equals("invalid") ? 1 : 0;
+            TrendEntry night = new TrendEntry(
+                    run.startTime(),
+                    String.valueOf(run.path().resolveSibling("").getFileName()),
+                    ok,
+                    failed,
+                    1 - ok - failed);
+            days.computeIfAbsent(night.date(), StoreDay::new).runs.add(stored);
+            if (!stored.verdict.equals("running")
+                    && campaigns.stream().noneMatch(campaign -> run.path().startsWith(campaign.resolve("runs")))) {
+                all.add(night);
+            }
+        }
+        return HtmlTemplates.render(
+                "store",
+                "Runs in " + store,
+                Map.of("grid", CampaignTrend.grid(all), "days", days.values(), "problems", problems));
+    }
+
+    /** Renders the progress displays of the runs in progress. */
+    String live() {
+        return HtmlTemplates.render(
+                "live",
+                "Running now",
+                Map.of(
+                        "runs",
+                        runs.stream()
+                                .flatMap(run ->
+                                        run.live().map(screen -> Map.of("name", name(run), "screen", screen)).stream())
+                                .toList()));
+    }
+
+    /** Renders two runs side by side. Returns empty unless the names identify exactly two runs. */
+    Optional<String> compare(List<String> names) {
+        List<StoredRun> two = names.stream()
+                .flatMap(name -> runs.stream().filter(run -> name(run).equals(name)))
+                .map(this::read)
+                .toList();
+        if (two.size() != 2) {
+            return Optional.empty();
+        }
+        List<List<String>> differences = two.stream()
+                .flatMap(run -> run.facts.keySet().stream())
+                .distinct()
+                .map(fact -> List.of(
+                        fact,
+                        two.get(0).facts.getOrDefault(fact, "none"),
+                        two.get(1).facts.getOrDefault(fact, "none")))
+                .filter(row -> !row.get(1).equals(row.get(2)))
+                .toList();
+        return Optional.of(HtmlTemplates.render(
+                "compare", "Two runs side by side", Map.of("runs", two, "differences", differences)));
+    }
+}

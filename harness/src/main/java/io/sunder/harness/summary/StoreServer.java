@@ -1,0 +1,141 @@
+package io.sunder.harness.summary;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Serves a store, read-only, to a browser on this machine. It listens on the loopback interface and accepts only
+ * localhost in the Host header, so that another site cannot read the store through DNS rebinding.
+ */
+public final class StoreServer implements AutoCloseable {
+    private static final String HTML = "text/html; charset=utf-8";
+    private static final String TEXT = "text/plain; charset=utf-8";
+    private static final String FILES = "/files/";
+
+    /**
+     * Content types by file extension. Other files are not served: node settings and {@code links.url} contain secrets.
+     */
+    private static final Map<String, String> TYPES = Map.of(
+            "html",
+            HTML,
+            "json",
+            TEXT,
+            "jsonl",
+            TEXT,
+            "yaml",
+            TEXT,
+            "log",
+            TEXT,
+            "xml",
+            TEXT,
+            "zst",
+            "application/zstd",
+            "gz",
+            "application/gzip");
+
+    private final Path store;
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    /**
+     * Starts the server.
+     *
+     * @param port 0 for any free port
+     * @throws IOException if the store does not exist, or the port is in use
+     */
+    public StoreServer(Path store, int port) throws IOException {
+        this.store = store.toRealPath();
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        server.createContext("/", this::handle);
+        server.setExecutor(threads);
+        server.start();
+    }
+
+    /** Returns the URL of the overview. */
+    public URI address() {
+        return URI.create("http://localhost:" + server.getAddress().getPort() + "/");
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
+            exchange.getResponseHeaders().set("Cache-Control", "no-store");
+            // Any port is accepted, because an SSH tunnel may use a different one.
+            if (!String.valueOf(exchange.getRequestHeaders().getFirst("Host"))
+                    .matches("(?i)(localhost|127\\.0\\.0\\.1|\\[::1\\])(:\\d+)?")) {
+                send(exchange, 403, TEXT, "This server accepts only requests for localhost.");
+            } else if (!exchange.getRequestMethod().equals("GET")) {
+                exchange.getResponseHeaders().set("Allow", "GET");
+                exchange.sendResponseHeaders(405, -1);
+            } else {
+                route(exchange);
+            }
+        }
+    }
+
+    private void route(HttpExchange exchange) throws IOException {
+        String path = exchange.getRequestURI().getPath();
+        try {
+            switch (path) {
+                case "/" -> send(exchange, 200, HTML, new StoreHtml(store).overview());
+                case "/live" -> send(exchange, 200, HTML, new StoreHtml(store).live());
+                case "/compare" -> {
+                    Optional<String> page = new StoreHtml(store)
+                            .compare(new QueryStringDecoder(exchange.getRequestURI())
+                                    .parameters()
+                                    .getOrDefault("run", List.of()));
+                    send(
+                            exchange,
+                            page.isPresent() ? 200 : 400,
+                            page.isPresent() ? HTML : TEXT,
+                            page.orElse("Go back and select exactly two runs."));
+                }
+                default -> file(exchange, path);
+            }
+        } catch (RuntimeException e) {
+            send(exchange, 500, TEXT, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void file(HttpExchange exchange, String path) throws IOException {
+        File requested = new File(store.toFile(), path.startsWith(FILES) ? path.substring(FILES.length()) : "");
+        Path file = requested.isFile() ? requested.toPath().toRealPath() : store;
+        String type = TYPES.get(file.toString().substring(file.toString().lastIndexOf('.') + 1));
+        if (!requested.isFile() || !file.startsWith(store) || type == null) {
+            send(exchange, 404, TEXT, "The file is not in the store, or may contain secrets.");
+            return;
+        }
+        // The store may be untrusted. The sandbox lets its HTML reports run scripts, but not read other files.
+        exchange.getResponseHeaders().set("Content-Security-Policy", "sandbox allow-scripts allow-downloads");
+        exchange.getResponseHeaders().set("Content-Type", type);
+        exchange.sendResponseHeaders(200, 0);
+        Files.copy(file, exchange.getResponseBody());
+    }
+
+    private static void send(HttpExchange exchange, int status, String type, String body) throws IOException {
+        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().set("Content-Type", type);
+        exchange.sendResponseHeaders(status, bytes.length);
+        exchange.getResponseBody().write(bytes);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,126 @@
+package io.sunder.harness.trial;
+
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The replays of a run, and how often they reproduce one of its anomalies or, if it had none, its verdict. */
+public final class Reproduction {
+    private final List<AnomalyKind> anomalies;
+    private final Symptom symptom;
+    private final boolean keepAll;
+    private final List<TrialResult> replays = new ArrayList<>();
+
+    /**
+     * Creates a reproduction without replays.
+     *
+     * @param outcome the verdict of the run
+     * @param anomalies the anomalies that count; if there are none, the verdict counts
+     * @param keepAll whether to keep all runs instead of the first hit and the first miss
+     */
+    public Reproduction(Outcome outcome, List<AnomalyKind> anomalies, boolean keepAll) {
+        this.anomalies = List.copyOf(anomalies);
+        this.symptom = anomalies.isEmpty()
+                ? Symptom.verdict(outcome)
+                : Symptom.anyOf(anomalies.stream().map(AnomalyKind::json).toList());
+        this.keepAll = keepAll;
+    }
+
+    public Symptom symptom() {
+        return symptom;
+    }
+
+    /** Runs one more replay, and deletes its run unless it is {@link #kept}. Returns empty if the runner was stopped. */
+    public Optional<TrialResult> replay(TrialRunner runner, Trial trial) throws InterruptedException {
+        Optional<TrialResult> replay = runner.sample(trial, runner.executor());
+        replay.ifPresent(replays::add);
+        replay.filter(result -> result.hasVerdict() && !kept().contains(result)).ifPresent(TrialResult::deleteRun);
+        return replay;
+    }
+
+    /** Returns all replays so far, in order. */
+    public List<TrialResult> replays() {
+        return List.copyOf(replays);
+    }
+
+    /** Returns the replays with a verdict whose run directories are kept. */
+    public List<TrialResult> kept() {
+        List<TrialResult> trials =
+                replays.stream().filter(TrialResult::hasVerdict).toList();
+        return keepAll
+                ? trials
+                : Stream.of(true, false)
+                        .flatMap(hit -> trials.stream()
+                                .filter(replay -> symptom.isShownBy(replay) == hit)
+                                .limit(1))
+                        .toList();
+    }
+
+    /** Returns the latest replay as a line such as {@code 3/10  invalid  14.2 s  reproduced  lost-write 12}. */
+    public String lastRow(int times) {
+        TrialResult replay = replays.get(replays.size() - 1);
+        String shown = symptom.isShownBy(replay) ? "reproduced" : "not shown";
+        return String.format(
+                        Locale.ROOT,
+                        "%4d/%-4d %-13s %7.1f s  %-12s %s",
+                        replays.size(),
+                        times,
+                        replay.status().json(),
+                        replay.seconds(),
+                        replay.hasVerdict() ? shown : "not counted",
+                        replay.violations().isEmpty() ? replay.message() : replay.anomalies())
+                .stripTrailing();
+    }
+
+    /** Returns the overall rate, followed by the rate of each anomaly if there are several. */
+    public String summary() {
+        Proportion rate = symptom.rate(replays);
+        if (rate.trials() == 0) {
+            return "no replay reached a verdict; looked for " + symptom;
+        }
+        StringBuilder text = new StringBuilder("reproduced " + symptom + ": " + rate);
+        if (anomalies.size() > 1) {
+            anomalies.forEach(kind -> text.append(
+                    "\n           " + kind.json() + ": " + Symptom.of(kind).rate(replays)));
+        }
+        return text.toString();
+    }
+
+    /** Returns one line of JSON in the format {@code sunder-replay/1}. */
+    public String json(Path run, int times) {
+        ObjectNode root = JsonMapper.shared().createObjectNode();
+        root.put("format", "sunder-replay/1").put("run", run.toString());
+        root.put("looked-for", symptom.toString()).put("times", times);
+        ArrayNode rows = root.putArray("replays");
+        for (TrialResult replay : replays) {
+            ObjectNode node = rows.addObject()
+                    .put("verdict", replay.status().json())
+                    .put("reproduced", symptom.isShownBy(replay));
+            replay.violations().forEach(node.putObject("anomalies")::put);
+            node.put("seconds", Math.round(replay.seconds() * 10) / 10.0)
+                    .put("message", replay.message())
+                    .put("folder", replay.folder());
+        }
+        put(root.putObject("reproduced"), symptom.rate(replays));
+        ObjectNode byAnomaly = root.putObject("by-anomaly");
+        anomalies.forEach(
+                kind -> put(byAnomaly.putObject(kind.json()), Symptom.of(kind).rate(replays)));
+        return root.toString();
+    }
+
+    private static void put(ObjectNode node, Proportion rate) {
+        node.put("hits", rate.hits()).put("trials", rate.trials());
+        if (rate.trials() > 0) {
+            node.put("rate", (double) rate.hits() / rate.trials());
+        }
+        node.put("low", rate.interval().low()).put("high", rate.interval().high());
+    }
+}

@@ -1,0 +1,89 @@
+package io.sunder.harness.trial;
+
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.ScheduleFile;
+import io.sunder.harness.scenario.RecordedSchedule;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.history.IoReason;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A finished run, with everything that is needed to repeat it.
+ *
+ * @param folder the real path of the run directory, because the link {@code latest} changes with each run
+ * @param schedule the scenario and settings that were run
+ * @param outcome the verdict
+ * @param anomalies the kinds of its violations, the most severe first
+ */
+public record SavedRun(Path folder, RecordedSchedule schedule, Outcome outcome, List<AnomalyKind> anomalies) {
+    public SavedRun {
+        anomalies = List.copyOf(anomalies);
+    }
+
+    /**
+     * Opens a run and checks its history.
+     *
+     * @param name a run directory, or its path in the store: {@code latest}, {@code quickstart} (the latest run of that
+     *     scenario) or {@code quickstart/20261202T165412.878Z}
+     * @param store the directory that contains the runs
+     * @throws ScenarioException if the run does not exist or cannot be repeated
+     * @throws io.sunder.histories.history.HistoryException if its history cannot be read
+     */
+    public static SavedRun open(String name, Path store) {
+        RunDirectory run = find(name, store);
+        RecordedSchedule recorded = RecordedSchedule.read(run.schedule().toString(), ScenarioFile.text(run.schedule()));
+        Verdict verdict = HistoryCheck.check(run.history());
+        List<AnomalyKind> violations = verdict.findings().stream()
+                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                .map(Findings::kind)
+                .distinct()
+                .toList();
+        return new SavedRun(run.path(), recorded, verdict.outcome(), violations);
+    }
+
+    /**
+     * Returns the scenario to repeat.
+     *
+     * @param exact whether to use the recorded node ids and times instead of the planned roles and events
+     */
+    public Scenario scenario(boolean exact) {
+        return exact ? schedule.concrete() : schedule.planned();
+    }
+
+    /** Returns a trial of a scenario with this run's runtime, link engine, images and timeouts. */
+    public Trial trial(Scenario scenario, Path store) {
+        return Trial.of(
+                ScheduleFile.replaySettings(schedule.run(), scenario, ScenarioWriter.textWithSecrets(scenario), store));
+    }
+
+    private static RunDirectory find(String name, Path store) {
+        RunDirectory run = RunDirectory.named(name, store)
+                .filter(candidate -> Files.isRegularFile(candidate.schedule()))
+                .findFirst()
+                .orElseThrow(() -> new ScenarioException(name, 0, 0, whyNotFound(Path.of(name), store)));
+        try {
+            return RunDirectory.of(run.path().toRealPath());
+        } catch (IOException e) {
+            throw new ScenarioException(run.path().toString(), 0, 0, "cannot be read: " + IoReason.of(e));
+        }
+    }
+
+    private static String whyNotFound(Path given, Path store) {
+        return Stream.of(given, store.resolve(given)).anyMatch(path -> Files.exists(path.resolve("scenario.yaml")))
+                ? "the run was aborted before its schedule.yaml was written; run its scenario.yaml instead"
+                : "no such run: neither a directory with a schedule.yaml nor the name of a run in " + store;
+    }
+}

@@ -1,0 +1,63 @@
+package io.sunder.harness.trial;
+
+import io.sunder.harness.trial.TrialResult.Status;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * What a trial must show to reproduce a failure. Replay, shrinking, the self-test and the hunt all use this definition
+ * of "reproduced". A harness error never shows a symptom, and does not count in a rate.
+ */
+public final class Symptom {
+    /** The run is valid, but a partition acknowledged nothing for longer than the scenario's limit. */
+    public static final Symptom UNAVAILABLE = new Symptom(
+            "unavailable",
+            result -> result.status() == Status.VALID && result.liveness().unavailableMs() > 0);
+
+    /** The cluster did not recover, or could not be read, after all faults were healed. */
+    public static final Symptom NO_RECOVERY =
+            new Symptom("no-recovery", result -> !result.liveness().recovered());
+
+    private final String description;
+    private final Predicate<TrialResult> test;
+
+    private Symptom(String description, Predicate<TrialResult> test) {
+        this.description = description;
+        this.test = test;
+    }
+
+    /** Returns the symptom of a violation of any of the anomalies with these names, such as {@code lost-write}. */
+    public static Symptom anyOf(List<String> anomalies) {
+        return new Symptom(
+                String.join(" or ", anomalies),
+                result -> anomalies.stream().anyMatch(result.violations()::containsKey));
+    }
+
+    /** Returns the symptom of a violation of one anomaly. */
+    public static Symptom of(AnomalyKind anomaly) {
+        return anyOf(List.of(anomaly.json()));
+    }
+
+    /** Returns the symptom of a verdict, whatever its reason. */
+    public static Symptom verdict(Outcome outcome) {
+        return new Symptom("the verdict " + outcome.json(), result -> result.status() == Status.of(outcome.json()));
+    }
+
+    public boolean isShownBy(TrialResult result) {
+        return result.hasVerdict() && test.test(result);
+    }
+
+    /** Returns how many of the results with a verdict show the symptom. */
+    public Proportion rate(List<TrialResult> results) {
+        return new Proportion((int) results.stream().filter(this::isShownBy).count(), (int)
+                results.stream().filter(TrialResult::hasVerdict).count());
+    }
+
+    /** Returns a description such as {@code lost-write or duplicate}. */
+    @Override
+    public String toString() {
+        return description;
+    }
+}

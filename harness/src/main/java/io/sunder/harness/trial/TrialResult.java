@@ -1,0 +1,210 @@
+package io.sunder.harness.trial;
+
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.UnknownReason;
+import io.sunder.histories.verdict.Verdict;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The result of one trial.
+ *
+ * @param status the verdict, or a harness error
+ * @param expected the verdict that the scenario expects
+ * @param violations the number of violations by anomaly name, the most severe anomaly first; empty unless invalid
+ * @param liveness the findings about progress, which never make a verdict invalid
+ * @param message one sentence that says why the run is not valid; empty if it is valid
+ * @param seconds the duration of the trial
+ * @param folder the path of the run directory; empty if it was deleted or never created
+ * @param details sentences about the first violation: its truncations and elections, then the faults around it
+ */
+public record TrialResult(
+        TrialKey key,
+        Status status,
+        Status expected,
+        Map<String, Long> violations,
+        Liveness liveness,
+        String message,
+        double seconds,
+        String folder,
+        List<String> details) {
+
+    public TrialResult {
+        violations = Collections.unmodifiableMap(new LinkedHashMap<>(violations));
+        details = List.copyOf(details);
+    }
+
+    /** A verdict, or the lack of one. */
+    public enum Status {
+        VALID,
+        INVALID,
+        UNKNOWN,
+        /** The harness could not carry out the trial. This says nothing about the system under test. */
+        HARNESS_ERROR;
+
+        /** Returns the name in files and messages, such as {@code harness-error}. */
+        public String json() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        /**
+         * Returns the status with this {@link #json} name.
+         *
+         * @throws IllegalArgumentException if there is none
+         */
+        public static Status of(String json) {
+            return Arrays.stream(values())
+                    .filter(status -> status.json().equals(json))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("unknown status '" + json + "'"));
+        }
+    }
+
+    /** The status compared with the expected one. A control scenario that must be invalid passes when it is invalid. */
+    public enum Category {
+        AS_EXPECTED,
+        /** An unexpected anomaly was found, or an expected one was not. */
+        FAILED,
+        UNKNOWN,
+        HARNESS_ERROR;
+
+        /** Returns the name for messages, such as {@code as expected}. */
+        public String describe() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+    }
+
+    /**
+     * The findings about progress in a run.
+     *
+     * @param unavailableMs the longest time without an acknowledgement if it exceeded the scenario's
+     *     {@code unavailable-limit}, otherwise 0
+     * @param recovered false if the cluster did not recover, or could not be read, after all faults were healed
+     */
+    public record Liveness(long unavailableMs, boolean recovered) {
+        /** No finding. */
+        public static final Liveness OK = new Liveness(0, true);
+
+        /** Returns the findings of a verdict. */
+        public static Liveness of(Verdict verdict) {
+            long unavailableMs = verdict.availability().values().stream()
+                    .filter(partition -> !partition.windows().isEmpty())
+                    .mapToLong(partition -> partition.longestMs())
+                    .max()
+                    .orElse(0);
+            // A failure of the harness, such as a fault that was not healed, can keep a correct cluster from
+            // recovering.
+            boolean clusterFailed = verdict.hasUnknown(UnknownReason.Category.CLUSTER)
+                    && !verdict.hasUnknown(UnknownReason.Category.HARNESS);
+            return new Liveness(unavailableMs, !clusterFailed);
+        }
+    }
+
+    /** Returns a result without duration, run directory and details. */
+    public static TrialResult of(
+            TrialKey key, Status status, Status expected, Map<String, Long> violations, String message) {
+        return new TrialResult(key, status, expected, violations, Liveness.OK, message, 0, "", List.of());
+    }
+
+    /** Returns the result of a checked run, without a duration. */
+    public static TrialResult of(TrialKey key, Status expected, Verdict verdict, RunDirectory directory) {
+        List<Findings> findings = verdict.findings().stream()
+                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                .toList();
+        Map<String, Long> violations = new LinkedHashMap<>();
+        findings.forEach(found -> violations.merge(found.kind().json(), found.count(), Long::sum));
+        Optional<Findings> worst = findings.stream().findFirst();
+        return new TrialResult(
+                key,
+                Status.of(verdict.outcome().json()),
+                expected,
+                violations,
+                Liveness.of(verdict),
+                worst.map(found -> found.extents().get(0).headline(found.kind()))
+                        .orElseGet(() -> String.join("; ", verdict.unknownMessages())),
+                0,
+                directory.path().toString(),
+                worst.map(TrialResult::detailsOf).orElse(List.of()));
+    }
+
+    private static List<String> detailsOf(Findings found) {
+        List<String> lines = new ArrayList<>();
+        found.extents().get(0).causes().forEach(cause -> lines.add(cause.text()));
+        lines.add("for example, " + found.examples().get(0).explanation());
+        found.examples().get(0).context().forEach(event -> lines.add("context: " + event));
+        return lines;
+    }
+
+    /** Returns false for a harness error, which counts neither as a hit nor as a miss in any rate. */
+    public boolean hasVerdict() {
+        return status != Status.HARNESS_ERROR;
+    }
+
+    public Category category() {
+        if (!hasVerdict()) {
+            return Category.HARNESS_ERROR;
+        }
+        if (status == expected) {
+            return Category.AS_EXPECTED;
+        }
+        return status == Status.UNKNOWN ? Category.UNKNOWN : Category.FAILED;
+    }
+
+    /** Returns a text such as {@code invalid, expected valid: ...}. */
+    public String reason() {
+        return status.json() + ", expected " + expected.json() + (message.isEmpty() ? "" : ": " + message);
+    }
+
+    /** Returns the violations as a text such as {@code lost-write 12, duplicate 1}. */
+    public String anomalies() {
+        return describe(violations);
+    }
+
+    /** Formats numbers of violations as {@link #anomalies} does. */
+    public static String describe(Map<String, Long> violations) {
+        return violations.entrySet().stream()
+                .map(entry -> entry.getKey() + " " + entry.getValue())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the run directory, unless it was deleted or never created. */
+    public Optional<RunDirectory> directory() {
+        return folder.isEmpty() ? Optional.empty() : Optional.of(RunDirectory.of(Path.of(folder)));
+    }
+
+    /** Deletes the run directory, if any, and returns this result without it. */
+    public TrialResult deleteRun() {
+        directory().ifPresent(RunDirectory::delete);
+        return withFolder("");
+    }
+
+    public TrialResult withKey(TrialKey key) {
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, folder, details);
+    }
+
+    public TrialResult withStatus(Status status) {
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, folder, details);
+    }
+
+    public TrialResult withSeconds(double seconds) {
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, folder, details);
+    }
+
+    public TrialResult withFolder(String folder) {
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, folder, details);
+    }
+
+    public TrialResult withDetails(List<String> details) {
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, folder, details);
+    }
+}

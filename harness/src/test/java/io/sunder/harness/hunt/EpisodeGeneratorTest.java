@@ -1,0 +1,237 @@
+package io.sunder.harness.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.FaultKind;
+import io.sunder.harness.fault.FaultKinds;
+import io.sunder.harness.hunt.EpisodeLoad.Clients;
+import io.sunder.harness.hunt.EpisodeLoad.Variation;
+import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
+import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.nemesis.FaultTemplate;
+import io.sunder.harness.nemesis.FaultTemplates;
+import io.sunder.harness.nemesis.RandomDraws;
+import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.trial.SettingsException;
+import io.sunder.histories.check.HistoryIndex;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.HistoryHeader.Expectations;
+import io.sunder.histories.history.HistoryRecorder;
+import io.sunder.workloads.client.ClientDefaults;
+import io.sunder.workloads.workload.Workload;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EpisodeGeneratorTest {
+    private static final EpisodeGenerator GENERATOR = generator();
+
+    private final RandomDraws draws = new RandomDraws(new SplittableRandom(1));
+
+    private static EpisodeGenerator generator(String... faults) {
+        return new EpisodeGenerator(new HuntSettings(
+                "kafka",
+                List.of(),
+                Map.of(),
+                List.of(faults),
+                Duration.ZERO,
+                1,
+                1,
+                true,
+                Set.of(),
+                false,
+                Path.of(""),
+                Optional.empty(),
+                Optional.empty()));
+    }
+
+    @Test
+    void everyPlanIsASafeAndValidScenarioAndEveryFaultKindIsDrawn() {
+        // These are drawn only if the user gives them.
+        Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run"));
+        EpisodePlan plan = GENERATOR.draw(draws);
+        for (int i = 0; i < 1_500; i++) {
+            plan = GENERATOR.mutate(GENERATOR.draw(draws), plan, draws);
+            Scenario scenario = GENERATOR.scenario(plan, "t", i);
+            assertEquals(scenario, ScenarioFile.parse("episode", ScenarioWriter.text(scenario)));
+            assertThat(scenario.faults()).hasSizeBetween(1, EpisodeGenerator.MAX_FAULTS);
+            List<String> crashes = scenario.faults().stream()
+                    .map(FaultSpec::fault)
+                    .filter(fault -> fault.name().matches("wipe|corrupt|lose-unflushed|kill")
+                            && !fault.selectors().get(0).isController())
+                    .map(Fault::name)
+                    .toList();
+            assertTrue(crashes.size() < 2 || crashes.stream().allMatch("kill"::equals), crashes::toString);
+            scenario.faults().forEach(fault -> kinds.add(fault.fault().name()));
+        }
+        assertThat(kinds)
+                .containsExactlyInAnyOrderElementsOf(
+                        FaultKinds.ALL.stream().map(FaultKind::name).toList());
+    }
+
+    @Test
+    void templateNamesAreUnique() {
+        assertThat(FaultTemplates.ALL).map(FaultTemplate::name).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aBackgroundFaultIsInItsShareOfTheEpisodesAndOutlastsTheOthers() {
+        List<EpisodePlan> plans = Stream.generate(() -> GENERATOR.draw(draws))
+                .filter(plan -> plan.load().clients() == Clients.LOG)
+                .limit(1_000)
+                .toList();
+        int shuffled = 0;
+        for (EpisodePlan plan : plans) {
+            for (PlannedFault fault : plan.faults()) {
+                if (fault.template().equals("fast-elections")) {
+                    shuffled++;
+                    assertThat(fault.startMs()).isZero();
+                    assertThat(plan.faults())
+                            .allMatch(other -> other.startMs() + other.durationMs() <= fault.durationMs());
+                }
+            }
+            assertThat(GENERATOR.mutate(plan, plan, draws).faults())
+                    .filteredOn(
+                            fault -> fault.startMs() == 0 && fault.template().equals("fast-elections"))
+                    .hasSizeLessThan(2);
+        }
+        assertThat(shuffled).isBetween(800, 900);
+    }
+
+    @Test
+    void everyPairOfVariationsOccursAndKafkasClientsAcceptEveryLoad() {
+        Set<List<Variation>> pairs = new HashSet<>();
+        EpisodeLoad load = EpisodeLoad.draw(draws);
+        for (int i = 0; i < 300; i++) {
+            load = i % 2 == 0 ? EpisodeLoad.draw(draws) : load.mutate(draws);
+            Set<Variation> all = load.variations();
+            all.forEach(one -> all.forEach(other -> pairs.add(List.of(one, other))));
+            Map<String, String> producer = load.workload("t").get(Workload.PRODUCER);
+            Map<String, Object> properties = new HashMap<>(
+                    load.clients() == Clients.TRANSACTIONS
+                            ? ClientDefaults.transactional("localhost:1", "a", "a", producer)
+                            : ClientDefaults.producer("localhost:1", "a", producer, Optional.empty()));
+            properties.put("key.serializer", ByteArraySerializer.class);
+            properties.put("value.serializer", ByteArraySerializer.class);
+            ProducerConfig config = new ProducerConfig(properties);
+            assertThat(config.getInt("delivery.timeout.ms"))
+                    .as("%s", load)
+                    .isGreaterThan(config.getInt("request.timeout.ms")
+                            + config.getLong("linger.ms").intValue());
+        }
+        int variations = Variation.values().length;
+        assertThat(pairs)
+                .as("all but short transactions with the three variations that exclude transactions")
+                .hasSize(variations * variations - 2 * 3);
+    }
+
+    @Test
+    void faultsThatNeedASpecialClusterAreDrawnIfTheyAreGiven() {
+        EpisodeGenerator generator = generator(
+                "disk-full: $A", "clock-skew: {nodes: $A, by: <-10m|2s>}", "upgrade: {nodes: [$A], to: 'kafka:4.3.1'}");
+        assertThat(Stream.generate(() -> generator.draw(draws))
+                        .limit(50)
+                        .flatMap(plan -> generator.scenario(plan, "t", 1).faults().stream())
+                        .map(fault -> fault.fault().name()))
+                .contains("disk-full", "clock-skew", "upgrade", "kill");
+    }
+
+    @Test
+    void anErrorInOneChoiceOfACustomFaultIsReportedAtOnce() {
+        assertThatThrownBy(() -> generator("pause: <1|2|7>"))
+                .isInstanceOf(SettingsException.class)
+                .hasMessageStartingWith("--fault 'pause: <1|2|7>': ")
+                .hasMessageContaining("pause: 7");
+        assertThatThrownBy(() -> generator("pause: 1, for: 2s")).hasMessageContaining("the hunt chooses it");
+    }
+
+    @Test
+    void aPlanThatReachedRareSituationsIsMutatedMostAlsoInALaterHunt(@TempDir Path folder) {
+        Corpus first = new Corpus(folder, OngoingRuns.silent());
+        for (int i = 0; i < 20; i++) {
+            assertTrue(first.learn(GENERATOR.draw(draws), Set.of("election"), true));
+        }
+        assertFalse(first.learn(GENERATOR.draw(draws), Set.of("election"), false));
+        EpisodeLoad load = new EpisodeLoad(Clients.LOG, Set.of(Variation.SMALL_ISR));
+        String custom = new CustomFault("disk-full: $A").template(load).name();
+        EpisodePlan rare = new EpisodePlan(
+                load, List.of(new PlannedFault(0, 500, custom, 1), new PlannedFault(9, 500, custom, 2)));
+        assertTrue(first.learn(
+                rare, IntStream.range(0, 200).mapToObj(String::valueOf).collect(Collectors.toSet()), false));
+        first.save();
+
+        Corpus next = new Corpus(folder, OngoingRuns.silent());
+        assertThat(next.neverReached()).contains("truncation").doesNotContain("election");
+        EpisodeGenerator withCustom = generator("disk-full: $A");
+        assertThat(Stream.generate(() -> next.next(withCustom, draws))
+                        .limit(30)
+                        .filter(child -> child.faults().stream().anyMatch(rare.faults()::contains))
+                        .count())
+                .isBetween(7L, 27L);
+        assertThat(Stream.generate(() -> next.next(GENERATOR, draws))
+                        .limit(100)
+                        .flatMap(plan -> plan.faults().stream()))
+                .as("a hunt that was not given that fault")
+                .noneMatch(fault -> fault.template().equals(custom));
+    }
+
+    @Test
+    void situationsArePairedWithinOnePartition(@TempDir Path folder) {
+        Path file = folder.resolve("history.jsonl");
+        try (HistoryRecorder recorder = HistoryRecorder.create(
+                file,
+                new HistoryHeader("", 1, "", Contract.strictest(), Optional.empty(), List.of(), Expectations.none()),
+                new AtomicLong()::incrementAndGet)) {
+            recorder.invokeSend(0, "a-0", 1);
+            recorder.invokeSend(1, "b-0", 1);
+            for (int epoch = 0; epoch < 2; epoch++) {
+                for (int broker = 0; broker < 3; broker++) {
+                    recorder.observeReplicas(Map.of(
+                            "a-0",
+                            Map.of(
+                                    "replica",
+                                    broker,
+                                    "role",
+                                    broker == epoch ? "leader" : "follower",
+                                    "epoch",
+                                    epoch,
+                                    "leo",
+                                    5 * epoch,
+                                    "hw",
+                                    0)));
+                }
+            }
+            recorder.observeReplicas(Map.of("b-0", Map.of("replica", 1, "truncated-to", 3)));
+        }
+        assertThat(Situation.reached(HistoryIndex.of(file)))
+                .containsExactlyInAnyOrder(
+                        "election",
+                        "leader with trailing high watermark",
+                        "election + leader with trailing high watermark",
+                        "truncation");
+    }
+}

@@ -1,0 +1,234 @@
+package io.sunder.harness.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.github.luben.zstd.ZstdOutputStream;
+import io.sunder.harness.campaign.WorkShard;
+import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialResult.Status;
+import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.UnknownReason;
+import io.sunder.histories.verdict.Verdict;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs hunts through their Java entry point, with example histories instead of clusters. */
+class HuntTest {
+    private static final Path EXAMPLES = Path.of("../histories/examples");
+    private static final CheckedHistory VALID = example("healed-partition");
+    private static final CheckedHistory DUPLICATE = example("duplicate");
+
+    @TempDir
+    private Path folder;
+
+    private final OngoingRuns runs = new OngoingRuns();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final Console console =
+            new Console(new PrintStream(output, true, StandardCharsets.UTF_8), false, false, 200);
+    private final List<Scenario> executed = new ArrayList<>();
+    private boolean firstOnly;
+    private Set<AnomalyKind> known = Set.of();
+    private Optional<WorkShard> shard = Optional.empty();
+
+    private static CheckedHistory example(String name) {
+        return HistoryCheck.examine(EXAMPLES.resolve(name + ".jsonl"));
+    }
+
+    private HuntSettings settings(Duration budget) {
+        return new HuntSettings(
+                "target-broker",
+                List.of(),
+                Map.of(),
+                List.of(),
+                budget,
+                1,
+                1,
+                false,
+                known,
+                firstOnly,
+                folder,
+                Optional.empty(),
+                shard);
+    }
+
+    /** Hunts with a fake cluster, and stops the hunt at the first episode after {@code lastEpisode}. */
+    private List<TrialResult> hunt(int lastEpisode, Function<Scenario, CheckedHistory> cluster)
+            throws IOException, InterruptedException {
+        OngoingRuns stoppable = new OngoingRuns();
+        try (Hunt hunt = Hunt.open(settings(Duration.ofHours(1)), stoppable, console)) {
+            return hunt.run(() -> new FakeCluster(scenario -> {
+                if (scenario.seed() > lastEpisode) {
+                    stoppable.stop();
+                    return VALID;
+                }
+                executed.add(scenario);
+                return cluster.apply(scenario);
+            }));
+        }
+    }
+
+    private record FakeCluster(Function<Scenario, CheckedHistory> outcome) implements EpisodeExecutor {
+        @Override
+        public CheckedHistory execute(RunSettings episode, RunDirectory directory, Supplier<Optional<Scenario>> next) {
+            var unused = next.get();
+            RunDirectory.write(directory.scenario(), ScenarioWriter.text(episode.scenario()));
+            return outcome.apply(episode.scenario());
+        }
+
+        @Override
+        public Path nodes() {
+            return Path.of("");
+        }
+
+        @Override
+        public void saveEvidence(RunDirectory directory, boolean stopCluster) throws IOException {
+            try (OutputStream history = new ZstdOutputStream(Files.newOutputStream(directory.history()))) {
+                Files.copy(EXAMPLES.resolve("duplicate.jsonl"), history);
+            }
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private String printed() {
+        return output.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void anUnreadableHistoryCostsOnlyItsEpisode() throws IOException, InterruptedException {
+        List<TrialResult> results = hunt(3, scenario -> scenario.seed() == 2 ? example("no-such-history") : VALID);
+
+        assertThat(results).map(TrialResult::status).containsExactly(Status.VALID, Status.HARNESS_ERROR, Status.VALID);
+        assertThat(results.get(1).message()).contains("no-such-history");
+        assertThat(Path.of(results.get(1).folder())).isDirectory();
+        assertThat(results.get(0).folder()).isEmpty();
+    }
+
+    @Test
+    void threeHarnessErrorsInARowAbortTheHunt() {
+        assertThatThrownBy(() -> hunt(10, scenario -> example("no-such-history")))
+                .isInstanceOf(RunException.class)
+                .hasMessageContaining("no-such-history");
+        assertThat(executed).hasSize(3);
+    }
+
+    @Test
+    void aCrashedCheckerIsAHarnessErrorAndNoFinding() throws IOException, InterruptedException {
+        Verdict crashed = DiagnosisTest.withUnknown(VALID.verdict(), UnknownReason.Kind.CHECKER_CRASHED);
+
+        List<TrialResult> results =
+                hunt(1, scenario -> new CheckedHistory(crashed, VALID.history(), List.of(), List.of()));
+
+        assertThat(results).map(TrialResult::status).containsExactly(Status.HARNESS_ERROR);
+        assertThat(printed()).doesNotContain("found ");
+    }
+
+    @Test
+    void vacuousAndUnsupportedEpisodesLeaveNoResult() throws IOException, InterruptedException {
+        List<TrialResult> results = hunt(6, scenario -> {
+            if (scenario.seed() < 5) {
+                throw new ScenarioException("hunt", 0, 0, "the target has no transactions");
+            }
+            return scenario.seed() == 5 ? example("vacuous-fault") : VALID;
+        });
+
+        assertThat(results).map(result -> result.key().seed()).containsExactly(6L);
+        assertThat(HuntState.read(folder).orElseThrow().vacuous()).isEqualTo(1);
+    }
+
+    @Test
+    void aNewFindingIsShrunkToTheFaultThatItNeeds() throws IOException, InterruptedException {
+        List<TrialResult> results = hunt(
+                1,
+                scenario ->
+                        scenario.faults().stream().anyMatch(fault -> fault.id().equals("f2")) ? DUPLICATE : VALID);
+
+        assertThat(executed.get(0).faults()).hasSizeGreaterThan(1);
+        Path finding = Path.of(results.get(0).folder());
+        Scenario shrunk = ScenarioFile.parse("shrunk", Files.readString(finding.resolve("shrunk.yaml")));
+        assertThat(shrunk.faults()).map(FaultSpec::id).containsExactly("f2");
+        assertThat(finding.resolve("history.jsonl")).exists();
+        assertThat(results.get(0).details().get(0)).contains("reproduced on a fresh cluster", "shrunk to 1 of");
+        assertThat(executed).map(scenario -> scenario.topics().get(0).name()).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aKnownAnomalyIsListedButNeitherFailsNorIsShrunk() throws IOException, InterruptedException {
+        known = Set.of(AnomalyKind.DUPLICATE);
+
+        List<TrialResult> results = hunt(2, scenario -> DUPLICATE);
+
+        assertThat(results).map(TrialResult::category).containsOnly(TrialResult.Category.AS_EXPECTED);
+        assertThat(results.get(1).details()).containsExactly("the same symptom as episode 1");
+        assertThat(executed).hasSize(2);
+    }
+
+    @Test
+    void aShardStopsAtItsFirstViolationAndRemembersItWhenResumed() throws IOException, InterruptedException {
+        firstOnly = true;
+        shard = Optional.of(new WorkShard(2, 3));
+        hunt(100, scenario -> scenario.seed() == 5 ? DUPLICATE : VALID);
+        assertThat(executed).map(Scenario::seed).containsExactly(2L, 5L);
+
+        try (Hunt resumed = Hunt.open(settings(Duration.ZERO), runs, console)) {
+            assertThat(resumed.run()).map(TrialResult::status).containsExactly(Status.VALID, Status.INVALID);
+            assertThat(resumed.summarize().remarks())
+                    .anyMatch(line -> line.startsWith("duplicate, in 1 of the episodes: "));
+        }
+        assertThat(folder.resolve("summary.html")).exists();
+    }
+
+    @Test
+    void aDirectoryInUseOrWithOtherSettingsIsRefused() throws IOException, InterruptedException {
+        hunt(1, scenario -> {
+            assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console))
+                    .isInstanceOf(SettingsException.class);
+            return VALID;
+        });
+        known = Set.of(AnomalyKind.DUPLICATE);
+
+        assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console))
+                .hasMessageContaining("other settings");
+    }
+
+    @Test
+    void aCorpusInTheOldFormatIsIgnoredWithAWarning() throws IOException, InterruptedException {
+        Files.writeString(Files.createDirectory(folder.resolve("corpus")).resolve("corpus.json"), """
+                {"counts":{"election":1},"plans":[{"plan":{"load":{"clients":"LOG","variations":[]},
+                "strikes":[{"atMs":0,"forMs":500,"pattern":"stop: $A","fault":"stop: 1"}]},"reached":[],"tries":0}]}
+                """);
+
+        assertThat(hunt(1, scenario -> VALID)).hasSize(1);
+        assertThat(printed()).containsPattern("warning +ignoring .*corpus.json");
+    }
+}

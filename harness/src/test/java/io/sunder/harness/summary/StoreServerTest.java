@@ -1,0 +1,123 @@
+package io.sunder.harness.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.trial.Results;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoreServerTest {
+    private static final Instant NIGHT = Instant.parse("2026-12-04T22:00:00Z");
+    private static final String FIRST = "a/20261204T220000.000Z";
+
+    @TempDir
+    private Path folder;
+
+    private Path store;
+    private StoreServer server;
+
+    @BeforeEach
+    void serve() throws IOException {
+        store = folder.resolve("store");
+        Files.writeString(
+                RunDirectory.create(store, "a", NIGHT).verdict(), "{\"verdict\":\"unknown\",\"unknown\":[\"<b>few\"]}");
+        Files.writeString(
+                RunDirectory.create(store, "a", NIGHT.plus(Duration.ofDays(1))).verdict(), "{\"verdict\":\"valid\"}");
+        server = new StoreServer(store, 0);
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private String send(String request, String host) throws IOException {
+        try (Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), server.address().getPort())) {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream()
+                    .write((request + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n")
+                            .getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private String get(String path) throws IOException {
+        return send("GET " + path, "localhost:1");
+    }
+
+    @Test
+    void theTrendIsInheritedAndCountedOnce() throws IOException {
+        Path monday = Files.createDirectory(store.resolve("monday"));
+        Path tuesday = Files.createDirectory(store.resolve("tuesday"));
+        CampaignTrend.read(monday).with(List.of(Results.valid("q", 1)), NIGHT).write(monday);
+        for (int call = 1; call <= 2; call++) {
+            CampaignTrend.read(tuesday)
+                    .after(CampaignTrend.read(monday))
+                    .with(List.of(Results.valid("q", 2), Results.invalid("q", 3)), NIGHT.plus(Duration.ofDays(call)))
+                    .write(tuesday);
+        }
+        assertEquals(2, CampaignTrend.read(tuesday).all().size());
+        assertThat(get("/")).contains("files/monday/summary.html", "&lt;b&gt;few");
+        assertThat(get("/").replaceAll("(<[^>]*>|\\s)+", " "))
+                .contains("Scenario 2026-12-05 2026-12-04 a 1 ok 1 of 1 unknown q 1 of 2 failed 1 ok");
+    }
+
+    @Test
+    void unreadableFilesAreReportedAndTheRestIsShown() throws IOException {
+        Files.createDirectories(store.resolve("x/20261399T000000.000Z"));
+        Files.createFile(store.resolve("x/nights.json"));
+        assertThat(get("/")).contains("nights.json cannot be read", FIRST);
+    }
+
+    @Test
+    void twoRunsAreCompared() throws IOException {
+        assertThat(get("/compare?run=" + FIRST + "&run=a%2F20261205T220000.000Z"))
+                .contains("<td>verdict</td><td>unknown</td><td>valid</td>");
+        assertThat(get("/compare?run=" + FIRST + "&run=..")).startsWith("HTTP/1.1 400");
+    }
+
+    @Test
+    void aRunWhoseProcessIsGoneIsNotLive() throws IOException {
+        Files.writeString(store.resolve(FIRST + "/live.txt"), Integer.MAX_VALUE + "\n0:12 left");
+        assertThat(get("/live")).contains("Nothing is running");
+    }
+
+    @Test
+    void refusesForeignHostsWritesSecretsAndFilesOutsideTheStore() throws IOException {
+        Files.createSymbolicLink(
+                store.resolve("link.json"), Files.writeString(folder.resolve("outside.json"), "secret"));
+        Files.createSymbolicLink(
+                store.resolve("inner.json"), Files.writeString(store.resolve("server.properties"), "secret"));
+        assertThat(get("/files/" + FIRST + "/verdict.json"))
+                .startsWith("HTTP/1.1 200")
+                .contains("sandbox");
+        for (String path : List.of(
+                "../outside.json",
+                "%2e%2e/outside.json",
+                folder + "/outside.json",
+                "link.json",
+                "inner.json",
+                "server.properties",
+                "a",
+                "%00.json")) {
+            assertThat(get("/files/" + path)).as(path).startsWith("HTTP/1.1 404");
+        }
+        assertThat(send("GET /", "localhost.example.org")).startsWith("HTTP/1.1 403");
+        assertThat(send("DELETE /files/" + FIRST + "/verdict.json", "localhost"))
+                .startsWith("HTTP/1.1 405");
+    }
+}

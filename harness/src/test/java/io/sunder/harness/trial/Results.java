@@ -1,0 +1,40 @@
+package io.sunder.harness.trial;
+
+import io.sunder.harness.trial.TrialResult.Status;
+import java.util.List;
+import java.util.Map;
+
+/** Results for tests. */
+public final class Results {
+    private Results() {}
+
+    /** Returns a result of a scenario that expects a valid run. */
+    public static TrialResult of(String scenario, long seed, Status status, Map<String, Long> violations) {
+        return TrialResult.of(new TrialKey(scenario, seed), status, Status.VALID, violations, "");
+    }
+
+    public static TrialResult valid(String scenario, long seed) {
+        return of(scenario, seed, Status.VALID, Map.of()).withSeconds(60);
+    }
+
+    public static TrialResult invalid(String scenario, long seed) {
+        String message = "value 7 <lost> & \"gone\"\u0001";
+        return TrialResult.of(
+                        new TrialKey(scenario, seed), Status.INVALID, Status.VALID, Map.of("lost-write", 3L), message)
+                .withSeconds(61.25)
+                .withFolder("store/" + scenario)
+                .withDetails(List.of("around it: fault f1 (kill broker-1)"));
+    }
+
+    /** Returns a result of a control scenario, which expects an invalid run. */
+    public static TrialResult control(long seed, Status status) {
+        return TrialResult.of(new TrialKey("control", seed), status, Status.INVALID, Map.of("duplicate", 1L), "twice")
+                .withSeconds(10);
+    }
+
+    public static TrialResult inconclusive(String scenario, long seed, Status status) {
+        return TrialResult.of(new TrialKey(scenario, seed), status, Status.VALID, Map.of(), "no port free")
+                .withSeconds(5)
+                .withFolder("f");
+    }
+}

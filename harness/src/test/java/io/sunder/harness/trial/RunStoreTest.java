@@ -1,0 +1,95 @@
+package io.sunder.harness.trial;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunStoreTest {
+    @TempDir
+    Path store;
+
+    private RunDirectory run(String scenario) {
+        return RunDirectory.create(store.resolve("runs"), scenario, Instant.parse("2026-12-04T22:00:00Z"));
+    }
+
+    private static TrialResult result(String folder) {
+        return Results.invalid("a", 1).withFolder(folder);
+    }
+
+    @Test
+    void keepsOnlyTheRunsOfResultsEvenIfTheStoreWasMoved() {
+        RunDirectory named = run("a");
+        RunDirectory killed = run("a");
+        String before = "/elsewhere/runs/a/" + named.path().getFileName();
+
+        new RunStore(store).removeAllBut(List.of(result(before), result("")));
+
+        assertTrue(Files.isDirectory(named.path()));
+        assertFalse(Files.exists(killed.path()));
+    }
+
+    @Test
+    void listsTheFilesOfARunRelativeToTheParentDirectory() throws IOException {
+        RunDirectory run = run("a");
+        for (Path file : List.of(run.log(), run.schedule(), run.history(), run.verdict())) {
+            Files.createFile(file);
+        }
+        String name = run.path().getFileName().toString();
+        String below = "runs/a/" + name + "/";
+
+        assertEquals(
+                List.of(
+                        below + "verdict.json",
+                        below + "history.jsonl.zst",
+                        below + "schedule.yaml",
+                        below + "sunder.log"),
+                new RunStore(store).files(result("/elsewhere/runs/a/" + name)));
+        assertEquals(List.of(), new RunStore(store).files(result("")));
+    }
+
+    @Test
+    void removesDanglingLinks() throws IOException {
+        RunDirectory first = run("a");
+        RunDirectory second = run("b");
+        Path latest = store.resolve("runs/latest");
+        assertTrue(Files.exists(latest));
+
+        second.delete();
+        assertTrue(Files.isSameFile(first.path(), latest));
+        assertFalse(Files.exists(store.resolve("runs/b/latest"), LinkOption.NOFOLLOW_LINKS));
+        assertTrue(Files.exists(store.resolve("runs/a/latest")));
+
+        new RunStore(store).removeAllBut(List.of());
+        assertFalse(Files.exists(first.path()));
+        assertFalse(Files.exists(latest, LinkOption.NOFOLLOW_LINKS));
+        assertFalse(Files.exists(store.resolve("runs/a/latest"), LinkOption.NOFOLLOW_LINKS));
+    }
+
+    @Test
+    void refusesAStoreWithUnrelatedRuns() {
+        new RunStore(store).requireOwn(false);
+        run("a");
+        new RunStore(store).requireOwn(true);
+        RunException thrown = assertThrows(RunException.class, () -> new RunStore(store).requireOwn(false));
+        assertTrue(thrown.getMessage().contains("choose another directory"), thrown::getMessage);
+    }
+
+    @Test
+    void keepsDirectoriesThatAreNotRuns() throws IOException {
+        Path notes = Files.createDirectories(store.resolve("runs/a/notes"));
+        new RunStore(store).removeAllBut(List.of());
+        assertTrue(Files.isDirectory(notes));
+    }
+}

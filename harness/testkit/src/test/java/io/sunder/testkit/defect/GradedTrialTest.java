@@ -1,0 +1,113 @@
+package io.sunder.testkit.defect;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.trial.TrialKey;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialResult.Status;
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.verdict.UnknownReason;
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Availability;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.testkit.defect.GradedTrial.Grade;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class GradedTrialTest {
+    private static final Availability OUTAGE = new Availability(9000, List.of(new Availability.Window(2000, 11_000)));
+    private static final Availability SHORT_PAUSE = new Availability(900, List.of());
+    private static final UnknownReason NO_WITNESS =
+            new UnknownReason(UnknownReason.Kind.FAULT_WITHOUT_EFFECT, "no witness of f1");
+
+    private static Verdict example(String name) {
+        return HistoryCheck.check(Path.of("../../histories/examples/" + name + ".jsonl"));
+    }
+
+    /** Returns a verdict without violations. */
+    private static Verdict verdict(List<UnknownReason> unknown, Availability availability) {
+        Verdict base = example("healed-partition");
+        return new Verdict(
+                unknown.isEmpty() ? Outcome.VALID : Outcome.UNKNOWN,
+                base.history(),
+                base.events(),
+                base.operations(),
+                base.contract(),
+                base.claim(),
+                base.findings(),
+                unknown,
+                base.faults(),
+                Map.of("orders-0", availability),
+                base.unavailableLimitMs(),
+                base.warnings());
+    }
+
+    private static GradedTrial graded(String anomaly, boolean affected, Verdict verdict) {
+        TrialResult result =
+                TrialResult.of(new TrialKey("s", 1), Status.VALID, verdict, RunDirectory.of(Path.of("run")));
+        return GradedTrial.of(result, new PlantedDefect("id", "", anomaly, "", "").symptom(), affected);
+    }
+
+    @Test
+    void aViolationOfTheExpectedAnomalyIsCorrect() {
+        assertEquals(
+                new GradedTrial(Grade.CORRECT, "invalid: 1 lost-write", 0),
+                graded("lost-write", true, example("lost-write")));
+    }
+
+    @Test
+    void anotherAnomalyIsAMissWithTheDefectAndAnAlarmWithoutIt() {
+        assertEquals(
+                Grade.MISSED,
+                graded("vanished-read", true, example("lost-write")).grade());
+        assertEquals(
+                Grade.FALSE_ALARM,
+                graded("vanished-read", false, example("lost-write")).grade());
+    }
+
+    @Test
+    void anAnomalyThatTheContractAllowsDoesNotCount() {
+        assertEquals(
+                Grade.MISSED,
+                graded("legal-loss", true, example("legal-loss-acks-1")).grade());
+        assertEquals(
+                Grade.CORRECT,
+                graded("lost-write", false, example("legal-loss-acks-1")).grade());
+    }
+
+    @Test
+    void anOutageCountsOnlyInAValidRun() {
+        assertEquals(
+                new GradedTrial(Grade.CORRECT, "valid: unavailable for 9000 ms", 0),
+                graded("unavailable", true, verdict(List.of(), OUTAGE)));
+        assertEquals(
+                Grade.MISSED,
+                graded("unavailable", true, verdict(List.of(), SHORT_PAUSE)).grade());
+        assertEquals(
+                Grade.MISSED,
+                graded("unavailable", true, verdict(List.of(NO_WITNESS), OUTAGE))
+                        .grade());
+    }
+
+    @Test
+    void anOutageIsAnAlarmOnlyIfTheDefectWouldCauseOne() {
+        assertEquals(
+                Grade.FALSE_ALARM,
+                graded("unavailable", false, verdict(List.of(), OUTAGE)).grade());
+        assertEquals(
+                Grade.CORRECT,
+                graded("lost-write", false, verdict(List.of(), OUTAGE)).grade());
+    }
+
+    @Test
+    void anUnknownRunIsNeverCorrectAndGivesItsReason() {
+        Verdict unknown = verdict(List.of(NO_WITNESS), SHORT_PAUSE);
+        assertEquals(Grade.MISSED, graded("lost-write", true, unknown).grade());
+        assertEquals(
+                new GradedTrial(Grade.UNPROVEN, "unknown: no witness of f1", 0), graded("lost-write", false, unknown));
+    }
+}
