@@ -1,34 +1,21 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.campaign.CampaignPlan;
-import io.sunder.harness.campaign.CampaignPlan.CampaignCase;
-import io.sunder.harness.campaign.CampaignReport;
-import io.sunder.harness.campaign.CampaignRunner;
-import io.sunder.harness.campaign.CampaignRunner.KeepPolicy;
-import io.sunder.harness.campaign.CampaignSettings;
-import io.sunder.harness.campaign.CaseResult;
-import io.sunder.harness.campaign.Comparison;
-import io.sunder.harness.campaign.Merge;
-import io.sunder.harness.campaign.Nights;
-import io.sunder.harness.campaign.ResultFile;
-import io.sunder.harness.campaign.RunFolders;
-import io.sunder.harness.campaign.RunFolders.FolderLock;
+import io.sunder.harness.campaign.Campaign;
+import io.sunder.harness.campaign.Seeds;
 import io.sunder.harness.campaign.WorkShard;
-import io.sunder.harness.campaign.WorkShard.ShardFile;
-import io.sunder.harness.cli.CampaignSources.ScenarioProblems;
-import io.sunder.harness.cli.CampaignSources.Seeds;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.summary.CampaignReport;
+import io.sunder.harness.trial.TimeBudget;
+import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.yaml.SecretSettings;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,19 +24,18 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code sunder campaign}: many scenarios with many seeds. */
+/** {@code sunder campaign}: runs many scenarios with many seeds. */
 @Command(
         name = "campaign",
         mixinStandardHelpOptions = true,
         description = {
-            "Runs every scenario with every seed, once each, and says how often each one failed.",
-            "Results are saved in --folder. Repeat the command to continue an interrupted campaign.",
+            "Runs every scenario with every seed, and reports how often each one failed.",
+            "Results are saved in --folder. Repeat the command to resume an interrupted campaign.",
             ""
         },
         footer = {
@@ -59,9 +45,9 @@ import picocli.CommandLine.Spec;
             "  sunder campaign my-scenarios/ --seeds 1..50 --jobs 2 --budget 2h --folder nightly",
             "  sunder campaign my-scenarios/ --seeds 1..50 --folder tonight --compare nightly",
             "",
-            "A run counts as expected if its verdict is what the scenario expects.",
+            "A run counts as expected if it has the verdict that its scenario expects.",
             "Exit code: 1 if a verdict was not expected, else 255 after harness errors, else 2 if a verdict is unknown",
-            "or cases are left, else 0."
+            "or cases were not run, else 0."
         })
 final class CampaignCommand implements Callable<Integer> {
     @Spec
@@ -70,7 +56,7 @@ final class CampaignCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "SCENARIO",
-            description = "Scenario files, folders of them, or names from the library.")
+            description = "Scenario files, directories of them, or names from the library.")
     private List<String> sources = new ArrayList<>();
 
     @Mixin
@@ -81,12 +67,9 @@ final class CampaignCommand implements Callable<Integer> {
             paramLabel = "SEEDS",
             defaultValue = "1..3",
             description = "The seeds, such as 1..50 or 1..3,17 (default: ${DEFAULT-VALUE}).")
-    private Seeds seeds = new Seeds("1", List.of(1L));
+    private Seeds seeds = Seeds.parse("1");
 
-    @Option(
-            names = "--seed",
-            hidden = true,
-            description = "An option of 'sunder run' that is easily taken for --seeds.")
+    @Option(names = "--seed", hidden = true, description = "Rejected, because it is easily confused with --seeds.")
     private Optional<String> seed = Optional.empty();
 
     @Option(
@@ -97,37 +80,39 @@ final class CampaignCommand implements Callable<Integer> {
     private int jobs;
 
     @Option(names = "--budget", paramLabel = "TIME", description = "Start no new run after this time, such as 2h.")
-    private Optional<Duration> budget = Optional.empty();
+    private Duration budget = TimeBudget.UNLIMITED;
 
     @Option(
             names = "--folder",
             paramLabel = "DIR",
             defaultValue = "store/campaign",
-            description = "Results, summaries, and the runs that did not end as expected (default: ${DEFAULT-VALUE}).")
-    private Path folder = Path.of("store/campaign");
+            description = "The directory for results, summaries and unexpected runs (default: ${DEFAULT-VALUE}).")
+    private Path folder = Path.of("");
 
     @Option(
             names = "--shard",
             paramLabel = "K/N",
-            description = "Run the K-th of N shares of the cases, such as 3/10; 'sunder merge' joins the folders.")
-    private WorkShard shard = WorkShard.WHOLE;
+            description = "Run the K-th of N shares of the cases, such as 3/10; 'sunder merge' joins the directories.")
+    private WorkShard shard = WorkShard.ALL;
 
-    @Option(names = "--fresh", description = "Start again: delete the results and runs in the folder.")
+    @Option(names = "--fresh", description = "Start again: delete the results and runs in the directory.")
     private boolean fresh;
 
-    @Option(names = "--keep-all", description = "Keep the folders of runs that ended as expected, too.")
+    @Option(names = "--keep-all", description = "Also keep the runs that ended as expected.")
     private boolean keepAll;
 
     @Option(
-            names = "--whole-runs",
+            names = "--keep-nodes",
             paramLabel = "N",
-            defaultValue = "5",
-            description =
-                    "Keep logs and data of the nodes for the first N runs of a scenario that ended unexpectedly in the"
-                            + " same way; of further ones the history (default: ${DEFAULT-VALUE}).")
-    private int wholeRuns;
+            defaultValue = "" + Campaign.DEFAULT_RUNS_WITH_NODES,
+            description = "Keep the nodes' logs and data for the first N unexpected runs per scenario and verdict."
+                    + " Later runs keep only their history and reports (default: ${DEFAULT-VALUE}).")
+    private int runsWithNodes;
 
-    @Option(names = "--compare", paramLabel = "DIR", description = "The folder of an earlier campaign to compare with.")
+    @Option(
+            names = "--compare",
+            paramLabel = "DIR",
+            description = "Compare with the earlier campaign in this directory.")
     private Optional<Path> compare = Optional.empty();
 
     @Option(
@@ -135,11 +120,11 @@ final class CampaignCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "60s",
             description = "How long a cluster may take to start (default: ${DEFAULT-VALUE}).")
-    private Duration readyTimeout = Duration.ofSeconds(60);
+    private Duration readyTimeout = Duration.ZERO;
 
     @Option(
             names = "--runtime",
-            paramLabel = "WHERE",
+            paramLabel = "RUNTIME",
             defaultValue = "process",
             description = "process, docker or auto, as in 'sunder run' (default: ${DEFAULT-VALUE}).")
     private RunSettings.RuntimeKind runtime = RunSettings.RuntimeKind.PROCESS;
@@ -147,148 +132,65 @@ final class CampaignCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (jobs < 1) {
-            throw new ParameterException(command.commandLine(), "--jobs must be at least 1, not " + jobs);
+            throw usage("--jobs must be at least 1, not " + jobs);
         }
-        if (wholeRuns < 0) {
-            throw new ParameterException(
-                    command.commandLine(), "--whole-runs must not be negative, and is " + wholeRuns);
+        if (runsWithNodes < 0) {
+            throw usage("--keep-nodes must be at least 0, not " + runsWithNodes);
         }
         if (seed.isPresent()) {
-            throw new ParameterException(
-                    command.commandLine(), "--seed is for one run; a campaign's seeds are named by --seeds 1..50");
+            throw usage("--seed is for a single run; use --seeds in a campaign, such as --seeds 1..50");
         }
-        List<CampaignCase> cases = CampaignSources.cases(sources, seeds.values());
-        // What is wrong with a scenario or an option is said before anything runs.
-        CampaignPlan plan = new CampaignPlan(cases, seeds.text(), asRun(cases), options());
-        List<CaseResult> earlier = compare.map(other -> compared(command, other)).orElse(List.of()).stream()
-                .filter(result -> plan.settings().containsKey(result.key().scenario()))
-                .toList();
-        FolderLock lock = FolderLock.take(folder).orElseThrow(this::company);
-        try {
-            return conduct(plan, earlier);
-        } finally {
-            lock.close();
-        }
-    }
-
-    /** What each scenario is run with. */
-    private Map<String, String> asRun(List<CampaignCase> cases) {
-        Map<String, String> asRun = new LinkedHashMap<>();
-        ScenarioProblems problems = new ScenarioProblems();
-        long anySeed = seeds.values().get(0);
-        cases.stream()
-                .filter(one -> one.seed() == anySeed)
-                .forEach(one -> problems.collect(() -> {
-                    RunSettings settings = settings(one);
-                    asRun.put(
-                            one.scenario(),
-                            CampaignSettings.words(settings.scenario(), settings.containers(), one.text()));
-                }));
-        problems.throwAny();
-        return asRun;
-    }
-
-    private List<String> options() {
         CommandSpec run = command.parent().subcommands().get("run").getCommandSpec();
-        return sharedOptions(command, run);
-    }
+        Campaign campaign = new Campaign(sources, seeds, folder)
+                .jobs(jobs)
+                .budget(budget)
+                .shard(shard)
+                .fresh(fresh)
+                .keep(keepAll, runsWithNodes)
+                .configure(this::settings, sharedOptions(command, run));
+        compare.ifPresent(campaign::compareWith);
 
-    private int conduct(CampaignPlan whole, List<CaseResult> earlier) throws InterruptedException {
-        CampaignPlan plan = whole.withCases(shard.of(whole.cases()));
-        ShardFile share = ShardFile.begun(shard, whole, Optional.empty());
-        if (Merge.isMerged(folder)) {
-            throw new ParameterException(
-                    command.commandLine(), folder + " was made by 'sunder merge'; name another with --folder");
-        }
-        ResultFile results = new ResultFile(folder);
-        CampaignSettings settings = new CampaignSettings(folder);
-        RunFolders runs = new RunFolders(folder.resolve("runs"));
-        runs.requireOwn(results.exists() || settings.exist());
-        Nights before = fresh ? Nights.read(folder).closed() : Nights.read(folder);
-        Nights nights = compare.map(Nights::read).map(before::after).orElse(before);
-        if (fresh) {
-            results.clear();
-            nights.write(folder);
-        }
-        if (!results.exists()) {
-            settings.clear();
-        }
-        settings.conflict(plan.settings()).or(() -> share.conflict(folder)).ifPresent(this::refuse);
-        settings.add(plan.settings());
-        share.write(folder);
-        // What a campaign that was killed had under way will be run again; after --fresh all is.
-        runs.removeAllBut(results.last());
         Console console = StandardOutput.console();
-        try (OrderlyEnd end = new OrderlyEnd()) {
-            CampaignRunner runner =
-                    new CampaignRunner(this::settings, end.runs(), new KeepPolicy(keepAll, wholeRuns, results.last()));
-            new CampaignJobs(runner, end, results, console, jobs, budget).run(plan.cases());
-            List<CaseResult> all = results.of(plan.cases());
-            Optional<Comparison> comparison = compare.map(other -> Comparison.of(
-                    other.toString(), earlier, all, new CampaignSettings(other).differences(plan.settings())));
-            CampaignReport report = CampaignReport.of(plan, results, runs, comparison, Instant.now());
-            runs.unlink();
-            CampaignJobs.summarise(folder, report, nights.with(results.last(), report.at()), console, System.getenv());
-            return end.exitWith(CampaignJobs.exitCode(all, plan.cases().size()));
+        try (GracefulShutdown shutdown = new GracefulShutdown()) {
+            CampaignReport report = campaign.run(
+                    new TrialRunner(shutdown.runs()),
+                    new CampaignOutput(console, new TimeBudget(budget), shutdown::exitWith));
+            CampaignOutput.print(folder, report, console);
+            return shutdown.exitWith(CampaignOutput.exitCode(
+                    report.results(), report.plan().cases().size()));
         }
     }
 
-    private void refuse(String conflict) {
-        throw new ParameterException(
-                command.commandLine(),
-                folder + " has results of other settings. " + conflict
-                        + ". Name another folder with --folder, or begin anew with --fresh");
-    }
-
-    private ParameterException company() {
-        return new ParameterException(
-                command.commandLine(),
-                "another campaign is at work in " + folder + "; wait for it, or name another folder with --folder");
-    }
-
-    static List<CaseResult> compared(CommandSpec command, Path of) {
-        ResultFile file = new ResultFile(of);
-        if (!file.exists()) {
-            throw new ParameterException(command.commandLine(), "--compare: " + of + " has no results of a campaign");
-        }
-        return file.last();
-    }
-
-    private RunSettings settings(CampaignCase one) {
-        Scenario asWritten = ScenarioFile.parse(one.source(), one.text(), overrides::over);
-        Scenario wanted = overrides.over(asWritten).withSeed(one.seed());
-        String text = "# as run by: sunder campaign\n" + one.text();
+    private RunSettings settings(String source, String text, Path store) {
+        Scenario scenario = overrides.applyTo(ScenarioFile.parse(source, text, overrides::applyTo));
+        ImageSettings images = ImageSettings.of(Map.of(), scenario.cluster().images(), System.getenv());
         RunSettings settings = new RunSettings(
-                wanted,
+                scenario,
                 text,
-                folder.resolve("runs"),
-                new LinkEngine.Fitting(),
+                store,
+                new LinkEngine.Auto(),
                 readyTimeout,
-                new RunSettings.Containers(
-                        runtime, ImageSettings.of(Map.of(), wanted.cluster().images(), System.getenv())));
+                new RunSettings.Containers(runtime, images));
         try {
             settings.cluster();
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), one.source() + ": " + e.getMessage(), e);
+            throw new ParameterException(command.commandLine(), source + ": " + e.getMessage(), e);
         }
         return settings;
     }
 
-    /**
-     * The options that were given to a command and that the other has, too, with their values as they were typed; no secrets. A case is run
-     * alike by {@code sunder run} with what it shares with the campaign.
-     */
-    static List<String> sharedOptions(CommandSpec given, CommandSpec other) {
-        return given.commandLine().getParseResult().matchedOptions().stream()
-                // One that is repeated is matched as often, each time with all of its values.
-                .distinct()
-                .filter(option -> !option.inherited() && other.findOption(option.longestName()) != null)
-                .flatMap(CampaignCommand::words)
-                .toList();
+    private ParameterException usage(String message) {
+        return new ParameterException(command.commandLine(), message);
     }
 
-    private static Stream<String> words(OptionSpec option) {
-        return option.originalStringValues().stream()
-                .flatMap(value -> Stream.of(option.names()[0], SecretSettings.masked(value)));
+    /** Returns the options given to one command that the other also has, with their values and without secrets. */
+    static List<String> sharedOptions(CommandSpec given, CommandSpec other) {
+        return given.commandLine().getParseResult().matchedOptions().stream()
+                // A repeated option is matched once per occurrence, each time with all of its values.
+                .distinct()
+                .filter(option -> !option.inherited() && other.findOption(option.longestName()) != null)
+                .flatMap(option -> option.originalStringValues().stream()
+                        .flatMap(value -> Stream.of(option.names()[0], SecretSettings.masked(value))))
+                .toList();
     }
 }

@@ -3,7 +3,7 @@ package io.sunder.harness.cli;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption;
 import io.sunder.histories.check.HistoryCheck;
-import io.sunder.histories.check.Turns;
+import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.history.IoReason;
@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -29,24 +30,25 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** {@code sunder check}: the verdict on saved histories, without any cluster. */
+/** {@code sunder check}: checks saved histories, without a cluster. */
 @Command(
         name = "check",
+        subcommands = {CheckScenarioCommand.class, CheckClientCommand.class},
         mixinStandardHelpOptions = true,
         description = {
-            "Checks saved histories and says what they prove: JSON Lines or Jepsen's EDN, plain, gzip or zstd.",
-            "The verdict is the one that the run itself gave: everything it needs is in the file.",
+            "Checks saved histories and prints their verdicts.",
+            "Reads JSON Lines or Jepsen's EDN, plain or compressed with gzip or zstd. The verdict depends only on the file, so it equals that of the run.",
             ""
         },
         footer = {
             "",
             "Examples:",
-            "  sunder check store/latest/history.jsonl.zst",
+            "  sunder check latest",
             "  sunder check --json *.jsonl | jq .verdict",
             "  ssh ci cat history.jsonl.zst | sunder check -",
-            "  sunder check --follow store/latest/history.jsonl.zst",
+            "  sunder check --follow latest",
             "",
-            "Exit code: the worst of all files; 0 valid, 1 invalid, 2 unknown, 254 unreadable."
+            "Exit code: the most severe of all files; 0 valid, 1 invalid, 2 unknown, 254 unreadable."
         })
 final class CheckCommand implements Callable<Integer> {
     private static final String STANDARD_INPUT = "-";
@@ -57,11 +59,13 @@ final class CheckCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "HISTORY",
             arity = "0..*",
-            converter = Converters.HistoryFile.class,
             description = "History files, or runs, such as latest; - is standard input.")
-    private List<Path> files = new ArrayList<>();
+    private List<String> histories = new ArrayList<>();
 
-    @Option(names = "--json", description = "Print one verdict.json object a line.")
+    @Mixin
+    private StoreOption store = new StoreOption();
+
+    @Option(names = "--json", description = "Print one verdict.json object per line.")
     private boolean json;
 
     @Option(
@@ -71,20 +75,21 @@ final class CheckCommand implements Callable<Integer> {
     private Optional<Integer> limit = Optional.empty();
 
     @Option(
-            names = "--in-turns",
+            names = "--multi-pass",
             description =
-                    "For a history that is too large for the memory: check some partitions at a time. The verdict is the same. A file is also checked this way after the memory has run out.")
-    private boolean inTurns;
+                    "Check a few partitions at a time, for a history that does not fit in memory. The verdict is the same. A file is checked this way automatically if memory runs out.")
+    private boolean multiPass;
 
     @Option(
             names = "--scratch",
             paramLabel = "DIR",
-            description = "Folder for the temporary file of a check in turns (default: the system's).")
+            description = "Directory for the temporary file of a multi-pass check (default: the system's).")
     private Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
 
     @Option(
             names = "--follow",
-            description = "Follow one growing file: the verdict so far on one line, the whole one at the end (Ctrl-C).")
+            description =
+                    "Follow a growing file: print the current verdict on one line, and the full verdict at the end (Ctrl-C).")
     private boolean follow;
 
     @Option(names = "--until-complete", description = "With --follow: stop when the history has a complete final read.")
@@ -100,20 +105,20 @@ final class CheckCommand implements Callable<Integer> {
             names = "--interval",
             paramLabel = "TIME",
             defaultValue = "1s",
-            description =
-                    "With --follow: minimum time between two checks (default: ${DEFAULT-VALUE}); longer when a check"
-                            + " takes longer than a tenth of it.")
+            description = "With --follow: minimum time between two checks (default: ${DEFAULT-VALUE}); extended so that"
+                    + " checking takes at most a tenth of the time.")
     private Duration interval = Duration.ofSeconds(1);
 
     @Option(
             names = "--warm-up",
             hidden = true,
-            description = "Check, and end well whatever the verdict: what is loaded then, later starts share.")
+            description = "Exit with 0 whatever the verdict. The launcher uses this to create its class data archive.")
     private boolean warmUp;
 
     @Override
     public Integer call() throws InterruptedException {
-        requireSensible();
+        List<Path> files = histories.stream().map(store::history).toList();
+        validateOptions(files);
         if (follow) {
             return follow(files.get(0));
         }
@@ -136,23 +141,23 @@ final class CheckCommand implements Callable<Integer> {
                 + " unknown" + (errors == 0 ? "" : ", " + errors + " could not be checked");
     }
 
-    private void requireSensible() {
-        String wrong = "";
+    private void validateOptions(List<Path> files) {
+        String problem = "";
         if (files.isEmpty()) {
-            wrong = "no history was named";
+            problem = "no history given; name a file, or a run such as latest";
         } else if (Collections.frequency(files, Path.of(STANDARD_INPUT)) > 1) {
-            wrong = "standard input can be read only once";
+            problem = "standard input can be read only once";
         } else if (follow && (files.size() > 1 || isStandardInput(files.get(0)))) {
-            wrong = "--follow takes one file";
-        } else if (follow && inTurns) {
-            wrong = "--follow can't check in turns";
-        } else if (limit.filter(asked -> asked < 0).isPresent()) {
-            wrong = "--limit must not be negative";
+            problem = "--follow takes one file";
+        } else if (follow && multiPass) {
+            problem = "--follow cannot be combined with --multi-pass";
+        } else if (limit.filter(requested -> requested < 0).isPresent()) {
+            problem = "--limit must not be negative";
         } else if (!follow && (untilComplete || idleTimeout.isPresent())) {
-            wrong = "--until-complete and --idle-timeout belong to --follow";
+            problem = "--until-complete and --idle-timeout require --follow";
         }
-        if (!wrong.isEmpty()) {
-            throw new ParameterException(command.commandLine(), wrong);
+        if (!problem.isEmpty()) {
+            throw new ParameterException(command.commandLine(), problem);
         }
     }
 
@@ -160,9 +165,9 @@ final class CheckCommand implements Callable<Integer> {
         return file.toString().equals(STANDARD_INPUT);
     }
 
-    /** One file's verdict or error; the other files are worth a verdict all the same. */
+    /** Prints the verdict of one file, or its error, so that an unreadable file does not stop the others. */
     private int check(Path file) throws InterruptedException {
-        HistorySource source = isStandardInput(file) ? HistorySource.standardInput(System.in) : HistorySource.of(file);
+        HistorySource source = StoreOption.source(file);
         try {
             Verdict verdict = verdict(source);
             System.out.println(rendered(verdict));
@@ -172,36 +177,38 @@ final class CheckCommand implements Callable<Integer> {
         } catch (IOException e) {
             return failed(
                     source,
-                    "can't write to " + scratch + ": " + IoReason.of(e) + "; name another folder with --scratch",
+                    "cannot write to " + scratch + ": " + IoReason.of(e) + "; choose another directory with --scratch",
                     ExitCode.HARNESS);
         } catch (RuntimeException e) {
             return failed(source, source.where() + ": unexpected error: " + e, ExitCode.HARNESS);
         } catch (OutOfMemoryError e) {
             return failed(
                     source,
-                    source.where() + ": out of memory; give more with SUNDER_JAVA_OPTIONS=-Xmx4g"
-                            + (inTurns || Files.isRegularFile(file) ? "" : ", or try --in-turns"),
+                    source.where() + ": out of memory; increase the heap with SUNDER_JAVA_OPTIONS=-Xmx4g"
+                            + (multiPass || Files.isRegularFile(file) ? "" : ", or try --multi-pass"),
                     ExitCode.HARNESS);
         }
     }
 
     private Verdict verdict(HistorySource source) throws IOException, InterruptedException {
         Consumer<String> progress = line -> System.err.println("sunder: " + source.where() + ": " + line);
-        if (!inTurns) {
+        if (!multiPass) {
             try {
-                return HistoryCheck.check(source, mostExamples());
+                return HistoryCheck.check(source, maxExamples());
             } catch (OutOfMemoryError e) {
                 if (source.file().filter(Files::isRegularFile).isEmpty()) {
-                    throw e; // a pipe can't be read again
+                    throw e; // a pipe cannot be read twice
                 }
-                progress.accept("too large for the memory; starting again with --in-turns");
+                progress.accept("does not fit in memory; restarting with --multi-pass");
             }
         }
-        return Turns.check(source, mostExamples(), scratch, Runtime.getRuntime().maxMemory() / 2, progress);
+        return MultiPassCheck.check(
+                source, maxExamples(), scratch, Runtime.getRuntime().maxMemory() / 2, progress);
     }
 
-    private int mostExamples() {
-        return limit.map(asked -> asked == 0 ? Integer.MAX_VALUE : asked).orElse(Findings.DEFAULT_EXAMPLES);
+    private int maxExamples() {
+        return limit.map(requested -> requested == 0 ? Integer.MAX_VALUE : requested)
+                .orElse(Findings.DEFAULT_EXAMPLES);
     }
 
     private String rendered(Verdict verdict) {
@@ -209,11 +216,11 @@ final class CheckCommand implements Callable<Integer> {
         return json
                 ? verdict.toJson()
                 : limit.isPresent()
-                        ? VerdictText.render(verdict, colours, mostExamples())
+                        ? VerdictText.render(verdict, colours, maxExamples())
                         : VerdictText.render(verdict, colours);
     }
 
-    /** A machine gets a line for each file, whatever happened to it. */
+    /** Reports an error. With {@code --json}, every file gets a line of output, including one that failed. */
     private int failed(HistorySource source, String message, int code) {
         System.err.println("sunder: " + message);
         if (json) {
@@ -230,31 +237,31 @@ final class CheckCommand implements Callable<Integer> {
     private int follow(Path file) throws InterruptedException {
         Console console = StandardOutput.console();
         Interruption stop = new Interruption();
-        try (OrderlyEnd end = new OrderlyEnd(stop)) {
+        try (GracefulShutdown end = new GracefulShutdown(stop)) {
             Verdict verdict = new Follow(
                             file,
-                            () -> HistoryCheck.soFar(HistorySource.of(file), mostExamples()),
+                            () -> HistoryCheck.checkInterim(HistorySource.of(file), maxExamples()),
                             new Follow.Limits(interval, idleTimeout, untilComplete),
                             Clock.system()::nanoTime,
                             stop::await,
                             soFar -> soFar(console, soFar.verdict()))
                     .run()
                     .verdict();
-            console.say(rendered(verdict));
+            console.print(rendered(verdict));
             return end.exitWith(ExitCode.of(verdict.outcome()));
         } catch (HistoryException e) {
             return failed(HistorySource.of(file), e.getMessage(), ExitCode.USAGE);
         }
     }
 
-    /** Rewritten in place for a person; a line a check where nobody watches. */
+    /** Shows an intermediate verdict: updated in place on a terminal, otherwise one line per check. */
     private void soFar(Console console, Verdict verdict) {
         if (json) {
-            console.say(verdict.toJson());
+            console.print(verdict.toJson());
         } else if (StandardOutput.isTerminal()) {
-            console.working(Follow.line(verdict));
+            console.progress(Follow.line(verdict));
         } else {
-            console.say(Follow.line(verdict));
+            console.print(Follow.line(verdict));
         }
     }
 }

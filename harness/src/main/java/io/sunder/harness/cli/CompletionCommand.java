@@ -1,10 +1,10 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.campaign.DefectCatalogue;
-import io.sunder.harness.campaign.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.target.OwnBroker;
+import io.sunder.harness.target.BuiltInBroker;
+import io.sunder.harness.trial.DefectCatalogue;
+import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.ArrayList;
@@ -24,8 +24,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code sunder completion}: a script for the Tab key, made from the model of the command line. The values of an argument follow
- * from its label, so a new command that takes a {@code RUN} or a {@code SCENARIO} needs nothing here.
+ * {@code sunder setup completion}: generates a tab completion script from the picocli model. The candidate values of an
+ * argument are derived from its label, so a new command that takes a {@code RUN} or a {@code SCENARIO} needs no change
+ * here.
  */
 @Command(
         name = "completion",
@@ -34,14 +35,14 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Add one line to the startup file of your shell:",
-            "  bash:  source <(sunder completion bash)",
-            "  zsh:   source <(sunder completion zsh)",
-            "  fish:  sunder completion fish | source"
+            "  bash:  source <(sunder setup completion bash)",
+            "  zsh:   source <(sunder setup completion zsh)",
+            "  fish:  sunder setup completion fish | source"
         })
 final class CompletionCommand implements Callable<Integer> {
     private static final Set<String> FILE_LABELS = Set.of("SCENARIO", "RUN", "HISTORY", "RUN|HISTORY");
 
-    /** With this line of picocli's, bash would offer no files where no name fits. */
+    /** A line of picocli's script that stops bash from completing file names when no candidate matches. */
     private static final String NO_FILES = "type compopt &>/dev/null && compopt +o default";
 
     enum Shell {
@@ -51,7 +52,7 @@ final class CompletionCommand implements Callable<Integer> {
 
         @Override
         public String toString() {
-            return YamlValue.word(this);
+            return YamlValue.keyword(this);
         }
     }
 
@@ -69,10 +70,7 @@ final class CompletionCommand implements Callable<Integer> {
 
     static String script(Shell shell, CommandSpec root) {
         CommandSpec model = withValues(root);
-        // The launcher starts the broker itself, so the model doesn't have it.
-        CommandSpec broker = CommandSpec.create();
-        broker.usageMessage().description("Starts the target broker alone.");
-        model.addSubcommand("broker", broker);
+
         return switch (shell) {
             case BASH, ZSH ->
                 AutoComplete.bash(root.name(), new CommandLine(model)).replace(NO_FILES, "");
@@ -80,7 +78,9 @@ final class CompletionCommand implements Callable<Integer> {
         };
     }
 
-    /** A copy whose arguments know their values. On the commands themselves, every help text would have to look for defects. */
+    /**
+     * Returns a copy of the model with candidate values. On the original, every help text would load the defect list.
+     */
     private static CommandSpec withValues(CommandSpec original) {
         CommandSpec copy = CommandSpec.create().name(original.name());
         copy.usageMessage().description(original.usageMessage().description());
@@ -101,7 +101,8 @@ final class CompletionCommand implements Callable<Integer> {
             values(parameter).ifPresent(builder::completionCandidates);
             copy.addPositional(builder.build());
         });
-        original.subcommands().forEach((name, below) -> copy.addSubcommand(name, withValues(below.getCommandSpec())));
+        original.subcommands()
+                .forEach((name, subcommand) -> copy.addSubcommand(name, withValues(subcommand.getCommandSpec())));
         return copy;
     }
 
@@ -109,30 +110,34 @@ final class CompletionCommand implements Callable<Integer> {
         if (argument.completionCandidates() != null) {
             return Optional.of(argument.completionCandidates());
         }
-        List<String> words = switch (argument.paramLabel()) {
+        List<String> candidates = switch (argument.paramLabel()) {
             case "SCENARIO" -> ScenarioLibrary.names();
             case "RUN", "HISTORY", "RUN|HISTORY" -> argument.isPositional() ? List.of("latest") : List.of();
             case "DEFECT" ->
-                DefectCatalogue.ofTargetBroker().defects().stream()
+                DefectCatalogue.ofBuiltInBroker().defects().stream()
                         .map(PlantedDefect::id)
                         .toList();
             case "ANOMALY", "ANOMALY[:I]" ->
                 Arrays.stream(AnomalyKind.values()).map(AnomalyKind::json).toList();
-            case "TARGET" -> List.of("kafka", OwnBroker.NAME);
-            case "WHERE" ->
-                Arrays.stream(RuntimeKind.values()).map(YamlValue::word).toList();
+            case "TARGET" -> List.of("kafka", BuiltInBroker.NAME);
+            case "RUNTIME" ->
+                Arrays.stream(RuntimeKind.values()).map(YamlValue::keyword).toList();
             case "SUBJECT" ->
-                Arrays.stream(ListCommand.Subject.values()).map(YamlValue::word).toList();
+                Arrays.stream(ListCommand.Subject.values())
+                        .map(YamlValue::keyword)
+                        .toList();
             default -> List.of();
         };
-        return words.isEmpty() ? Optional.empty() : Optional.of(words);
+        return candidates.isEmpty() ? Optional.empty() : Optional.of(candidates);
     }
 
-    /** Picocli writes no script for fish. {@code path} holds the subcommands that lead to this one. */
+    /** Generates the script for fish, which picocli does not support. {@code path} lists the enclosing subcommands. */
     private static String fish(CommandSpec spec, List<String> path) {
-        // The words so far, without options; a command with subcommands is meant only while none of them is typed.
+        // Matches the words typed so far, without options. A command with subcommands matches only until one is typed.
         String pattern = "^\\S+" + (path.isEmpty() ? "" : " " + String.join(" ", path))
-                + (spec.subcommands().isEmpty() ? "( |$)" : "$");
+                + (spec.subcommands().isEmpty()
+                        ? "( |$)"
+                        : "(?! (" + String.join("|", spec.subcommands().keySet()) + ")( |$))( |$)");
         String start = "complete -c sunder -n "
                 + quoted("commandline -opc | string match -v -- \"-*\" | string join \" \" | string match -qr "
                         + quoted(pattern));
@@ -144,17 +149,17 @@ final class CompletionCommand implements Callable<Integer> {
             }
             script.append(option.arity().max() == 0 ? "" : " -r")
                     .append(fishValues(option))
-                    .append(fishAbout(option.description()));
+                    .append(fishDescription(option.description()));
         }
         spec.positionalParameters().stream()
                 .filter(parameter -> parameter.completionCandidates() != null)
                 .forEach(parameter -> script.append(start + fishValues(parameter) + "\n"));
-        spec.subcommands().forEach((name, below) -> {
+        spec.subcommands().forEach((name, subcommand) -> {
             List<String> longer = new ArrayList<>(path);
             longer.add(name);
             script.append(start + " -f -a " + name
-                    + fishAbout(below.getCommandSpec().usageMessage().description()));
-            script.append(fish(below.getCommandSpec(), longer));
+                    + fishDescription(subcommand.getCommandSpec().usageMessage().description()));
+            script.append(fish(subcommand.getCommandSpec(), longer));
         });
         return script.toString();
     }
@@ -167,7 +172,7 @@ final class CompletionCommand implements Callable<Integer> {
                 + quoted(String.join(" ", argument.completionCandidates()));
     }
 
-    private static String fishAbout(String[] description) {
+    private static String fishDescription(String[] description) {
         return " -d "
                 + quoted(ListCommand.firstSentence(String.join(" ", description).replace("%n", " "))) + "\n";
     }

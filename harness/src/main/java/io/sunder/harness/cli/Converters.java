@@ -1,10 +1,9 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.campaign.Seeds;
 import io.sunder.harness.campaign.WorkShard;
-import io.sunder.harness.cli.CampaignSources.Seeds;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.run.LinkEngine;
-import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.Suggestion;
@@ -25,19 +24,19 @@ import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** How words of the command line become values. A refusal says what was expected; picocli's own would name Java's types. */
+/** Converts command-line arguments to values. Errors say what was expected; picocli's own would name Java types. */
 public final class Converters {
     private static final Pattern ADDRESS = Pattern.compile("([A-Za-z0-9.-]+):(\\d{1,5})");
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private Converters() {}
 
-    /** Has a command, and all below it, read its options like this. */
+    /** Registers the converters for a command and all its subcommands. */
     static void register(CommandLine command) {
-        command.registerConverter(Integer.class, wholeNumber(Integer::valueOf));
-        command.registerConverter(int.class, wholeNumber(Integer::valueOf));
-        command.registerConverter(Long.class, wholeNumber(Long::valueOf));
-        command.registerConverter(long.class, wholeNumber(Long::valueOf));
+        command.registerConverter(Integer.class, integer(Integer::valueOf));
+        command.registerConverter(int.class, integer(Integer::valueOf));
+        command.registerConverter(Long.class, integer(Long::valueOf));
+        command.registerConverter(long.class, integer(Long::valueOf));
         command.registerConverter(Duration.class, of(Converters::duration));
         command.registerConverter(NameValue.class, of(NameValue::parse));
         command.registerConverter(RuntimeKind.class, of(RuntimeKind::of));
@@ -48,7 +47,9 @@ public final class Converters {
         command.registerConverter(WorkShard.class, of(WorkShard::parse));
     }
 
-    /** Picocli shows the message of this exception alone as it is. */
+    /**
+     * Wraps parse errors in {@link TypeConversionException}, the only exception whose message picocli prints unchanged.
+     */
     private static <T> ITypeConverter<T> of(Function<String, T> parse) {
         return text -> {
             try {
@@ -59,13 +60,13 @@ public final class Converters {
         };
     }
 
-    private static <N extends Number> ITypeConverter<N> wholeNumber(Function<String, N> parse) {
+    private static <N extends Number> ITypeConverter<N> integer(Function<String, N> parse) {
         return text -> {
             try {
                 return parse.apply(text);
             } catch (NumberFormatException e) {
                 throw new TypeConversionException(
-                        "'" + text + "' is " + (text.matches("[+-]?\\d+") ? "out of range" : "not a whole number"));
+                        "'" + text + "' is " + (text.matches("[+-]?\\d+") ? "out of range" : "not an integer"));
             }
         };
     }
@@ -77,10 +78,11 @@ public final class Converters {
     }
 
     private static NemesisKind nemesis(String text) {
-        return NemesisKind.of(text.trim()).orElseThrow(() -> new IllegalArgumentException(NemesisKind.unknown(text)));
+        return NemesisKind.of(text.trim())
+                .orElseThrow(() -> new IllegalArgumentException(NemesisKind.unknownKindMessage(text)));
     }
 
-    /** @throws IllegalArgumentException if there is none of that name */
+    /** Returns the anomaly kind with this name, or throws {@link IllegalArgumentException}. */
     static AnomalyKind anomaly(String text) {
         List<String> names =
                 Arrays.stream(AnomalyKind.values()).map(AnomalyKind::json).toList();
@@ -100,12 +102,12 @@ public final class Converters {
             return new LinkEngine.Program(Path.of(text).toAbsolutePath());
         }
         Matcher address = ADDRESS.matcher(text);
-        if (address.matches() && Integer.parseInt(address.group(2)) <= LAST_PORT) {
+        if (address.matches() && Integer.parseInt(address.group(2)) <= MAX_PORT) {
             return new LinkEngine.Running(
                     InetSocketAddress.createUnresolved(address.group(1), Integer.parseInt(address.group(2))));
         }
-        throw new IllegalArgumentException("'" + text + "' is neither a toxiproxy-server program that can be run,"
-                + " nor an address such as 127.0.0.1:8474, nor 'embedded' or 'container'");
+        throw new IllegalArgumentException("'" + text + "' is not an executable toxiproxy-server,"
+                + " an address such as 127.0.0.1:8474, 'embedded' or 'container'");
     }
 
     private static boolean isProgram(String text) {
@@ -117,22 +119,17 @@ public final class Converters {
         }
     }
 
-    /**
-     * {@code NAME=VALUE}.
-     *
-     * @param name up to the first equals sign
-     * @param value the rest; may be empty
-     */
+    /** An argument of the form {@code NAME=VALUE}, split at the first equals sign. The value may be empty. */
     record NameValue(String name, String value) {
         static NameValue parse(String text) {
             int sign = text.indexOf('=');
             if (sign < 1) {
-                throw new IllegalArgumentException("'" + text + "' gives no value to a name; NAME=VALUE was expected");
+                throw new IllegalArgumentException("'" + text + "' is not of the form NAME=VALUE");
             }
             return new NameValue(text.substring(0, sign), text.substring(sign + 1));
         }
 
-        /** All of them; of several for one name the last counts. */
+        /** Converts the pairs to a map; if a name is repeated, the last value wins. */
         static Map<String, String> map(List<NameValue> all) {
             Map<String, String> map = new LinkedHashMap<>();
             all.forEach(one -> map.put(one.name(), one.value()));
@@ -140,33 +137,16 @@ public final class Converters {
         }
     }
 
-    /** Counts such as {@code 500}, {@code 250k} or {@code 10M}; for options that say so. */
+    /** Converts counts such as {@code 500}, {@code 250k} or {@code 10M}. */
     public static final class Count implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {
             if (!text.matches("[1-9]\\d{0,8}[kM]?")) {
-                throw new TypeConversionException("'" + text + "' is no count such as 500, 250k or 10M");
+                throw new TypeConversionException("'" + text + "' is not a count such as 500, 250k or 10M");
             }
             String digits = text.replaceAll("[kM]", "");
             long factor = text.endsWith("k") ? 1_000 : text.endsWith("M") ? 1_000_000 : 1;
             return Long.parseLong(digits) * factor;
-        }
-    }
-
-    /** The name of a history file; that of a run, as {@code sunder replay} takes it, means the history of this run. */
-    static final class HistoryFile implements ITypeConverter<Path> {
-        private static final Path STORE = Path.of("store");
-
-        @Override
-        public Path convert(String text) {
-            Path given = Path.of(text);
-            return Files.isRegularFile(given)
-                    ? given
-                    : RunDirectory.named(text, STORE)
-                            .filter(run -> Files.isRegularFile(run.history()) || Files.isRegularFile(run.log()))
-                            .map(RunDirectory::history)
-                            .findFirst()
-                            .orElse(given);
         }
     }
 }

@@ -21,82 +21,85 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
-/** {@code sunder doctor}: what this machine can do. */
+/** {@code sunder doctor}: checks that this machine meets the requirements of a run. */
 @Command(
         name = "doctor",
         mixinStandardHelpOptions = true,
-        description = "Says what this machine can do, and what to do about what is missing.",
-        footer = {"", "Exit code: 0 if runs can be made here, 255 if not."})
+        description = "Checks that this machine can run clusters, and suggests fixes.",
+        footer = {"", "Exit code: 0 if all requirements are met, otherwise 255."})
 final class DoctorCommand implements Callable<Integer> {
     private static final long GIB = 1L << 30;
-    private static final long LEAST_DISK = 2 * GIB;
-    private static final long LEAST_MEMORY = 3 * GIB;
-    private static final int LEAST_JAVA = 17;
+    private static final long MIN_DISK_BYTES = 2 * GIB;
+    private static final long MIN_MEMORY_BYTES = 3 * GIB;
+    private static final int MIN_JAVA_VERSION = 17;
 
-    @Option(
-            names = "--store",
-            paramLabel = "DIR",
-            defaultValue = "store",
-            description = "Folder of all runs (default: ${DEFAULT-VALUE}).")
-    private Path store = Path.of("store");
+    @Mixin
+    private StoreOption store = new StoreOption();
 
     @Override
     public Integer call() {
-        List<Requirement> looked = examine(store);
-        for (Requirement one : looked) {
+        List<Requirement> requirements = examine(store.directory);
+        for (Requirement one : requirements) {
             String mark = switch (one.grade()) {
                 case OK -> "ok     ";
-                case OPTIONAL -> "without";
+                case OPTIONAL -> "absent ";
                 case MISSING -> "MISSING";
             };
-            System.out.printf(Locale.ROOT, "%s  %-12s %s%n", mark, one.subject(), one.words());
+            System.out.printf(Locale.ROOT, "%s  %-12s %s%n", mark, one.subject(), one.description());
         }
-        boolean able = looked.stream().noneMatch(one -> one.grade() == Requirement.Grade.MISSING);
-        System.out.println(able ? "Runs can be made here." : "Runs can't be made here until what is MISSING is there.");
-        return able ? ExitCode.VALID : ExitCode.HARNESS;
+        boolean ready = requirements.stream().noneMatch(one -> one.grade() == Requirement.Grade.MISSING);
+        System.out.println(
+                ready
+                        ? "This machine can run clusters."
+                        : "This machine cannot run clusters until the MISSING items are fixed.");
+        return ready ? ExitCode.VALID : ExitCode.HARNESS;
     }
 
-    /** All that a run needs of the machine, the most important first. {@code store} is where runs would be kept. */
+    /** Checks all requirements, the most important first. */
     private static List<Requirement> examine(Path store) {
-        List<Requirement> looked = new ArrayList<>();
-        looked.add(java());
-        looked.add(memory());
-        looked.add(disk(store));
-        looked.add(loopback());
-        looked.add(connections());
-        looked.add(command("maven", List.of("mvn", "-version"), "builds Sunder", Requirement.Grade.OPTIONAL));
-        looked.add(command(
-                "kill", List.of("/bin/sh", "-c", "command -v kill"), "pauses nodes", Requirement.Grade.MISSING));
-        looked.addAll(docker());
-        looked.add(command(
+        List<Requirement> requirements = new ArrayList<>();
+        requirements.add(java());
+        requirements.add(memory());
+        requirements.add(disk(store));
+        requirements.add(loopback());
+        requirements.add(connections());
+        requirements.add(
+                command("maven", List.of("mvn", "-version"), "needed to build Sunder", Requirement.Grade.OPTIONAL));
+        requirements.add(command(
+                "kill",
+                List.of("/bin/sh", "-c", "command -v kill"),
+                "needed to pause nodes",
+                Requirement.Grade.MISSING));
+        requirements.addAll(docker());
+        requirements.add(command(
                 "toxiproxy",
                 List.of("toxiproxy-server", "-version"),
-                "the embedded engine does without",
+                "optional, since Sunder has an embedded link engine",
                 Requirement.Grade.OPTIONAL));
-        return looked;
+        return requirements;
     }
 
     private static Requirement java() {
-        String words =
+        String details =
                 System.getProperty("java.vm.name") + " " + Runtime.version() + " in " + System.getProperty("java.home");
-        return Runtime.version().feature() >= LEAST_JAVA
-                ? Requirement.ok("java", words)
-                : Requirement.missing("java", words + "; a JDK " + LEAST_JAVA + " or later is needed");
+        return Runtime.version().feature() >= MIN_JAVA_VERSION
+                ? Requirement.ok("java", details)
+                : Requirement.missing("java", details + "; a JDK " + MIN_JAVA_VERSION + " or later is needed");
     }
 
     private static Requirement memory() {
         int processors = Runtime.getRuntime().availableProcessors();
         if (ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system) {
             long total = system.getTotalMemorySize();
-            String words =
-                    String.format(Locale.ROOT, "%d processors, %.1f GiB of memory", processors, (double) total / GIB);
-            return total >= LEAST_MEMORY
-                    ? Requirement.ok("machine", words)
-                    : Requirement.optional("machine", words + "; three brokers and the harness need about 3 GiB");
+            String details =
+                    String.format(Locale.ROOT, "%d CPUs, %.1f GiB of memory", processors, (double) total / GIB);
+            return total >= MIN_MEMORY_BYTES
+                    ? Requirement.ok("machine", details)
+                    : Requirement.optional("machine", details + "; three brokers and the harness need about 3 GiB");
         }
-        return Requirement.ok("machine", processors + " processors");
+        return Requirement.ok("machine", processors + " CPUs");
     }
 
     private static Requirement disk(Path store) {
@@ -105,32 +108,35 @@ final class DoctorCommand implements Callable<Integer> {
             existing = existing.getParent();
         }
         if (!Files.isWritable(existing)) {
-            return Requirement.missing("store", existing + " can't be written; name another folder with --store");
+            return Requirement.missing("store", existing + " is not writable; choose another directory with --store");
         }
         try {
             long free = Files.getFileStore(existing).getUsableSpace();
-            String words = String.format(Locale.ROOT, "%s, %.1f GiB free", existing, (double) free / GIB);
-            return free >= LEAST_DISK
-                    ? Requirement.ok("store", words)
-                    : Requirement.missing("store", words + "; a run needs 2 GiB");
+            String details = String.format(Locale.ROOT, "%s, %.1f GiB free", existing, (double) free / GIB);
+            return free >= MIN_DISK_BYTES
+                    ? Requirement.ok("store", details)
+                    : Requirement.missing("store", details + "; a run needs 2 GiB");
         } catch (IOException e) {
             return Requirement.missing("store", existing + ": " + IoReason.of(e));
         }
     }
 
-    /** A cluster needs many loopback addresses; Linux has all of 127/8, other systems only 127.0.0.1. */
+    /**
+     * Checks for the many loopback addresses that a cluster needs. Linux has all of 127/8, other systems only
+     * 127.0.0.1.
+     */
     private static Requirement loopback() {
         for (byte[] numbers : List.of(new byte[] {127, 0, 0, 1}, new byte[] {127, 77, 1, 2})) {
             String address = numbers[0] + "." + numbers[1] + "." + numbers[2] + "." + numbers[3];
             try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByAddress(numbers))) {
                 if (socket.getLocalPort() <= 0) {
-                    return Requirement.missing("loopback", address + " gives no port");
+                    return Requirement.missing("loopback", address + " has no free port");
                 }
             } catch (IOException e) {
                 return Requirement.missing(
                         "loopback",
-                        address + " can't be bound (" + IoReason.of(e)
-                                + "); local clusters need the whole of 127.0.0.0/8, as Linux has it");
+                        address + " cannot be bound (" + IoReason.of(e)
+                                + "); local clusters need all of 127.0.0.0/8, as on Linux");
             }
         }
         return Requirement.ok("loopback", "any address of 127.0.0.0/8 can be bound");
@@ -138,22 +144,25 @@ final class DoctorCommand implements Callable<Integer> {
 
     private static Requirement connections() {
         if (Files.isReadable(Path.of("/proc/net/tcp"))) {
-            return Requirement.ok("connections", "/proc/net/tcp tells which connections bypass the link mesh");
+            return Requirement.ok(
+                    "connections", "/proc/net/tcp is available to detect connections that bypass the link mesh");
         }
         return command(
                 "connections",
                 List.of("lsof", "-v"),
-                "tells which connections bypass the link mesh",
+                "needed to detect connections that bypass the link mesh",
                 Requirement.Grade.MISSING);
     }
 
-    private static Requirement command(String subject, List<String> command, String use, Requirement.Grade without) {
-        return answer(command)
+    private static Requirement command(
+            String subject, List<String> command, String use, Requirement.Grade gradeIfAbsent) {
+        return firstOutputLine(command)
                 .map(line -> Requirement.ok(subject, line))
-                .orElseGet(() -> new Requirement(without, subject, "'" + command.get(0) + "' gives no answer; " + use));
+                .orElseGet(() ->
+                        new Requirement(gradeIfAbsent, subject, "'" + command.get(0) + "' is not available; " + use));
     }
 
-    private static Optional<String> answer(List<String> command) {
+    private static Optional<String> firstOutputLine(List<String> command) {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -174,18 +183,18 @@ final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    /** What {@code --runtime docker} needs; runs with local processes do without. */
+    /** Checks the requirements of {@code --runtime docker}, which runs on local processes do not need. */
     private static List<Requirement> docker() {
-        List<Requirement> looked = new ArrayList<>();
+        List<Requirement> requirements = new ArrayList<>();
         try {
             DockerDaemon daemon = DockerDaemon.connect();
-            looked.add(Requirement.ok("docker", daemon.version() + " answers; --runtime docker can use it"));
-            looked.add(images(daemon, "images", "kafka"));
-            looked.add(images(daemon, "broker image", "target-broker"));
+            requirements.add(Requirement.ok("docker", daemon.version() + " is reachable; --runtime docker can use it"));
+            requirements.add(images(daemon, "images", "kafka"));
+            requirements.add(images(daemon, "broker image", "target-broker"));
         } catch (ClusterException e) {
-            looked.add(Requirement.optional("docker", reason(e)));
+            requirements.add(Requirement.optional("docker", reason(e)));
         }
-        return looked;
+        return requirements;
     }
 
     private static Requirement images(DockerDaemon daemon, String name, String target) {
@@ -195,7 +204,7 @@ final class DoctorCommand implements Callable<Integer> {
             return images.map(found -> Requirement.ok(name, "nodes " + found.nodes() + ", links " + found.links()))
                     .orElseGet(() -> Requirement.optional(
                             name,
-                            "not all here; --runtime docker pulls what it can, and 'sunder images build' makes them"
+                            "some are missing; --runtime docker pulls what it can, and 'sunder setup images' builds them"
                                     + " without a registry"));
         } catch (ClusterException e) {
             return Requirement.optional(name, reason(e));
@@ -207,33 +216,30 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     /**
-     * One thing that was looked at.
+     * The result of checking one requirement.
      *
-     * @param grade how it stands
-     * @param subject what was looked at, in a word or two
-     * @param words what was found, and what to do where something is missing
+     * @param subject the requirement, in one or two words
+     * @param description what was found and, if something is missing, how to fix it
      */
-    private record Requirement(Grade grade, String subject, String words) {
-        /** How a thing stands. */
+    private record Requirement(Grade grade, String subject, String description) {
         enum Grade {
-            /** As it should be. */
             OK,
-            /** Missing, but runs do without. */
+            /** Not met, but runs are possible without it. */
             OPTIONAL,
-            /** Runs can't do without. */
+            /** Not met, and runs are impossible without it. */
             MISSING
         }
 
-        static Requirement ok(String subject, String words) {
-            return new Requirement(Grade.OK, subject, words);
+        static Requirement ok(String subject, String details) {
+            return new Requirement(Grade.OK, subject, details);
         }
 
-        static Requirement optional(String subject, String words) {
-            return new Requirement(Grade.OPTIONAL, subject, words);
+        static Requirement optional(String subject, String details) {
+            return new Requirement(Grade.OPTIONAL, subject, details);
         }
 
-        static Requirement missing(String subject, String words) {
-            return new Requirement(Grade.MISSING, subject, words);
+        static Requirement missing(String subject, String details) {
+            return new Requirement(Grade.MISSING, subject, details);
         }
     }
 }

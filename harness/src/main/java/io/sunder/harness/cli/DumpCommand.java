@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -24,20 +25,20 @@ import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code sunder dump}: what replicas had on disk when a run ended. */
+/** {@code sunder explain dump}: prints the replicas' logs as they were on disk at the end of a run. */
 @Command(
         name = "dump",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows the log of a partition as each broker had it on disk at the end of a run.",
-            "Of a large log a run keeps the batches around anomalies, elections and both ends; all with --keep-data.",
+            "Shows a partition's log as each broker had it on disk at the end of a run.",
+            "For a large log, a run keeps only the batches near anomalies, elections and both ends, unless it had --keep-data.",
             ""
         },
         footer = {
             "",
             "Examples:",
-            "  sunder dump latest --node 2 orders-0",
-            "  sunder dump latest orders-0 --offset 1009"
+            "  sunder explain dump latest --partition orders-0 --node 2",
+            "  sunder explain dump latest --partition orders-0 --offset 1009"
         })
 final class DumpCommand implements Callable<Integer> {
     private static final String ROW = "%-15s %5s %10s %8s %10s  %-13s %s";
@@ -50,13 +51,22 @@ final class DumpCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "RUN", description = "A run, such as latest.")
     private String run = "";
 
-    @Parameters(index = "1", paramLabel = "PARTITION", description = "A topic-partition, such as orders-0.")
-    private String key = "";
+    @Mixin
+    private StoreOption store = new StoreOption();
 
-    @Option(names = "--node", paramLabel = "ID", description = "Only the replica of this node.")
+    @Option(names = "--partition", paramLabel = "PARTITION", description = "A partition, such as orders-0.")
+    private Optional<String> partitionOption = Optional.empty();
+
+    /** The partition is also accepted as a second argument. */
+    @Parameters(index = "1", arity = "0..1", hidden = true)
+    private Optional<String> partitionArgument = Optional.empty();
+
+    private String partition = "";
+
+    @Option(names = "--node", paramLabel = "ID", description = "Show only the replica on this node.")
     private Optional<Integer> node = Optional.empty();
 
-    @Option(names = "--offset", paramLabel = "N", description = "Only the batches around this offset.")
+    @Option(names = "--offset", paramLabel = "N", description = "Show only the batches around this offset.")
     private Optional<Long> offset = Optional.empty();
 
     @Option(names = "--json", description = "Print one JSON object for each batch, with all values.")
@@ -64,33 +74,37 @@ final class DumpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Path folder = RunDirectory.named(run, Path.of("store"))
+        partition = partitionOption
+                .or(() -> partitionArgument)
+                .orElseThrow(() -> usageError("Missing required option: '--partition=PARTITION'"));
+        Path directory = RunDirectory.named(run, store.directory)
                 .filter(one -> Files.exists(one.scenario()))
                 .findFirst()
-                .orElseThrow(() -> wrong("there is no run " + run))
+                .orElseThrow(() -> usageError("there is no run " + run))
                 .path();
         try {
-            for (Map.Entry<Integer, Path> file : replicas(folder).entrySet()) {
+            for (Map.Entry<Integer, Path> file : replicas(directory).entrySet()) {
                 print(file.getKey(), ReplicaDump.read(file.getValue()));
             }
             return ExitCode.VALID;
         } catch (IOException e) {
-            throw wrong(IoReason.of(e));
+            throw usageError(IoReason.of(e));
         }
     }
 
-    private Map<Integer, Path> replicas(Path folder) throws IOException {
-        Map<String, SortedMap<Integer, Path>> all = ReplicaDump.files(folder);
-        Map<Integer, Path> replicas = all.get(key);
+    private Map<Integer, Path> replicas(Path directory) throws IOException {
+        Map<String, SortedMap<Integer, Path>> all = ReplicaDump.files(directory);
+        Map<Integer, Path> replicas = all.get(partition);
         if (replicas == null) {
-            throw wrong(
+            throw usageError(
                     all.isEmpty()
-                            ? folder + " has no replicas' logs; a run keeps them when it ends"
-                            : "the run has no partition " + key + "; " + Suggestion.of(key, all.keySet()) + "it has "
-                                    + String.join(", ", all.keySet()));
+                            ? directory + " has no replica logs; a run saves them when it ends"
+                            : "the run has no partition " + partition + "; " + Suggestion.of(partition, all.keySet())
+                                    + "it has " + String.join(", ", all.keySet()));
         }
         if (node.isPresent() && !replicas.containsKey(node.get())) {
-            throw wrong("node " + node.get() + " has no replica of " + key + "; these have: " + replicas.keySet());
+            throw usageError("node " + node.get() + " has no replica of " + partition + "; its replicas are on "
+                    + replicas.keySet());
         }
         return node.map(id -> Map.of(id, replicas.get(id))).orElse(replicas);
     }
@@ -102,8 +116,8 @@ final class DumpCommand implements Callable<Integer> {
                     JsonMapper.shared().<ObjectNode>valueToTree(batch).put("node", id)));
             return;
         }
-        System.out.println(key + " on node " + id + ": first offset " + dump.start() + ", log end offset " + dump.end()
-                + ", " + dump.total() + " batches");
+        System.out.println(partition + " on node " + id + ": first offset " + dump.start() + ", log end offset "
+                + dump.end() + ", " + dump.total() + " batches");
         System.out.println("leader-epoch-checkpoint: "
                 + dump.epochs().stream().map(epoch -> "epoch " + epoch).collect(Collectors.joining(", ")));
         dump.damage().forEach(damage -> System.out.println("damaged: " + damage));
@@ -146,7 +160,7 @@ final class DumpCommand implements Callable<Integer> {
                 batch.intact() ? values : "(the CRC does not match)");
     }
 
-    private ParameterException wrong(String words) {
-        return new ParameterException(command.commandLine(), words);
+    private ParameterException usageError(String message) {
+        return new ParameterException(command.commandLine(), message);
     }
 }

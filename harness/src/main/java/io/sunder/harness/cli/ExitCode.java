@@ -2,19 +2,19 @@ package io.sunder.harness.cli;
 
 import io.sunder.histories.verdict.Verdict.Outcome;
 
-/** Exit codes, as Jepsen's: a script can tell a broken target from a broken harness. */
+/** Exit codes. As in Jepsen, they distinguish a violation by the target from a failure of the harness. */
 public final class ExitCode {
     public static final int VALID = 0;
     /**
-     * The target broke its contract: 1. A JVM that can't start ends with 1 as well; so the script that waits for this one
-     * is told 101, and makes 1 of that alone.
+     * The target violated its contract: 1. A JVM that cannot start also exits with 1, so under the launcher script
+     * Sunder exits with 101, and the script converts only that code to 1.
      */
     public static final int INVALID = ScriptGuard.isNeeded() ? 101 : 1;
 
     public static final int UNKNOWN = 2;
-    /** Bad arguments or input. */
+    /** Invalid arguments or input. */
     public static final int USAGE = 254;
-    /** The harness could not do its part. */
+    /** The harness itself failed. */
     public static final int HARNESS = 255;
 
     private ExitCode() {}
@@ -27,7 +27,7 @@ public final class ExitCode {
         };
     }
 
-    /** The graver of two: invalid beats a harness error beats unknown beats valid; bad input beats all but invalid. */
+    /** Returns the more severe code, in the order invalid, usage error, harness error, unknown, valid. */
     static int worse(int one, int other) {
         return rank(one) >= rank(other) ? one : other;
     }

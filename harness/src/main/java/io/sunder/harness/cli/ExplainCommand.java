@@ -2,65 +2,71 @@ package io.sunder.harness.cli;
 
 import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explainer.NoSuchRecordException;
-import io.sunder.histories.explain.Explainer.Question;
+import io.sunder.histories.explain.Explainer.Query;
 import io.sunder.histories.explain.Explanation;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code sunder explain}: the story of one record. */
+/** {@code sunder explain}: prints all events that concern one record. */
 @Command(
         name = "explain",
+        subcommands = {DumpCommand.class, SliceCommand.class},
         mixinStandardHelpOptions = true,
         description = {
             "Shows everything that happened to one record.",
-            "The output is in time order, with the faults, elections and anomalies that concern the record.",
+            "Events are listed in time order, with the faults, elections and anomalies that concern the record.",
             ""
         },
         footer = {
             "",
             "Examples:",
-            "  sunder explain store/latest/history.jsonl.zst --partition orders-0 --offset 1009",
+            "  sunder explain latest --partition orders-0 --offset 1009",
             "  sunder explain history.jsonl --value 317",
             "  sunder explain history.jsonl --event 4711 --json",
             "",
-            "Exit code: 0 explained, whatever the verdict; 254 no such record, or an unreadable file."
+            "Exit code: 0 for any verdict; 254 if there is no such record or the file is unreadable."
         })
 final class ExplainCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command = CommandSpec.create();
 
     @Parameters(
+            index = "0",
+            arity = "0..1",
             paramLabel = "HISTORY",
-            converter = Converters.HistoryFile.class,
-            description = "The history file, or a run, such as latest.")
-    private Path file = Path.of("");
+            description = "A history file, or a run (default: latest).")
+    private String history = "latest";
 
-    @Option(
-            names = {"--partition", "--key"},
-            paramLabel = "PARTITION",
-            description = "The record's topic-partition, such as orders-0.")
-    private Optional<String> key = Optional.empty();
+    @Mixin
+    private StoreOption store = new StoreOption();
 
-    @Option(names = "--offset", paramLabel = "N", description = "Its offset; needs --partition.")
+    @Option(names = "--partition", paramLabel = "PARTITION", description = "A partition, such as orders-0.")
+    private Optional<String> partitionOption = Optional.empty();
+
+    /** The partition is also accepted as a second argument. */
+    @Parameters(index = "1", arity = "0..1", hidden = true)
+    private Optional<String> partitionArgument = Optional.empty();
+
+    @Option(names = "--offset", paramLabel = "N", description = "The record's offset; requires --partition.")
     private Optional<Long> offset = Optional.empty();
 
     @Option(
             names = "--value",
             paramLabel = "VALUE",
-            description = "Its value; with --partition if several partitions have it.")
+            description = "The record's value; add --partition if several partitions contain it.")
     private Optional<String> value = Optional.empty();
 
     @Option(
             names = "--event",
             paramLabel = "N",
-            description = "The index of an event that is about it, or that a finding about it names.")
+            description = "The index of an event that involves the record, or that a finding about it cites.")
     private Optional<Long> event = Optional.empty();
 
     @Option(names = "--json", description = "Print one JSON object.")
@@ -68,9 +74,9 @@ final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Question question = question();
+        Query question = question();
         try {
-            Explanation explanation = Explainer.explain(file, question);
+            Explanation explanation = Explainer.explain(store.history(history), question);
             System.out.print(json ? explanation.toJson() + "\n" : explanation.toText());
             return ExitCode.VALID;
         } catch (NoSuchRecordException e) {
@@ -79,31 +85,32 @@ final class ExplainCommand implements Callable<Integer> {
         }
     }
 
-    private Question question() {
-        int asked = (offset.isPresent() ? 1 : 0) + (value.isPresent() ? 1 : 0) + (event.isPresent() ? 1 : 0);
-        if (asked != 1) {
-            throw wrong("name the record by one of --partition with --offset, --value, or --event");
+    private Query question() {
+        Optional<String> partition = partitionOption.or(() -> partitionArgument);
+        int selectors = (offset.isPresent() ? 1 : 0) + (value.isPresent() ? 1 : 0) + (event.isPresent() ? 1 : 0);
+        if (selectors != 1) {
+            throw usageError("select the record with exactly one of --offset (with --partition), --value or --event");
         }
         try {
             if (event.isPresent()) {
-                if (key.isPresent()) {
-                    throw wrong("--event needs no --partition");
+                if (partition.isPresent()) {
+                    throw usageError("--event cannot be combined with --partition");
                 }
-                return new Question.OfEvent(event.get());
+                return new Query.OfEvent(event.get());
             }
             if (value.isPresent()) {
-                return new Question.OfValue(value.get(), key);
+                return new Query.OfValue(value.get(), partition);
             }
-            return new Question.AtOffset(
-                    key.orElseThrow(
-                            () -> wrong("--offset needs --partition: each topic-partition has offsets of its own")),
+            return new Query.AtOffset(
+                    partition.orElseThrow(
+                            () -> usageError("--offset needs --partition, since offsets are per partition")),
                     offset.get());
         } catch (IllegalArgumentException e) {
-            throw wrong(e.getMessage());
+            throw usageError(e.getMessage());
         }
     }
 
-    private ParameterException wrong(String words) {
-        return new ParameterException(command.commandLine(), words);
+    private ParameterException usageError(String message) {
+        return new ParameterException(command.commandLine(), message);
     }
 }

@@ -6,32 +6,33 @@ import io.sunder.histories.history.HistorySource;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code sunder export}: a history in another format. */
+/** {@code sunder export}: converts a history to another format. */
 @Command(
         name = "export",
         mixinStandardHelpOptions = true,
         description = {
-            "Writes a history in another format.",
-            "The formats are jsonl (decompressed), edn (as Jepsen's) and csv (a line for each record that was sent or read).",
+            "Converts a history to JSON Lines, EDN or CSV.",
+            "The formats are jsonl (decompressed), edn (Jepsen's format) and csv (one line per record that was sent or read).",
             ""
         },
         footer = {
             "",
             "Examples:",
-            "  sunder export store/latest/history.jsonl.zst --format csv -o records.csv",
+            "  sunder export latest --format csv -o records.csv",
             "  sunder export history.jsonl --format edn | less",
             "",
             "jsonl and edn keep every field. docs/reference/import-export.md lists the columns of csv."
         })
 final class ExportCommand implements Callable<Integer> {
-    @Parameters(
-            paramLabel = "HISTORY",
-            converter = Converters.HistoryFile.class,
-            description = "The history file, or a run, such as latest; - is standard input.")
-    private Path file = Path.of("-");
+    @Parameters(paramLabel = "HISTORY", description = "A history file, or a run such as latest; - is standard input.")
+    private String history = "-";
+
+    @Mixin
+    private StoreOption store = new StoreOption();
 
     @Option(
             names = "--format",
@@ -49,12 +50,12 @@ final class ExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        HistorySource source =
-                file.toString().equals("-") ? HistorySource.standardInput(System.in) : HistorySource.of(file);
+        HistorySource source = StoreOption.source(store.history(history));
         OutputFile.write(
                 output,
                 out -> HistoryExport.export(source, format, out)
-                        .ifPresent(reason -> System.err.println("sunder: warning: the history is cut off: " + reason)));
+                        .ifPresent(
+                                reason -> System.err.println("sunder: warning: the history is truncated: " + reason)));
         return ExitCode.VALID;
     }
 }

@@ -1,8 +1,8 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.run.RunException;
-import io.sunder.harness.up.OrderSocket;
-import io.sunder.harness.up.Orders;
+import io.sunder.harness.up.ControlCommands;
+import io.sunder.harness.up.ControlSocket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,11 +15,11 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code sunder fault}: an order to a {@code sunder up} in another process. */
+/** {@code sunder fault}: sends a command to a {@code sunder up} that runs in another process. */
 @Command(
         name = "fault",
         mixinStandardHelpOptions = true,
-        description = {"Strikes or heals a fault in the cluster of 'sunder up'.", ""},
+        description = {"Injects or heals a fault in a cluster started with 'sunder up'.", ""},
         footer = {
             "",
             "Examples:",
@@ -36,41 +36,41 @@ final class FaultCommand implements Callable<Integer> {
 
     @Parameters(
             arity = "1..*",
-            paramLabel = "ORDER",
+            paramLabel = "COMMAND",
             description = "A fault (see 'sunder list faults'), heal [ID], status [TOPIC] or quit.")
-    private List<String> order = new ArrayList<>();
+    private List<String> arguments = new ArrayList<>();
 
     @Option(
-            names = {"--store", "--run"},
+            names = "--store",
             paramLabel = "DIR",
             description =
-                    "The store in which one cluster is up, or the folder of its run (default: SUNDER_RUN, else 'store').")
-    private Path folder = Path.of(System.getenv().getOrDefault("SUNDER_RUN", "store"));
+                    "The store with one running cluster, or that cluster's run directory (default: SUNDER_RUN, otherwise 'store').")
+    private Path directory = Path.of(System.getenv().getOrDefault("SUNDER_RUN", "store"));
 
     @Override
     public Integer call() {
         try {
-            Orders.Reply reply = OrderSocket.give(run(), String.join(" ", order));
-            if (reply.how() == Orders.Obeyed.DONE) {
+            ControlCommands.Reply reply = ControlSocket.send(run(), String.join(" ", arguments));
+            if (reply.status() == ControlCommands.Status.DONE) {
                 System.out.println(reply.text());
                 return ExitCode.VALID;
             }
             System.err.println("sunder: " + reply.text());
-            return reply.how() == Orders.Obeyed.FAILED ? ExitCode.HARNESS : ExitCode.USAGE;
+            return reply.status() == ControlCommands.Status.FAILED ? ExitCode.HARNESS : ExitCode.USAGE;
         } catch (IOException e) {
-            throw new RunException("the run in " + folder + " takes no orders: " + e.getMessage(), e);
+            throw new RunException("the run in " + directory + " does not accept commands: " + e.getMessage(), e);
         }
     }
 
     private Path run() throws IOException {
-        List<Path> runs = OrderSocket.runsIn(folder);
+        List<Path> runs = ControlSocket.runsIn(directory);
         if (runs.size() != 1) {
             throw new ParameterException(
                     command.commandLine(),
                     runs.isEmpty()
-                            ? "no cluster is up in " + folder
-                                    + "; start one with 'sunder up', or name its folder with --store"
-                            : "several clusters are up; name one with --run: " + runs);
+                            ? "no cluster is up in " + directory
+                                    + "; start one with 'sunder up', or give its directory with --store"
+                            : "several clusters are up; choose one with --store: " + runs);
         }
         return runs.get(0);
     }

@@ -11,13 +11,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code sunder fetch}: Kafka for images, and for machines without a network. */
+/** {@code sunder setup fetch}: downloads Kafka in advance, for images and for machines without a network. */
 @Command(
         name = "fetch",
         mixinStandardHelpOptions = true,
         description = {
-            "Downloads releases of Kafka into Sunder's own folder, so that runs need no network.",
-            "Use it before you build an image, or copy that folder to another machine.",
+            "Downloads Kafka releases into Sunder's directory, for offline runs.",
+            "Run it before you build an image or copy that directory to another machine.",
             ""
         })
 final class FetchCommand implements Callable<Integer> {
@@ -46,6 +46,6 @@ final class FetchCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new ParameterException(command.commandLine(), e.getMessage(), e);
         }
-        throw new ParameterException(command.commandLine(), target + " is no release; write kafka or kafka:VERSION");
+        throw new ParameterException(command.commandLine(), target + " is not a release; use kafka or kafka:VERSION");
     }
 }

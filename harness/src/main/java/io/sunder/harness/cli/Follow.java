@@ -1,6 +1,6 @@
 package io.sunder.harness.cli;
 
-import io.sunder.histories.check.HistoryCheck.SoFar;
+import io.sunder.histories.check.HistoryCheck.InterimVerdict;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.Verdict;
@@ -18,51 +18,51 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Checks a growing history again and again. Each check reads the file from its beginning, so the next one starts no sooner
- * than an interval after the last one ended, nor before nine times as long as that one took has passed: checking never takes
- * more than a tenth of the time. Nothing is checked while the file does not change.
+ * Checks a growing history repeatedly. Each check reads the whole file, so the pause after a check is at least the
+ * interval and at least nine times the check's duration, which limits checking to a tenth of the time. An unchanged
+ * file is not checked again.
  */
 final class Follow {
-    private static final Duration LOOK = Duration.ofMillis(200);
-    private static final int REST_TIMES = 9;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final int PAUSE_FACTOR = 9;
 
     private final Path file;
-    private final Supplier<SoFar> examine;
+    private final Supplier<InterimVerdict> examine;
     private final Limits limits;
     private final LongSupplier nanoTime;
     private final Pause pause;
-    private final Consumer<SoFar> soFar;
+    private final Consumer<InterimVerdict> soFar;
     private long checkedSize = -1;
     private long notBefore;
     private long lastGrowth;
 
     /**
-     * When to look, and when to end by itself.
+     * When to check and when to stop.
      *
-     * @param interval least time between two checks
-     * @param idle ends when the file did not grow for so long
-     * @param untilComplete ends when the history shows its own end: a complete final read
+     * @param interval minimum time between two checks
+     * @param idle stop when the file has not grown for this long
+     * @param untilComplete stop when the history contains a complete final read
      */
     record Limits(Duration interval, Optional<Duration> idle, boolean untilComplete) {}
 
-    /** Waits; true if somebody wants the following to end. */
+    /** Waits up to a time limit, and returns true if a stop was requested. */
     interface Pause {
         boolean await(Duration limit) throws InterruptedException;
     }
 
     /**
-     * Prepares to follow a file.
+     * Creates a follower for a file.
      *
-     * @param examine checks all that the file holds now
-     * @param soFar gets each verdict as it comes
+     * @param examine checks the current content of the file
+     * @param soFar receives each intermediate verdict
      */
     Follow(
             Path file,
-            Supplier<SoFar> examine,
+            Supplier<InterimVerdict> examine,
             Limits limits,
             LongSupplier nanoTime,
             Pause pause,
-            Consumer<SoFar> soFar) {
+            Consumer<InterimVerdict> soFar) {
         this.file = file;
         this.examine = examine;
         this.limits = limits;
@@ -72,19 +72,19 @@ final class Follow {
     }
 
     /**
-     * Follows until a limit is met or somebody wants an end.
+     * Follows the file until a limit is reached or a stop is requested.
      *
-     * @return the verdict on all that is there at the end
-     * @throws HistoryException if the file is missing or what is in it is malformed
+     * @return the verdict on the final content of the file
+     * @throws HistoryException if the file is missing or malformed
      */
-    SoFar run() throws InterruptedException {
+    InterimVerdict run() throws InterruptedException {
         if (!Files.isRegularFile(file)) {
-            throw new HistoryException(file, 0, "is no regular file, so it can't be followed");
+            throw new HistoryException(file, 0, "is not a regular file, so it cannot be followed");
         }
-        SoFar latest = check();
+        InterimVerdict latest = check();
         boolean stopped = false;
         while (!stopped && !(limits.untilComplete && latest.complete()) && !idle()) {
-            stopped = pause.await(LOOK);
+            stopped = pause.await(POLL_INTERVAL);
             if (!stopped && size() != checkedSize && nanoTime.getAsLong() - notBefore >= 0) {
                 latest = check();
             }
@@ -100,13 +100,13 @@ final class Follow {
                         .isPresent();
     }
 
-    private SoFar check() {
-        checkedSize = size(); // what is written meanwhile is for the next time
-        long begun = nanoTime.getAsLong();
-        SoFar found = examine.get();
+    private InterimVerdict check() {
+        checkedSize = size(); // data appended during this check triggers the next one
+        long started = nanoTime.getAsLong();
+        InterimVerdict found = examine.get();
         long ended = nanoTime.getAsLong();
-        notBefore = ended + Math.max(limits.interval.toNanos(), REST_TIMES * (ended - begun));
-        lastGrowth = begun;
+        notBefore = ended + Math.max(limits.interval.toNanos(), PAUSE_FACTOR * (ended - started));
+        lastGrowth = started;
         soFar.accept(found);
         return found;
     }
@@ -115,11 +115,11 @@ final class Follow {
         try {
             return Files.size(file);
         } catch (IOException e) {
-            throw new HistoryException(file, 0, "is gone: " + IoReason.of(e));
+            throw new HistoryException(file, 0, "no longer exists: " + IoReason.of(e));
         }
     }
 
-    /** The verdict so far on one line: how much happened, what is wrong, which faults are in force. */
+    /** Formats an intermediate verdict on one line: operation counts, anomalies and active faults. */
     static String line(Verdict verdict) {
         String operations = verdict.operations().entrySet().stream()
                 .map(entry -> String.format(

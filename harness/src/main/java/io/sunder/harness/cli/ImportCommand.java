@@ -4,6 +4,7 @@ import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.histories.convert.HistoryImport;
 import io.sunder.histories.convert.ImportFormats;
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.HistorySource;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code sunder import}: a history of what another tool recorded. */
+/** {@code sunder import}: converts the output of another tool to a history. */
 @Command(
         name = "import",
         mixinStandardHelpOptions = true,
@@ -37,19 +38,19 @@ import tools.jackson.databind.node.ObjectNode;
 final class ImportCommand implements Callable<Integer> {
     private CommandSpec command = CommandSpec.create();
 
-    @Parameters(paramLabel = "FILE", description = "What to import; - is standard input.")
+    @Parameters(paramLabel = "FILE", description = "The files to import; - is standard input.")
     private List<Path> files = new ArrayList<>();
 
     @Option(
             names = "--acknowledged",
             paramLabel = "LIST",
-            description = "A plain list of values that were sent and acknowledged, one a line; may be repeated.")
+            description = "A file of values that were sent and acknowledged, one per line; may be repeated.")
     private List<Path> acknowledged = new ArrayList<>();
 
     @Option(
             names = "--read-back",
             paramLabel = "LIST",
-            description = "A plain list of values that came back, one a line; may be repeated.")
+            description = "A file of values that were read back, one per line; may be repeated.")
     private List<Path> readBack = new ArrayList<>();
 
     @Option(
@@ -62,16 +63,16 @@ final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--contract",
             paramLabel = "FIELD=VALUE",
-            description = "What the target's configuration promised, for instance acks=1; may be repeated.")
+            description = "A guarantee of the target's configuration, such as acks=1; may be repeated.")
     private List<NameValue> contract = new ArrayList<>();
 
-    /** The help lists the formats that there are. */
+    /** Builds the description, which lists the registered import formats. */
     @Spec
     void setCommand(CommandSpec spec) {
         command = spec;
         List<String> description = new ArrayList<>();
-        description.add("Converts another tool's history, or its logs of one run, into a Sunder history.");
-        description.add("The format is detected from the content. It can be");
+        description.add("Converts another tool's history or logs to a Sunder history.");
+        description.add("The format is detected from the content. Supported formats:");
         ImportFormats.ALL.forEach(format -> description.add("  - " + format.description()));
         description.add("");
         spec.usageMessage().description(description.toArray(String[]::new));
@@ -80,7 +81,8 @@ final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (files.isEmpty() && acknowledged.isEmpty() && readBack.isEmpty()) {
-            throw new ParameterException(command.commandLine(), "Missing what to import: a FILE, or lists of values");
+            throw new ParameterException(
+                    command.commandLine(), "nothing to import; give a FILE, or --acknowledged and --read-back");
         }
         if (Stream.of(files, acknowledged, readBack)
                         .flatMap(List::stream)
@@ -91,9 +93,9 @@ final class ImportCommand implements Callable<Integer> {
         }
         HistoryImport.Sources sources =
                 new HistoryImport.Sources(sources(files), sources(acknowledged), sources(readBack));
-        ObjectNode promised = promised();
+        ObjectNode contractFields = contractFields();
         OutputFile.write(output, out -> {
-            HistoryImport.Result result = HistoryImport.run(sources, promised, out);
+            HistoryImport.Result result = HistoryImport.run(sources, contractFields, out);
             result.notes().forEach(note -> System.err.println("sunder: note: " + note));
             System.err.println("sunder: " + result.events() + " events imported");
         });
@@ -101,13 +103,10 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private static List<HistorySource> sources(List<Path> paths) {
-        return paths.stream()
-                .map(path ->
-                        path.toString().equals("-") ? HistorySource.standardInput(System.in) : HistorySource.of(path))
-                .toList();
+        return paths.stream().map(StoreOption::source).toList();
     }
 
-    private ObjectNode promised() {
+    private ObjectNode contractFields() {
         try {
             return contract(NameValue.map(contract));
         } catch (IllegalArgumentException e) {
@@ -115,9 +114,9 @@ final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    /** Those fields of a contract that were named, checked. */
+    /** Returns the given contract fields as JSON, after validating them. */
     private static ObjectNode contract(Map<String, String> fields) {
-        ObjectNode known = Contract.strictest().toJson();
+        ObjectNode known = ContractJson.write(Contract.strictest());
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         fields.forEach((field, value) -> {
             if (!known.has(field)) {
@@ -132,7 +131,7 @@ final class ImportCommand implements Callable<Integer> {
                 node.put(field, value);
             }
         });
-        Contract.ofJson(node, Contract.strictest());
+        ContractJson.read(node, Contract.strictest());
         return node;
     }
 }

@@ -1,13 +1,13 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.campaign.DefectCatalogue;
-import io.sunder.harness.campaign.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.fault.FaultKinds;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.trial.DefectCatalogue;
+import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.workloads.workload.Workload;
@@ -27,13 +27,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code sunder list}: what there is to choose from, one line each. */
+/** {@code sunder list}: lists the available scenarios, faults, workloads and so on, one per line. */
 @Command(
         name = "list",
         mixinStandardHelpOptions = true,
-        description = "Lists scenarios, faults, nemeses, workloads, anomalies, targets or defects, one line each.")
+        description = "Lists the available scenarios, faults, workloads and more.")
 public final class ListCommand implements Callable<Integer> {
-    /** What can be listed. */
     enum Subject {
         SCENARIOS,
         FAULTS,
@@ -56,13 +55,13 @@ public final class ListCommand implements Callable<Integer> {
             paramLabel = "SUBJECT",
             arity = "0..*",
             description = "scenarios, faults, nemeses, workloads, anomalies, targets or defects (default: all).")
-    private List<String> words = new ArrayList<>();
+    private List<String> subjectNames = new ArrayList<>();
 
     @Override
     public Integer call() {
-        List<Subject> subjects = words.isEmpty()
+        List<Subject> subjects = subjectNames.isEmpty()
                 ? List.of(Subject.values())
-                : words.stream().map(this::subject).toList();
+                : subjectNames.stream().map(this::subject).toList();
         for (Subject subject : subjects) {
             System.out.println(subject);
             print(lines(subject));
@@ -70,7 +69,7 @@ public final class ListCommand implements Callable<Integer> {
         return ExitCode.VALID;
     }
 
-    /** On a terminal long lines are wrapped in their column; elsewhere each stays one line, for grep. */
+    /** Prints a table. Long lines wrap on a terminal; otherwise each entry stays on one line, for grep. */
     private static void print(Map<String, String> lines) {
         int names = widest(lines.keySet()) + 4;
         int screen = Integer.getInteger("sunder.columns", 0);
@@ -90,7 +89,7 @@ public final class ListCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() -> new ParameterException(
                         command.commandLine(),
-                        "'" + word + "' can't be listed; "
+                        "'" + word + "' cannot be listed; "
                                 + Suggestion.orAll(
                                         word,
                                         Arrays.stream(Subject.values())
@@ -112,23 +111,23 @@ public final class ListCommand implements Callable<Integer> {
 
     private static Map<String, String> workloads() {
         Map<String, String> lines = new LinkedHashMap<>();
-        Workload.all().forEach(workload -> lines.put(workload.name(), workload.about()));
+        Workload.all().forEach(workload -> lines.put(workload.name(), workload.description()));
         return lines;
     }
 
     private static Map<String, String> targets() {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put("kafka[:VERSION]", "Apache Kafka in KRaft mode, 3.9 or later; --kafka-home for a build of your own");
-        lines.put("target-broker", "Sunder's own broker, with planted bugs that you can switch on: --defect");
+        lines.put("target-broker", "The built-in broker, with planted defects that --defect enables");
         return lines;
     }
 
     private static Map<String, String> defects() {
         Map<String, String> lines = new LinkedHashMap<>();
-        for (PlantedDefect defect : DefectCatalogue.ofTargetBroker().defects()) {
+        for (PlantedDefect defect : DefectCatalogue.ofBuiltInBroker().defects()) {
             lines.put(
                     defect.id(),
-                    String.format(Locale.ROOT, "%-8s %-22s %s", defect.era(), defect.anomaly(), defect.about()));
+                    String.format(Locale.ROOT, "%-8s %-22s %s", defect.era(), defect.anomaly(), defect.description()));
         }
         return lines;
     }
@@ -143,15 +142,15 @@ public final class ListCommand implements Callable<Integer> {
         return lines;
     }
 
-    /** A full stop within a word, as in a version, ends no sentence. */
-    static String firstSentence(String text) {
+    /** Returns the first sentence. A period inside a word, as in a version number, does not end a sentence. */
+    public static String firstSentence(String text) {
         int end = text.indexOf(". ");
         return end < 0 ? text.strip() : text.substring(0, end + 1);
     }
 
     private static Map<String, String> faults() {
         Map<String, String> lines = new LinkedHashMap<>();
-        FaultKinds.ALL.forEach(kind -> lines.put(kind.word(), kind.about()));
+        FaultKinds.ALL.forEach(kind -> lines.put(kind.name(), kind.description()));
         lines.put("(targets)", Selector.FORMS);
         return lines;
     }
@@ -159,7 +158,7 @@ public final class ListCommand implements Callable<Integer> {
     private static Map<String, String> nemeses() {
         Map<String, String> lines = new LinkedHashMap<>();
         for (NemesisKind kind : NemesisKind.values()) {
-            lines.put(kind.word(), kind.about());
+            lines.put(kind.label(), kind.description());
         }
         return lines;
     }
@@ -167,7 +166,7 @@ public final class ListCommand implements Callable<Integer> {
     private static Map<String, String> anomalies() {
         Map<String, String> lines = new LinkedHashMap<>();
         for (AnomalyKind kind : AnomalyKind.values()) {
-            lines.put(kind.json(), kind.meaning());
+            lines.put(kind.json(), kind.description());
         }
         return lines;
     }

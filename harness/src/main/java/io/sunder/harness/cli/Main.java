@@ -1,19 +1,28 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.link.LinkException;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.target.CacheDirectory;
-import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.trial.SettingsException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.history.HistoryException;
-import io.sunder.histories.history.HistoryRecorder.HistoryWriteException;
+import io.sunder.histories.history.SunderException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Unmatched;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code sunder} command. */
@@ -21,56 +30,91 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "sunder",
         mixinStandardHelpOptions = true,
         versionProvider = Main.JarVersion.class,
-        description = {"Tests whether Apache Kafka keeps its guarantees when networks, nodes and disks fail.", ""},
-        subcommands = {
-            RunCommand.class,
-            ScenarioCommand.class,
-            CampaignCommand.class,
-            HuntCommand.class,
-            UpCommand.class,
-            FaultCommand.class,
-            ClientCommand.class,
-            MergeCommand.class,
-            ReplayCommand.class,
-            ShrinkCommand.class,
-            CheckCommand.class,
-            OpenCommand.class,
-            ReportCommand.class,
-            ServeCommand.class,
-            ExplainCommand.class,
-            DumpCommand.class,
-            SliceCommand.class,
-            ImportCommand.class,
-            ExportCommand.class,
-            ListCommand.class,
-            DoctorCommand.class,
-            ImagesCommand.class,
-            FetchCommand.class,
-            CompletionCommand.class,
-            CommandLine.HelpCommand.class
-        },
+        description = {"Tests whether Kafka keeps its guarantees when networks, nodes and disks fail.", ""},
+        commandListHeading = "",
+        subcommands = CommandLine.HelpCommand.class,
         footer = {
             "",
-            "First steps:",
-            "  sunder run                     the quickstart: a real Kafka cluster under real faults",
-            "  sunder run my-scenario.yaml    a scenario of your own (start from one of 'sunder list scenarios')",
-            "  sunder replay latest           repeat the latest run; 'sunder shrink latest' makes it small",
-            "  sunder check history.jsonl     check a saved history again, without any cluster",
-            "  sunder broker                  a small Kafka-compatible broker, for your own tests",
+            "'sunder help COMMAND' shows the options and subcommands of a command.",
+            "'sunder selftest' and 'sunder bench' test and measure Sunder itself.",
             "",
-            "Exit codes: 0 valid, 1 invalid (the target broke its contract), 2 unknown,",
-            "            254 bad arguments or input, 255 harness error."
+            "First steps:",
+            "  sunder run             run the quickstart on a real Kafka cluster",
+            "  sunder report open     open the HTML report of the latest run",
+            "  sunder list scenarios  choose another scenario for 'sunder run'",
+            "",
+            "Exit codes: 0 valid, 1 invalid (a guarantee was violated), 2 unknown,",
+            "            254 invalid arguments or input, 255 harness error."
         })
 public final class Main implements Runnable {
+    private static final List<CommandGroup> GROUPS = List.of(
+            new CommandGroup(
+                    "Run", List.of(RunCommand.class, UpCommand.class, FaultCommand.class, BrokerCommand.class)),
+            new CommandGroup(
+                    "Search",
+                    List.of(
+                            CampaignCommand.class,
+                            HuntCommand.class,
+                            ReplayCommand.class,
+                            ShrinkCommand.class,
+                            MergeCommand.class)),
+            new CommandGroup(
+                    "Analyse",
+                    List.of(
+                            CheckCommand.class,
+                            ExplainCommand.class,
+                            ReportCommand.class,
+                            ImportCommand.class,
+                            ExportCommand.class)),
+            new CommandGroup("Set up", List.of(DoctorCommand.class, ListCommand.class, SetupCommand.class)));
+
     @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Print stack traces with errors.")
     private boolean debug;
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
 
     private Main() {}
 
     /** A picocli command that another jar contributes through {@link ServiceLoader}, such as {@code selftest}. */
     public interface Subcommand {}
 
-    /** The version that the build wrote into the jar. */
+    private record CommandGroup(String title, List<Class<?>> commands) {}
+
+    /** Stands for the built-in broker in help and completion. The launcher script starts the broker itself. */
+    @Command(
+            name = "broker",
+            description = {
+                "Starts the built-in broker alone, as a small Kafka for tests.",
+                "'sunder broker --help' lists its options."
+            })
+    static final class BrokerCommand implements Runnable {
+        @Unmatched
+        List<String> arguments = new ArrayList<>();
+
+        @Override
+        public void run() {
+            throw new RunException(
+                    "the broker is started by the launcher script; run 'sunder broker' with no option before 'broker'");
+        }
+    }
+
+    @Command(
+            name = "setup",
+            mixinStandardHelpOptions = true,
+            description = "Downloads Kafka, builds images, or sets up tab completion.",
+            subcommands = {FetchCommand.class, ImagesCommand.class, CompletionCommand.class})
+    static final class SetupCommand implements Runnable {
+        @Spec
+        private CommandSpec command = CommandSpec.create();
+
+        @Override
+        public void run() {
+            command.commandLine().usage(System.out);
+        }
+    }
+
+    /** Reads the version from the jar's manifest. */
     static final class JarVersion implements CommandLine.IVersionProvider {
         @Override
         public String[] getVersion() {
@@ -87,56 +131,78 @@ public final class Main implements Runnable {
         StandardOutput output = StandardOutput.install();
         int code = ExitCode.HARNESS;
         try {
-            CacheDirectory.takeNativeLibraries();
+            CacheDirectory.redirectNativeLibraries();
             code = execute(arguments);
         } catch (OutOfMemoryError e) {
-            System.err.println("sunder: out of memory; give more with SUNDER_JAVA_OPTIONS=-Xmx4g");
+            System.err.println("sunder: out of memory; increase the heap with SUNDER_JAVA_OPTIONS=-Xmx4g");
         } catch (LinkageError e) {
-            System.err.println("sunder: its own files are damaged (" + e + "); remove harness/target and try again");
+            System.err.println("sunder: the installation is damaged (" + e + "); remove harness/target and try again");
         } catch (RuntimeException | Error e) {
-            // The JVM would exit with 1, which means that the target broke its contract.
+            // The JVM would exit with 1, which is the exit code for a violation.
             System.err.println("sunder: unexpected error: " + e);
         }
         System.exit(output.end(code));
     }
 
     static int execute(String... arguments) {
-        return commandLine().execute(arguments);
+        return commandLine().execute(LegacyArguments.translate(arguments));
     }
 
-    /** The command with all others below it. */
+    /** Returns the root command with all its subcommands. */
     public static CommandLine commandLine() {
         Main main = new Main();
         CommandLine command = new CommandLine(main);
+        GROUPS.forEach(group -> group.commands().forEach(command::addSubcommand));
         ServiceLoader.load(Subcommand.class).forEach(command::addSubcommand);
         command.setExecutionExceptionHandler((error, line, parsed) -> main.report(error));
         command.setParameterExceptionHandler(Main::usage);
         Converters.register(command);
         command.setUsageHelpAutoWidth(true);
         command.setCaseInsensitiveEnumValuesAllowed(true);
+        // Set last and on the root only: subcommands keep picocli's plain list.
+        UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+        Map<String, IHelpSectionRenderer> sections = new HashMap<>(usage.sectionMap());
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Main::groupedCommands);
+        usage.sectionMap(sections);
         return command;
+    }
+
+    private static String groupedCommands(Help help) {
+        StringBuilder text = new StringBuilder();
+        for (CommandGroup group : GROUPS) {
+            text.append(help.createHeading("%n%s:%n", group.title()));
+            for (Class<?> type : group.commands()) {
+                String name = type.getAnnotation(Command.class).name();
+                String[] description = help.subcommands()
+                        .get(name)
+                        .commandSpec()
+                        .usageMessage()
+                        .description();
+                text.append(String.format("  %-9s %s%n", name, description[0]));
+            }
+        }
+        return text.toString();
     }
 
     @Override
     public void run() {
-        CommandLine.usage(this, System.out);
+        command.commandLine().usage(System.out);
     }
 
     private int report(Exception error) {
         if (debug) {
             error.printStackTrace(System.err);
         }
-        if (error instanceof ScenarioException || error instanceof HistoryException) {
+        if (error instanceof SunderException) {
             System.err.println("sunder: " + error.getMessage());
-            return ExitCode.USAGE;
+            boolean invalidInput = error instanceof ScenarioException
+                    || error instanceof HistoryException
+                    || error instanceof SettingsException;
+            return invalidInput ? ExitCode.USAGE : ExitCode.HARNESS;
         }
-        boolean ours = error instanceof RunException
-                || error instanceof ClusterException
-                || error instanceof LinkException
-                || error instanceof HistoryWriteException;
-        System.err.println("sunder: " + (ours ? error.getMessage() : "unexpected error: " + error));
-        if (!ours && !debug) {
-            System.err.println("        (with --debug it says where)");
+        System.err.println("sunder: unexpected error: " + error);
+        if (!debug) {
+            System.err.println("        (--debug prints the stack trace)");
         }
         return ExitCode.HARNESS;
     }

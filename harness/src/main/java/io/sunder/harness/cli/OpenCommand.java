@@ -7,51 +7,55 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code sunder open}: a page in the user's browser. */
+/** {@code sunder report open}: opens an HTML report in the user's browser. */
 @Command(
         name = "open",
         mixinStandardHelpOptions = true,
         description = {
-            "Opens the page of a run, a campaign or a history in your browser.",
-            "It uses $BROWSER, or else the desktop's own. A page that is missing is made first.",
+            "Opens the HTML report of a run, a campaign or a history in your browser.",
+            "Uses $BROWSER, or the desktop's default browser. A missing report is generated first.",
             ""
         },
-        footer = {"", "Examples:", "  sunder open latest", "  sunder open ~/Downloads/nightly"})
+        footer = {"", "Examples:", "  sunder report open latest", "  sunder report open ~/Downloads/nightly"})
 final class OpenCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "RUN",
             defaultValue = "latest",
-            description = "A run, a campaign's folder or a history file (default: ${DEFAULT-VALUE}).")
+            description = "A run, a campaign directory or a history file (default: ${DEFAULT-VALUE}).")
     private String name = "latest";
+
+    @Mixin
+    private StoreOption store = new StoreOption();
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        String address = page().toRealPath().toUri().toString();
+        String address = report().toRealPath().toUri().toString();
         System.out.println(address);
         if (!browse(address)) {
-            System.err.println("sunder: no browser could be started; open that address yourself, or set BROWSER");
+            System.err.println("sunder: could not start a browser; open that address yourself, or set BROWSER");
         }
         return ExitCode.VALID;
     }
 
-    private Path page() {
-        return Stream.of(Path.of(name, "summary.html"), Path.of("store", name, "summary.html"))
+    private Path report() {
+        return Stream.of(Path.of(name, "summary.html"), store.directory.resolve(Path.of(name, "summary.html")))
                 .filter(Files::isRegularFile)
                 .findFirst()
                 .orElseGet(() -> {
-                    Path history = new Converters.HistoryFile().convert(name);
-                    Path page = ReportCommand.pageOf(history);
-                    // A bare history may have changed since.
-                    return Files.exists(page) && ReportCommand.runOf(history).isPresent()
-                            ? page
-                            : ReportCommand.write(history, page);
+                    Path history = store.history(name);
+                    Path report = ReportCommand.reportOf(history);
+                    // A history outside a run directory may have changed since its report was written.
+                    return Files.exists(report) && ReportCommand.runOf(history).isPresent()
+                            ? report
+                            : ReportCommand.write(history, report);
                 });
     }
 
-    /** A browser that is still running after a moment has started. */
+    /** Starts a browser and returns whether that succeeded. One that still runs after two seconds counts as started. */
     private static boolean browse(String address) throws InterruptedException {
         String desktop = System.getProperty("os.name").startsWith("Mac") ? "open" : "xdg-open";
         try {

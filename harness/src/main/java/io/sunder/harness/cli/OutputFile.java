@@ -16,15 +16,14 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Where a command's output goes: a file that appears under its name only once it is whole, a device or a pipe, which is
- * written to, or standard output, named {@code -}.
+ * Writes a command's output to a regular file (replaced atomically), a device, a pipe, or standard output ({@code -}).
  */
 final class OutputFile {
     private static final Path STANDARD = Path.of("-");
 
     private OutputFile() {}
 
-    /** Writes what a file is to hold. */
+    /** Produces the text of a file. */
     interface Content {
         void write(Writer out) throws IOException;
     }
@@ -34,9 +33,9 @@ final class OutputFile {
     }
 
     /**
-     * Writes text, compressed as the name says ({@code .gz}, {@code .zst}).
+     * Writes text, compressed according to the file's extension ({@code .gz}, {@code .zst}).
      *
-     * @throws HistoryException if it can't be written; what was there before stays
+     * @throws HistoryException if the file cannot be written; its previous content is kept
      */
     static void write(Path file, Content content) {
         deliver(file, out -> {
@@ -44,11 +43,11 @@ final class OutputFile {
                     file.equals(STANDARD) ? out : Compression.of(file).compress(out);
             Writer text = new OutputStreamWriter(compressed, StandardCharsets.UTF_8);
             content.write(text);
-            text.close(); // nothing but a compressor's end depends on that
+            text.close(); // writes the compressor's trailer
         });
     }
 
-    /** Puts a copy of a finished file there; otherwise as {@link #write}. */
+    /** Copies a finished file to the destination, with the same guarantees as {@link #write}. */
     static void copy(Path finished, Path file) {
         deliver(file, out -> Files.copy(finished, out));
     }
@@ -60,14 +59,15 @@ final class OutputFile {
                 content.write(out);
                 out.flush();
             } else if (Files.isDirectory(file)) {
-                throw new IOException("it is a folder");
+                throw new IOException("it is a directory");
             } else if (Files.exists(file) && !Files.isRegularFile(file)) {
                 writeTo(file, content, StandardOpenOption.WRITE);
             } else {
-                replace(Files.exists(file) ? file.toRealPath() : file, content); // a link stays a link
+                // replaces the target of a symbolic link, not the link
+                replace(Files.exists(file) ? file.toRealPath() : file, content);
             }
         } catch (StandardOutput.LostException e) {
-            return; // the command's end tells
+            return; // reported by StandardOutput when the command exits
         } catch (IOException e) {
             throw new HistoryException(file, 0, "cannot be written: " + IoReason.of(e));
         }
@@ -80,20 +80,20 @@ final class OutputFile {
     }
 
     private static void replace(Path file, Bytes content) throws IOException {
-        Path unfinished = unfinished(file);
+        Path temporary = temporary(file);
         try {
-            writeTo(unfinished, content, StandardOpenOption.WRITE);
-            Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+            writeTo(temporary, content, StandardOpenOption.WRITE);
+            Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING);
         } finally {
-            Files.deleteIfExists(unfinished);
+            Files.deleteIfExists(temporary);
         }
     }
 
-    /** A fresh file beside it, never one that somebody has. */
-    private static Path unfinished(Path file) throws IOException {
-        Path folder = file.toAbsolutePath().getParent();
-        if (folder != null && !Files.isDirectory(folder)) {
-            throw new IOException("there is no folder " + folder);
+    /** Creates a temporary file beside the destination, without overwriting an existing file. */
+    private static Path temporary(Path file) throws IOException {
+        Path directory = file.toAbsolutePath().getParent();
+        if (directory != null && !Files.isDirectory(directory)) {
+            throw new IOException("there is no directory " + directory);
         }
         int others = 0;
         while (true) {

@@ -1,7 +1,6 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.cli.Converters.NameValue;
-import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption;
 import io.sunder.harness.run.Interruption.StoppedException;
@@ -12,7 +11,6 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.harness.yaml.Suggestion;
@@ -33,12 +31,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code sunder run}: one scenario, from an empty folder to a verdict. */
+/** {@code sunder run}: runs one scenario on a new cluster and prints the verdict. */
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,
         description = {
-            "Runs a scenario: starts a cluster, injects faults while clients work, and checks the result.",
+            "Runs a scenario on a cluster and checks its history.",
+            "Starts the cluster, injects faults while clients write and read, and prints the verdict.",
             ""
         },
         footer = {
@@ -51,7 +50,7 @@ import picocli.CommandLine.Spec;
             "  sunder run my.yaml --property replica.lag.time.max.ms=5000",
             "  sunder run defect-kip-101 --defect KIP-101",
             "",
-            "Ctrl-C heals all faults, checks the history, and leaves nothing running; the verdict is unknown, or invalid."
+            "Ctrl-C heals all faults, checks the history and stops all nodes; the verdict is then unknown or invalid."
         })
 final class RunCommand implements Callable<Integer> {
     @Spec
@@ -74,137 +73,113 @@ final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--toxiproxy",
             paramLabel = "PATH|HOST:PORT|embedded|container",
-            description = "What drives the links: a toxiproxy-server program that the run starts and ends, a Toxiproxy"
-                    + " that runs on this machine already (with -proxy-metrics), the embedded engine, or Toxiproxy's"
-                    + " image (with --runtime docker). Default: embedded; in containers, whichever can prove all of"
-                    + " the scenario's faults, Toxiproxy first.")
-    private LinkEngine toxiproxy = new LinkEngine.Fitting();
+            description = "The link engine: a toxiproxy-server executable that the run starts and stops, a Toxiproxy"
+                    + " that is already running on this machine (with -proxy-metrics), the embedded engine, or Toxiproxy's"
+                    + " image (with --runtime docker). Default: embedded; in containers, Toxiproxy if it supports all of"
+                    + " the scenario's faults, otherwise embedded.")
+    private LinkEngine toxiproxy = new LinkEngine.Auto();
 
     @Option(
             names = "--keep-data",
             description =
-                    "Keep the brokers' log segments however large they are, and dump them whole. On a cluster that runs already, keep the run's topics.")
+                    "Keep and dump the brokers' log segments in full, whatever their size. On an existing cluster, keep the run's topics.")
     private boolean keepData;
 
     @Option(
             names = "--image",
             paramLabel = "KIND=IMAGE",
             description =
-                    "The image for kafka, target-broker or toxiproxy, with --runtime docker; may be repeated. Without it, the"
-                            + " published ones or those of 'sunder images build'.")
+                    "The image for kafka, target-broker or toxiproxy, with --runtime docker; may be repeated. Default: the"
+                            + " published images, or those built by 'sunder setup images'.")
     private List<NameValue> images = new ArrayList<>();
 
     @Option(
             names = "--print",
-            description = "Check the scenario, apply the options, and print it as YAML. Starts nothing.")
+            description = "Validate the scenario, apply the options, and print it as YAML without running it.")
     private boolean print;
 
     @Override
     public Integer call() throws InterruptedException {
         String text = text(scenario);
-        Scenario asWritten = ScenarioFile.parse(scenario, text, overrides::over);
-        Scenario wanted = overrides.over(asWritten).withSeed(options.seed.orElse(asWritten.seed()));
-        RunSettings settings = new RunSettings(
-                named(wanted), asRun(text), options.store, toxiproxy, options.readyTimeout, containers(wanted));
-        try {
-            settings.cluster();
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), e.getMessage(), e);
-        }
+        Scenario asWritten = ScenarioFile.parse(scenario, text, overrides::applyTo);
+        Scenario effective = overrides.applyTo(asWritten).withSeed(options.seed.orElse(asWritten.seed()));
+        requireEngineFitsRuntime();
+        RunSettings settings = options.settings(effective, asRun(text), toxiproxy, NameValue.map(images));
         if (print) {
             settings.requireRunnable();
-            // Only the text itself has its author's comments.
-            System.out.print(describes(text, wanted) ? text : ScenarioWriter.text(wanted));
+            // Prefer the original text, which has the author's comments.
+            System.out.print(describes(text, effective) ? text : ScenarioWriter.text(effective));
             return ExitCode.VALID;
         }
         Console console = StandardOutput.console();
-        console.say("scenario  " + wanted.name() + " on " + settings.scenario().target() + ", seed " + wanted.seed());
+        console.print(
+                "scenario  " + effective.name() + " on " + settings.cluster().target() + ", seed " + effective.seed());
         overrides
                 .tooLate(asWritten)
-                .forEach(fault -> console.say("left out  " + fault.id() + ": it would begin after the time limit"));
+                .forEach(fault -> console.print("skipped   " + fault.id() + ": it would start after the time limit"));
         Interruption stop = new Interruption();
-        try (OrderlyEnd end = new OrderlyEnd(stop)) {
-            return conduct(
-                    new RunSettings(
-                            wanted, asRun(text), options.store, toxiproxy, options.readyTimeout, containers(wanted)),
-                    console,
-                    stop,
-                    end);
+        try (GracefulShutdown shutdown = new GracefulShutdown(stop)) {
+            return execute(settings, console, stop, shutdown);
         }
     }
 
-    /** Whether no option has changed the scenario. */
-    private boolean describes(String text, Scenario wanted) {
+    /** Returns whether the text still describes the scenario, that is, no option has changed it. */
+    private boolean describes(String text, Scenario effective) {
         try {
-            return ScenarioFile.parse(scenario, text).equals(wanted);
+            return ScenarioFile.parse(scenario, text).equals(effective);
         } catch (ScenarioException e) {
-            return false; // it needs the options, such as more brokers
+            return false; // the text is valid only with the options, such as more brokers
         }
     }
 
-    private RunSettings.Containers containers(Scenario wanted) {
+    private void requireEngineFitsRuntime() {
         boolean server = toxiproxy instanceof LinkEngine.Program || toxiproxy instanceof LinkEngine.Running;
         if (options.runtime == RunSettings.RuntimeKind.PROCESS && toxiproxy instanceof LinkEngine.Container) {
             throw new ParameterException(
                     command.commandLine(),
-                    "--toxiproxy container drives nodes in containers only; add --runtime docker, or name a"
-                            + " toxiproxy-server program");
+                    "--toxiproxy container requires nodes in containers; add --runtime docker, or give a"
+                            + " toxiproxy-server executable");
         }
         if (options.runtime != RunSettings.RuntimeKind.PROCESS && server) {
             throw new ParameterException(
                     command.commandLine(),
-                    "--toxiproxy names a server on this machine, which containers can't use; name an image of it with"
+                    "--toxiproxy names a server on this machine, which containers cannot reach; give its image with"
                             + " --image toxiproxy=IMAGE");
         }
-        try {
-            return new RunSettings.Containers(
-                    options.runtime,
-                    ImageSettings.of(NameValue.map(images), wanted.cluster().images(), System.getenv()));
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), e.getMessage(), e);
-        }
     }
 
-    /** The scenario with its target named in full: {@code kafka:4.4.0} rather than {@code kafka}. */
-    private Scenario named(Scenario wanted) {
-        try {
-            return wanted.withTarget(Target.parse(wanted.target()).toString());
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), e.getMessage(), e);
-        }
-    }
-
-    /** What happens in here is told and decided before the shutdown may go on, which ends the JVM at once. */
-    private int conduct(RunSettings settings, Console console, Interruption stop, OrderlyEnd end)
+    /** Runs the scenario. The output and the exit code are produced here, before the shutdown hook may halt the JVM. */
+    private int execute(RunSettings settings, Console console, Interruption stop, GracefulShutdown shutdown)
             throws InterruptedException {
         try {
             ScenarioRun.Result result = new ScenarioRun(settings, console, stop, Clock.system())
                     .keepingData(keepData)
                     .execute(Instant.now());
-            console.say("");
-            console.say(VerdictText.render(result.verdict(), StandardOutput.colours()));
+            console.print("");
+            console.print(VerdictText.render(result.verdict(), StandardOutput.colours()));
             String expected = settings.scenario().expect();
             if (!result.verdict().outcome().json().equals(expected)) {
-                console.say("expected   " + expected + " (says the scenario, of a broker without bugs)");
+                console.print("expected   " + expected + " (for a correct broker); actual: "
+                        + result.verdict().outcome().json());
             }
-            console.say("see        "
-                    + (Files.exists(result.directory().page())
-                            ? result.directory().page()
+            console.print("see        "
+                    + (Files.exists(result.directory().report())
+                            ? result.directory().report()
                             : result.directory().path()));
-            return end.exitWith(ExitCode.of(result.verdict().outcome()));
+            return shutdown.exitWith(ExitCode.of(result.verdict().outcome()));
         } catch (StoppedException e) {
-            console.say("sunder: " + e.getMessage());
-            return end.exitWith(ExitCode.UNKNOWN);
+            console.print("sunder: " + e.getMessage());
+            return shutdown.exitWith(ExitCode.UNKNOWN);
         } catch (RuntimeException e) {
-            end.exitWith(ExitCode.HARNESS);
-            if (stop.isAsked()) {
-                console.say("sunder: " + e.getMessage());
+            shutdown.exitWith(ExitCode.HARNESS);
+            if (stop.isRequested()) {
+                console.print("sunder: " + e.getMessage());
             }
             throw e;
         }
     }
 
-    /** The scenario's text with what the command line changed, so that the run's folder tells what was run. */
+    /** Prepends the command line to the scenario's text, so that the run directory records what was run. */
     private String asRun(String text) {
         List<String> arguments = command.commandLine().getParseResult().originalArgs().stream()
                 .map(SecretSettings::masked)
@@ -212,7 +187,7 @@ final class RunCommand implements Callable<Integer> {
         return arguments.isEmpty() ? text : "# as run by: sunder " + String.join(" ", arguments) + "\n" + text;
     }
 
-    /** A name that is a file is that file; otherwise it is one of the library's. */
+    /** Returns the text of a scenario file or, if no such file exists, of the library scenario with that name. */
     static String text(String scenario) {
         Path file = Path.of(scenario);
         Optional<String> ofLibrary = ScenarioLibrary.text(scenario);

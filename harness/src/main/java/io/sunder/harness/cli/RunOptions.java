@@ -1,22 +1,28 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.docker.ImageSettings;
+import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
-import java.nio.file.Path;
+import io.sunder.harness.scenario.Scenario;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** The options that {@code run} and {@code up} share. */
 final class RunOptions {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
     @Option(names = "--seed", paramLabel = "N", description = "The seed for all random choices of the run.")
     Optional<Long> seed = Optional.empty();
 
-    @Option(
-            names = "--store",
-            paramLabel = "DIR",
-            defaultValue = "store",
-            description = "Folder of all runs (default: '${DEFAULT-VALUE}' in the current directory).")
-    Path store = Path.of("store");
+    @Mixin
+    StoreOption store = new StoreOption();
 
     @Option(
             names = "--ready-timeout",
@@ -27,10 +33,28 @@ final class RunOptions {
 
     @Option(
             names = "--runtime",
-            paramLabel = "WHERE",
+            paramLabel = "RUNTIME",
             defaultValue = "process",
             description =
-                    "process: nodes are local processes; docker: containers; auto: containers where Docker answers"
-                            + " and has the images, else processes (default: ${DEFAULT-VALUE}).")
+                    "Where nodes run: process (local processes), docker (containers), or auto (containers if Docker is"
+                            + " reachable and has the images, otherwise processes). Default: ${DEFAULT-VALUE}.")
     RunSettings.RuntimeKind runtime = RunSettings.RuntimeKind.PROCESS;
+    /** Returns the settings of a run, or throws a usage error if its cluster or images are invalid. */
+    RunSettings settings(Scenario scenario, String text, LinkEngine engine, Map<String, String> images) {
+        try {
+            ImageSettings imageSettings =
+                    ImageSettings.of(images, scenario.cluster().images(), System.getenv());
+            RunSettings settings = new RunSettings(
+                    scenario,
+                    text,
+                    store.directory,
+                    engine,
+                    readyTimeout,
+                    new RunSettings.Containers(runtime, imageSettings));
+            settings.cluster();
+            return settings;
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(command.commandLine(), e.getMessage(), e);
+        }
+    }
 }

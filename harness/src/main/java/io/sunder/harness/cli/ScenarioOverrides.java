@@ -1,6 +1,5 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.campaign.DefectCatalogue;
 import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.NemesisKind;
@@ -8,7 +7,8 @@ import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.run.TargetFit;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
-import io.sunder.harness.target.OwnBroker;
+import io.sunder.harness.target.BuiltInBroker;
+import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What the command line changes in a scenario. */
+/** The options that override parts of a scenario. */
 final class ScenarioOverrides {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
@@ -34,17 +34,20 @@ final class ScenarioOverrides {
             names = "--target",
             paramLabel = "TARGET",
             description =
-                    "The broker under test: kafka, kafka:VERSION (3.9 or later), target-broker, a target file (FILE.yaml, kfake, tansu,"
-                            + " tansu-s3, redpanda, automq), or a cluster that runs already (bootstrap:HOST:PORT).")
+                    "The system under test: kafka, kafka:VERSION (3.9 or later), target-broker, a target file (FILE.yaml, kfake, tansu,"
+                            + " tansu-s3, redpanda, automq), or an existing cluster (bootstrap:HOST:PORT).")
     private Optional<String> target = Optional.empty();
 
     @Option(
             names = "--adapt",
             description =
-                    "Change what the target lacks, and say so: fewer brokers, faults on clients' links in place of brokers', other faults left out.")
+                    "Adapt the scenario to the target's capabilities, and print the changes: use fewer brokers, move faults from broker links to client links, skip unsupported faults.")
     private boolean adapt;
 
-    @Option(names = "--kafka-home", paramLabel = "DIR", description = "Run this build of Kafka (a folder with libs/).")
+    @Option(
+            names = "--kafka-home",
+            paramLabel = "DIR",
+            description = "Run this build of Kafka (a directory that contains libs/).")
     private Optional<Path> kafkaHome = Optional.empty();
 
     @Option(names = "--brokers", paramLabel = "N", description = "Number of brokers.")
@@ -57,19 +60,20 @@ final class ScenarioOverrides {
             names = "--property",
             paramLabel = "KEY=VALUE",
             description =
-                    "Set a node property, overriding the scenario; may be repeated. For a cluster that runs already: a client property for TLS or SASL.")
+                    "Set a node property, overriding the scenario; may be repeated. For an existing cluster: a client property for TLS or SASL.")
     private List<NameValue> properties = new ArrayList<>();
 
     @Option(
             names = "--defect",
             paramLabel = "DEFECT",
-            description = "Run the target broker with this planted bug (see 'sunder list defects'); may be repeated.")
+            description =
+                    "Run the built-in broker with this planted defect (see 'sunder list defects'); may be repeated.")
     private List<String> defects = new ArrayList<>();
 
     @Option(
             names = "--time-limit",
             paramLabel = "TIME",
-            description = "How long clients and faults run, such as 45s; faults that begin later are left out.")
+            description = "How long clients and faults run, such as 45s; faults that would start later are skipped.")
     private Optional<Duration> timeLimit = Optional.empty();
 
     @Option(
@@ -81,10 +85,7 @@ final class ScenarioOverrides {
     @Option(names = "--rate", paramLabel = "N", description = "Sends per second in total; 0 means no limit.")
     private Optional<Integer> rate = Optional.empty();
 
-    @Option(
-            names = {"--producers", "--concurrency"},
-            paramLabel = "N",
-            description = "Number of producers.")
+    @Option(names = "--producers", paramLabel = "N", description = "Number of producers.")
     private Optional<Integer> producers = Optional.empty();
 
     @Option(
@@ -93,17 +94,17 @@ final class ScenarioOverrides {
             split = ",",
             description = "Random faults of these kinds, drawn from the seed, instead of the scenario's:"
                     + " ${COMPLETION-CANDIDATES}; separated by commas (see 'sunder list nemeses').",
-            completionCandidates = NemesisWords.class)
+            completionCandidates = NemesisNames.class)
     private List<NemesisKind> nemesis = new ArrayList<>();
 
     @Option(
             names = "--nemesis-interval",
             paramLabel = "TIME",
-            description = "How far apart random faults are on average (default: 5s).")
+            description = "Mean time between random faults (default: 5s).")
     private Optional<Duration> nemesisInterval = Optional.empty();
 
-    /** The cluster with what was given on the command line; the scenario's faults have to fit it. */
-    ClusterSettings over(ClusterSettings settings) {
+    /** Applies the cluster options. They are applied during parsing, since faults are validated against the cluster. */
+    ClusterSettings applyTo(ClusterSettings settings) {
         Map<String, String> merged = new LinkedHashMap<>(settings.properties());
         merged.putAll(NameValue.map(properties));
         return DefectCatalogue.plant(
@@ -116,12 +117,12 @@ final class ScenarioOverrides {
                 knownDefects());
     }
 
-    /** The defects' ids as the broker spells them. */
+    /** Returns the ids of the requested defects in their canonical spelling. */
     private List<String> knownDefects() {
         if (defects.isEmpty()) {
             return List.of();
         }
-        DefectCatalogue catalogue = DefectCatalogue.ofTargetBroker();
+        DefectCatalogue catalogue = DefectCatalogue.ofBuiltInBroker();
         try {
             return defects.stream().map(id -> catalogue.find(id).id()).toList();
         } catch (IllegalArgumentException e) {
@@ -129,8 +130,8 @@ final class ScenarioOverrides {
         }
     }
 
-    /** The scenario with what else was given on the command line. */
-    Scenario over(Scenario scenario) {
+    /** Applies all options other than the cluster options. */
+    Scenario applyTo(Scenario scenario) {
         Scenario changed = changed(scenario);
         try {
             return adapt
@@ -143,7 +144,7 @@ final class ScenarioOverrides {
 
     private Scenario changed(Scenario scenario) {
         if (target.isPresent() && kafkaHome.isPresent()) {
-            throw new ParameterException(command.commandLine(), "--target and --kafka-home exclude each other");
+            throw new ParameterException(command.commandLine(), "--target cannot be combined with --kafka-home");
         }
         Scenario changed = scenario.withWorkload(workload(scenario.workload()));
         if (timeLimit.isPresent()) {
@@ -154,7 +155,7 @@ final class ScenarioOverrides {
                     .withTimeLimit(timeLimit.get());
             if (changed.faults().isEmpty() && !scenario.faults().isEmpty()) {
                 throw new ParameterException(
-                        command.commandLine(), "--time-limit leaves none of the scenario's faults time to begin");
+                        command.commandLine(), "--time-limit is too short for any of the scenario's faults to start");
             }
         }
         changed = withNemesis(changed);
@@ -168,7 +169,7 @@ final class ScenarioOverrides {
         return kafkaHome.isPresent() ? changed.withTarget("kafka-home:" + kafkaHome.get()) : changed;
     }
 
-    /** The scenario with the random nemesis that the command line asks for, or with the interval that it gives. */
+    /** Applies {@code --nemesis} and {@code --nemesis-interval}. */
     private Scenario withNemesis(Scenario scenario) {
         Optional<NemesisSpec> own = scenario.nemesis();
         if (nemesis.isEmpty() && nemesisInterval.isEmpty()) {
@@ -177,10 +178,10 @@ final class ScenarioOverrides {
         if (nemesis.isEmpty() && own.isEmpty()) {
             throw new ParameterException(
                     command.commandLine(),
-                    "--nemesis-interval belongs to --nemesis: the scenario has no random faults");
+                    "--nemesis-interval requires --nemesis, since the scenario has no random faults");
         }
         Duration interval =
-                nemesisInterval.orElse(own.map(NemesisSpec::interval).orElse(NemesisSpec.STANDARD_INTERVAL));
+                nemesisInterval.orElse(own.map(NemesisSpec::interval).orElse(NemesisSpec.DEFAULT_INTERVAL));
         try {
             return nemesis.isEmpty()
                     ? scenario.withNemesis(new NemesisSpec(own.orElseThrow().kinds(), interval))
@@ -192,23 +193,24 @@ final class ScenarioOverrides {
 
     private void requireTimeForNemesis(Scenario scenario) {
         scenario.nemesis()
-                .flatMap(random -> random.whyNone(scenario.limits().time()))
+                .flatMap(random -> random.timeLimitProblem(scenario.limits().time()))
                 .ifPresent(problem -> {
                     throw new ParameterException(command.commandLine(), problem);
                 });
     }
 
-    /** Defects need the broker that can have them, whatever the scenario was written for. */
+    /** Returns the built-in broker, the only target with planted defects, whatever target the scenario names. */
     private String targetWithDefects() {
-        String own = OwnBroker.NAME;
+        String own = BuiltInBroker.NAME;
         if (kafkaHome.isPresent() || !target.orElse(own).equals(own)) {
             throw new ParameterException(
-                    command.commandLine(), "--defect needs --target " + own + ": only that broker has planted bugs");
+                    command.commandLine(),
+                    "--defect needs --target " + own + ": only the built-in broker has planted defects");
         }
         return own;
     }
 
-    /** The faults that the time limit that was given leaves no time to begin. */
+    /** Returns the faults that would start after {@code --time-limit}. */
     List<FaultSpec> tooLate(Scenario scenario) {
         return timeLimit
                 .map(limit -> FaultSpec.tooLate(scenario.faults(), limit))
@@ -221,19 +223,19 @@ final class ScenarioOverrides {
                 .with(Workload.PRODUCERS, atLeast(1, "--producers", producers).orElse(given.get(Workload.PRODUCERS)));
     }
 
-    private Optional<Integer> atLeast(int least, String option, Optional<Integer> value) {
-        if (value.isPresent() && value.get() < least) {
+    private Optional<Integer> atLeast(int min, String option, Optional<Integer> value) {
+        if (value.isPresent() && value.get() < min) {
             throw new ParameterException(
-                    command.commandLine(), option + " must be at least " + least + ", not " + value.get());
+                    command.commandLine(), option + " must be at least " + min + ", not " + value.get());
         }
         return value;
     }
 
-    /** What help and completion show. */
-    static final class NemesisWords implements Iterable<String> {
+    /** The nemesis names for help and completion. */
+    static final class NemesisNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Arrays.stream(NemesisKind.values()).map(NemesisKind::word).iterator();
+            return Arrays.stream(NemesisKind.values()).map(NemesisKind::label).iterator();
         }
     }
 }

@@ -2,16 +2,13 @@ package io.sunder.harness.cli;
 
 import java.util.Optional;
 
-/**
- * The script {@code sunder} waits for this JVM and passes signals on. Should SIGKILL end the script, nobody is left to wait:
- * this JVM ends as if it had been sent SIGTERM.
- */
+/** Exits this JVM, as on SIGTERM, when the launcher script dies. The script forwards other signals, but not SIGKILL. */
 final class ScriptGuard {
-    private static final long LOOK_MS = 500;
+    private static final long POLL_INTERVAL_MS = 500;
 
     private ScriptGuard() {}
 
-    /** Whether a script started this JVM and waits for it. */
+    /** Returns whether the launcher script started this JVM. */
     static boolean isNeeded() {
         return System.getProperty("sunder.script") != null;
     }
@@ -26,9 +23,9 @@ final class ScriptGuard {
     private static void exitWithoutScript() {
         Optional<ProcessHandle> script = ProcessHandle.current().parent();
         try {
-            // An orphan gets another parent at once, also while a dead script has not been waited for.
+            // An orphan is reparented immediately, even while the dead script is still a zombie.
             while (ProcessHandle.current().parent().equals(script)) {
-                Thread.sleep(LOOK_MS);
+                Thread.sleep(POLL_INTERVAL_MS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,21 +1,23 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.campaign.Judge.Budget;
-import io.sunder.harness.campaign.Proportion;
-import io.sunder.harness.campaign.RunFolders.FolderLock;
-import io.sunder.harness.campaign.SavedRun;
-import io.sunder.harness.campaign.SavedRun.Reruns;
-import io.sunder.harness.campaign.ShrinkFolder;
-import io.sunder.harness.campaign.ShrinkTask;
-import io.sunder.harness.campaign.ShrinkTask.Shrunk;
-import io.sunder.harness.campaign.ShrinkText;
 import io.sunder.harness.cli.ReplayCommand.ReplayOptions;
 import io.sunder.harness.report.Console;
+import io.sunder.harness.shrink.ShrinkDirectory;
+import io.sunder.harness.shrink.ShrinkListener;
+import io.sunder.harness.shrink.ShrinkReport;
+import io.sunder.harness.shrink.ShrinkResult;
+import io.sunder.harness.shrink.ShrinkResult.Decision;
+import io.sunder.harness.shrink.ShrinkTask;
+import io.sunder.harness.trial.Proportion;
+import io.sunder.harness.trial.SavedRun;
+import io.sunder.harness.trial.TimeBudget;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialRunner;
 import io.sunder.histories.verdict.AnomalyKind;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -23,18 +25,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code sunder shrink}: the smallest scenario that still shows what a run had shown. */
+/** {@code sunder shrink}: finds the smallest scenario that reproduces the anomaly of a run. */
 @Command(
         name = "shrink",
         mixinStandardHelpOptions = true,
         description = {
-            "Finds the smallest scenario that still shows the anomaly of a run as often.",
-            "It has fewer faults, clients, topics and operations, and is shorter. Leaves a scenario file, a command that runs it, a",
-            "small history and a summary.",
-            "Called again it continues where it stopped.",
+            "Finds the smallest scenario that still reproduces the anomaly of a run.",
+            "It removes faults, clients, topics and operations, and shortens the run. It writes a scenario file, a short",
+            "history and a summary. Repeat the command to resume.",
             ""
         },
         footer = {
@@ -43,17 +43,16 @@ import picocli.CommandLine.Spec;
             "  sunder shrink latest",
             "  sunder shrink store/my-scenario/20261202T165412.878Z --budget 2h --times 10",
             "",
-            "RUN is a run's folder, or its name in the store. A smaller scenario is kept if its rate is not lower than the",
-            "original's (Fisher's exact test, one-sided, level 0.5).",
-            "Exit code: 0 nothing more can be taken away; 2 the budget was used up, it was stopped, or the anomaly did not show",
-            "           again; 254 no such run, or nothing to shrink in it; 255 harness error."
+            "RUN is a run directory, or its name in the store. A smaller scenario is kept if its rate is not lower than",
+            "the original's (Fisher's exact test, one-sided, level 0.5).",
+            "Exit code: 0 the scenario is minimal; 2 the budget was used up, the command was stopped, or the anomaly was",
+            "           not reproduced; 254 no such run, or the run has no anomaly; 255 harness error."
         })
 final class ShrinkCommand implements Callable<Integer> {
+    private static final int MIN_TIMES = 3;
+
     @Spec
     private CommandSpec command = CommandSpec.create();
-
-    @Parameters(paramLabel = "RUN", description = "The run.")
-    private String run = "latest";
 
     @Mixin
     private ReplayOptions options = new ReplayOptions();
@@ -62,123 +61,94 @@ final class ShrinkCommand implements Callable<Integer> {
             names = "--budget",
             paramLabel = "TIME",
             defaultValue = "30m",
-            description = "How long this call may take (default: ${DEFAULT-VALUE}).")
-    private Duration budget = Duration.ofMinutes(30);
+            description = "Maximum duration of this call (default: ${DEFAULT-VALUE}).")
+    private Duration budget = Duration.ZERO;
 
     @Option(
             names = "--times",
             paramLabel = "N",
             defaultValue = "5",
-            description = "How often the original is tried, and anything smaller at most; the result up to twice more"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "Number of trials of the original, and the maximum per candidate. The result is confirmed by"
+                    + " up to twice as many (default: ${DEFAULT-VALUE}).")
     private int times;
 
     @Option(
             names = "--folder",
             paramLabel = "DIR",
-            description = "Where to work and leave the results (default: shrink-ANOMALY in the run's folder).")
+            description = "The directory for trials and results (default: shrink-ANOMALY in the run directory).")
     private Optional<Path> folder = Optional.empty();
 
-    @Option(names = "--fresh", description = "Start again, without the earlier results.")
+    @Option(names = "--fresh", description = "Start again: delete the results and runs in the directory.")
     private boolean fresh;
 
     @Override
     public Integer call() throws InterruptedException {
-        if (times < 3) {
-            throw new ParameterException(
-                    command.commandLine(),
-                    "--times must be at least 3, not " + times + ": fewer tries tell nothing apart");
-        }
-        ShrinkTask task = task(options.open(run));
-        ShrinkFolder work = new ShrinkFolder(folder.orElse(
+        ShrinkTask task = task();
+        ShrinkDirectory directory = new ShrinkDirectory(folder.orElse(
                 task.run().folder().resolve("shrink-" + task.anomaly().json())));
-        FolderLock lock = FolderLock.take(work.path())
-                .orElseThrow(() -> new ParameterException(
-                        command.commandLine(),
-                        "another shrink is at work in " + work.path()
-                                + "; wait for it, or name another folder with --folder"));
-        try {
-            return begin(task, work);
-        } finally {
-            lock.close();
-        }
-    }
-
-    private int begin(ShrinkTask task, ShrinkFolder work) throws InterruptedException {
-        if (fresh) {
-            work.clear();
-        }
-        work.open(task.words()).ifPresent(other -> {
-            throw new ParameterException(
-                    command.commandLine(),
-                    work.path() + " has what was found of something else (" + other
-                            + "); name another folder with --folder, or begin anew with --fresh");
-        });
-        return conduct(task, work);
-    }
-
-    private int conduct(ShrinkTask task, ShrinkFolder work) throws InterruptedException {
         Console console = StandardOutput.console();
-        console.say("shrink    " + task.run().folder());
-        console.say("          until nothing can be taken away from what shows "
-                + task.anomaly().json());
-        try (OrderlyEnd end = new OrderlyEnd()) {
-            Reruns runs = new Reruns(task.run().schedule().run(), work.runs(), end.runs());
-            Shrunk shrunk = task.shrink(
-                    runs::run,
-                    work,
-                    new Budget(budget, System::nanoTime),
-                    (result, shown, left) -> console.working(ShrinkText.trying(result, shown, left)),
-                    (step, smallest) -> {
-                        console.say(ShrinkText.row(step));
-                        // Whoever kills it finds the best up to then.
-                        smallest.filter(one -> step.kept() && step.shown().hits() > 0)
-                                .ifPresent(one -> work.write(one, heading(task, step.shown())));
-                    });
-            leave(task, work, shrunk, console);
-            return shrunk.unfinished().isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
+        console.print("shrink    " + task.run().folder());
+        console.print("          minimizing for " + task.anomaly().json());
+        try (GracefulShutdown shutdown = new GracefulShutdown()) {
+            ShrinkReport report = task.shrink(
+                    new TrialRunner(shutdown.runs()),
+                    directory,
+                    fresh,
+                    new TimeBudget(budget),
+                    new ShrinkProgress(console));
+            ShrinkResult result = report.result();
+            console.print("");
+            console.print(report.summary());
+            report.history().ifPresent(history -> {
+                console.print("history    " + history);
+                console.print("summary    " + directory.summary());
+                console.print("run it     " + report.command());
+            });
+            if (result.smallest().isEmpty()
+                    || (result.unfinished().isPresent() && report.history().isPresent())) {
+                console.print("           run the command again to resume");
+            }
+            return result.unfinished().isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
         }
     }
 
-    private static void leave(ShrinkTask task, ShrinkFolder work, Shrunk shrunk, Console console) {
-        String ran = ShrinkText.command(work.scenario(), task.run().schedule().run());
-        console.say("");
-        console.say(ShrinkText.summary(task, shrunk));
-        if (shrunk.scenario().isEmpty()) {
-            console.say("           the same command goes on with it");
-            return;
+    private ShrinkTask task() {
+        if (times < MIN_TIMES) {
+            throw usage(
+                    "--times must be at least " + MIN_TIMES + ", not " + times + ": fewer trials cannot compare rates");
         }
-        if (shrunk.original().hits() == 0) {
-            return;
+        if (options.anomalyNames.size() > 1) {
+            throw usage("shrink takes only one --anomaly");
         }
-        work.write(shrunk.scenario().orElseThrow(), heading(task, shrunk.shown()) + "\n" + ran);
-        work.writeSummary(ShrinkText.markdown(task, shrunk, ran));
-        // Where the original itself is the smallest, its tries are gone; the run that it came from shows the same.
-        shrunk.folder()
-                .filter(Files::isDirectory)
-                .or(() -> Optional.of(task.run().folder()))
-                .map(shown -> work.writeHistory(shown, task.anomaly()))
-                .ifPresent(history -> console.say("history    " + history));
-        console.say("summary    " + work.path().resolve("summary.md"));
-        console.say("run it     " + ran);
-        shrunk.unfinished().ifPresent(why -> console.say("           the same command goes on with it"));
+        SavedRun saved = options.open();
+        List<AnomalyKind> anomalies = options.anomalies(saved);
+        if (anomalies.isEmpty()) {
+            throw usage(saved.folder() + " is " + saved.outcome().json() + ": there is no anomaly to reproduce");
+        }
+        return new ShrinkTask(saved, anomalies.get(0), options.exact, times);
     }
 
-    private static String heading(ShrinkTask task, Proportion shown) {
-        return "shrunk from " + task.run().folder() + "\nshows "
-                + task.anomaly().json() + ": " + shown;
+    private ParameterException usage(String message) {
+        return new ParameterException(command.commandLine(), message);
     }
 
-    private ShrinkTask task(SavedRun saved) {
-        List<AnomalyKind> wanted = options.wanted(saved);
-        if (wanted.isEmpty()) {
-            throw new ParameterException(
-                    command.commandLine(),
-                    saved.folder() + " is " + saved.outcome().json() + ": there is no anomaly to shrink it to");
+    private record ShrinkProgress(Console console) implements ShrinkListener {
+        @Override
+        public void completed(TrialResult result, Proportion rate, Duration remaining) {
+            long seconds = Math.max(0, remaining.toSeconds());
+            console.progress(String.format(
+                    Locale.ROOT,
+                    "%s in %.0f s, shown %d of %d; %s left",
+                    result.status().json(),
+                    result.seconds(),
+                    rate.hits(),
+                    rate.trials(),
+                    seconds >= 120 ? (seconds + 30) / 60 + " min" : seconds + " s"));
         }
-        if (wanted.size() > 1 && options.named()) {
-            throw new ParameterException(command.commandLine(), "one --anomaly at a time can be shrunk to");
+
+        @Override
+        public void decided(Decision decision) {
+            console.print(ShrinkReport.row(decision));
         }
-        return new ShrinkTask(saved, wanted.get(0), options.exact(), times);
     }
 }

@@ -12,42 +12,43 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code sunder slice}: a small history that still shows one anomaly. */
+/** {@code sunder explain slice}: extracts a small history that still shows one anomaly. */
 @Command(
         name = "slice",
         mixinStandardHelpOptions = true,
         description = {
-            "Cuts out a small history that still shows one anomaly, to be read, kept or sent to a maintainer.",
-            "The slice is checked: it shows the same anomaly of the same record. Events keep their indexes.",
+            "Extracts a small history that still shows one anomaly, such as for a bug report.",
+            "The slice is verified to show the same anomaly for the same record. Events keep their indexes.",
             ""
         },
         footer = {
             "",
             "Examples:",
-            "  sunder slice store/latest/history.jsonl.zst --anomaly lost-write -o lost.jsonl",
-            "  sunder slice history.jsonl --anomaly duplicate:3 > third-duplicate.jsonl",
-            "  sunder slice history.jsonl --around 4711 -o slice.jsonl.zst",
+            "  sunder explain slice latest --anomaly lost-write -o lost.jsonl",
+            "  sunder explain slice history.jsonl --anomaly duplicate:3 > third-duplicate.jsonl",
+            "  sunder explain slice history.jsonl --event 4711 -o slice.jsonl.zst",
             "",
-            "Exit code: 0 cut, 2 no small part shows the anomaly, 254 no such finding or an unreadable file."
+            "Exit code: 0 success, 2 no small slice shows the anomaly, 254 no such finding or an unreadable file."
         })
 final class SliceCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command = CommandSpec.create();
 
-    @Parameters(
-            paramLabel = "HISTORY",
-            converter = Converters.HistoryFile.class,
-            description = "The history file, or a run, such as latest.")
-    private Path file = Path.of("");
+    @Parameters(paramLabel = "HISTORY", description = "A history file, or a run such as latest.")
+    private String history = "";
 
-    @Option(names = "--around", paramLabel = "N", description = "The index of an event that a finding names.")
-    private Optional<Long> around = Optional.empty();
+    @Mixin
+    private StoreOption store = new StoreOption();
+
+    @Option(names = "--event", paramLabel = "N", description = "The index of an event that a finding cites.")
+    private Optional<Long> event = Optional.empty();
 
     @Option(
             names = "--anomaly",
@@ -58,51 +59,52 @@ final class SliceCommand implements Callable<Integer> {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "Where to write it (default: standard output); .gz and .zst are compressed.")
+            description = "The file to write, compressed if it ends in .gz or .zst (default: standard output).")
     private Optional<Path> output = Optional.empty();
 
     @Override
     public Integer call() throws IOException {
         FindingChoice choice = choice();
-        Path folder = Files.createTempDirectory("sunder-slice");
+        Path directory = Files.createTempDirectory("sunder-slice");
         String name = output.map(path -> String.valueOf(path.getFileName())).orElse("slice.jsonl");
-        Path slice = folder.resolve(name);
+        Path slice = directory.resolve(name);
         try {
-            HistorySlice cut = Slicer.cut(file, choice, slice);
+            HistorySlice cut = Slicer.cut(store.history(history), choice, slice);
             OutputFile.copy(slice, output.orElse(Path.of("-")));
-            System.err.print(words(cut));
+            System.err.print(describe(cut));
             return ExitCode.VALID;
         } catch (SliceException e) {
             System.err.println("sunder: " + e.getMessage());
             return e.noSuchFinding() ? ExitCode.USAGE : ExitCode.UNKNOWN;
         } finally {
             Files.deleteIfExists(slice);
-            Files.delete(folder);
+            Files.delete(directory);
         }
     }
 
-    private String words(HistorySlice cut) {
+    private String describe(HistorySlice cut) {
         return String.format(
                 Locale.ROOT,
                 "%s shows %s of %s%s in %,d of %,d events (%,d bytes, the whole file has %,d)%n  %s%n",
                 output.map(Path::toString).orElse("the slice"),
-                cut.shown().kind().json(),
-                cut.shown().example().key(),
-                cut.shown().example().offset().isPresent()
-                        ? " at offset " + cut.shown().example().offset().getAsLong()
+                cut.reproduced().kind().json(),
+                cut.reproduced().example().partition(),
+                cut.reproduced().example().offset().isPresent()
+                        ? " at offset " + cut.reproduced().example().offset().getAsLong()
                         : "",
                 cut.verdict().events(),
-                cut.wholeEvents(),
+                cut.originalEvents(),
                 cut.bytes(),
-                cut.wholeBytes(),
-                cut.shown().example().explanation());
+                cut.originalBytes(),
+                cut.reproduced().example().explanation());
     }
 
     private FindingChoice choice() {
-        if (around.isPresent() == anomaly.isPresent()) {
-            throw new ParameterException(command.commandLine(), "name the finding by one of --around and --anomaly");
+        if (event.isPresent() == anomaly.isPresent()) {
+            throw new ParameterException(
+                    command.commandLine(), "select the finding with exactly one of --event and --anomaly");
         }
-        return around.<FindingChoice>map(FindingChoice.Around::new).orElseGet(() -> ofKind(anomaly.orElseThrow()));
+        return event.<FindingChoice>map(FindingChoice.Around::new).orElseGet(() -> ofKind(anomaly.orElseThrow()));
     }
 
     private FindingChoice ofKind(String word) {
@@ -117,7 +119,8 @@ final class SliceCommand implements Callable<Integer> {
             return new FindingChoice.OfKind(kind, parts.length == 1 ? 1 : Integer.parseInt(parts[1]));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(
-                    command.commandLine(), "'" + word + "' does not say which finding; lost-write:2 is the second one");
+                    command.commandLine(),
+                    "'" + word + "' does not select a finding; for example, lost-write:2 is the second lost write");
         }
     }
 }

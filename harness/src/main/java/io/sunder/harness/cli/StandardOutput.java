@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Standard output that knows whether anything was lost: a {@link PrintStream} tells nobody that the disk is full. */
+/** Standard output that records write failures, such as a full disk, which a {@link PrintStream} hides. */
 public final class StandardOutput extends FilterOutputStream {
-    private static final int STANDARD_COLUMNS = 160;
-    private static final int STANDARD_ROWS = 24;
+    private static final int DEFAULT_COLUMNS = 160;
+    private static final int DEFAULT_ROWS = 24;
     private static final Path SELF = Path.of("/proc/self/fd/1");
 
     private volatile Optional<IOException> failure = Optional.empty();
@@ -30,16 +30,16 @@ public final class StandardOutput extends FilterOutputStream {
         super(new FileOutputStream(FileDescriptor.out));
     }
 
-    /** Nothing more can be written to standard output, and {@link #end} will tell. */
+    /** Signals that standard output has failed. {@link #end} reports the cause. */
     static final class LostException extends IOException {
         private static final long serialVersionUID = 1L;
 
         LostException() {
-            super("standard output can't be written");
+            super("standard output cannot be written");
         }
     }
 
-    /** Takes the place of {@link System#out}. */
+    /** Replaces {@link System#out} and {@link System#err}. */
     static StandardOutput install() {
         StandardOutput output = new StandardOutput();
         System.setOut(printable(new BufferedOutputStream(output, 1 << 13), colours()));
@@ -47,7 +47,10 @@ public final class StandardOutput extends FilterOutputStream {
         return output;
     }
 
-    /** Whatever text a command prints may come from a history. Bytes, as those of an export, pass as they are. */
+    /**
+     * Escapes control characters in printed text, which may come from a history. Raw bytes, as in an export, pass
+     * through.
+     */
     private static PrintStream printable(OutputStream out, boolean colours) {
         return new PrintStream(out, true, encoding()) {
             @Override
@@ -62,7 +65,7 @@ public final class StandardOutput extends FilterOutputStream {
         };
     }
 
-    /** What the JVM has found out about the terminal, or else about the locale. */
+    /** Returns the encoding of the terminal or, if that is unknown, of the locale. */
     private static Charset encoding() {
         return Stream.of("stdout.encoding", "sun.stdout.encoding", "native.encoding")
                 .flatMap(name -> Optional.ofNullable(System.getProperty(name)).stream())
@@ -72,12 +75,12 @@ public final class StandardOutput extends FilterOutputStream {
                 .orElseGet(Charset::defaultCharset);
     }
 
-    /** For much at a time: fails once {@link System#out} has failed, and is not closed with whoever writes to it. */
+    /** Returns a stream for bulk output. It throws once {@link System#out} has failed, and closing it only flushes. */
     static OutputStream stream() {
         return new BufferedOutputStream(new FilterOutputStream(System.out) {
             private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-            /** A terminal gets whole lines as text, so that their control codes are escaped. */
+            /** Prints complete lines as text, so that control characters are escaped on a terminal. */
             private void show(byte[] bytes, int offset, int count) {
                 for (int i = offset; i < offset + count; i++) {
                     line.write(bytes[i]);
@@ -123,9 +126,10 @@ public final class StandardOutput extends FilterOutputStream {
     }
 
     /**
-     * Ends the output. Whoever reads from a pipe may have enough before its end, as {@code head} does; anything else is lost.
+     * Flushes the output and returns the exit code. A write failure is a harness error, except on a pipe, whose reader
+     * may close it early, as {@code head} does.
      *
-     * @param code what the command exits with if nothing was lost
+     * @param code the exit code if no output was lost
      */
     int end(int code) {
         System.out.flush();
@@ -133,7 +137,7 @@ public final class StandardOutput extends FilterOutputStream {
             return code;
         }
         System.err.println(
-                "sunder: standard output can't be written: " + failure.get().getMessage());
+                "sunder: standard output cannot be written: " + failure.get().getMessage());
         return ExitCode.worse(code, ExitCode.HARNESS);
     }
 
@@ -141,16 +145,16 @@ public final class StandardOutput extends FilterOutputStream {
         try {
             return Files.readSymbolicLink(SELF).toString().startsWith("pipe:");
         } catch (IOException | UnsupportedOperationException e) {
-            return false; // no /proc here
+            return false; // this system has no /proc
         }
     }
 
-    /** Whether a person sees it, as the launcher has found out. */
+    /** Returns whether standard output is a terminal, as detected by the launcher. */
     public static boolean isTerminal() {
         return Boolean.getBoolean("sunder.terminal");
     }
 
-    /** Colours only on a terminal, and only if nobody asked for none (the NO_COLOR convention). */
+    /** Returns whether to use colours: only on a terminal, and only if {@code NO_COLOR} is not set. */
     static boolean colours() {
         return isTerminal() && System.getenv("NO_COLOR") == null;
     }
@@ -159,16 +163,16 @@ public final class StandardOutput extends FilterOutputStream {
         return console(System.out);
     }
 
-    /** A console on this or another stream; what was found out about standard output holds for that only. */
+    /** Returns a console on a stream. Terminal features are used only if the stream is standard output. */
     public static Console console(PrintStream out) {
         int rows = Integer.getInteger("sunder.rows", 0);
         boolean terminal = out == System.out && isTerminal();
         return new Console(
-                out, terminal, terminal && colours(), columns(), rows < 3 ? STANDARD_ROWS : rows, System::nanoTime);
+                out, terminal, terminal && colours(), columns(), rows < 3 ? DEFAULT_ROWS : rows, System::nanoTime);
     }
 
     private static int columns() {
         Integer columns = Integer.getInteger("sunder.columns");
-        return columns == null || columns < 20 ? STANDARD_COLUMNS : columns;
+        return columns == null || columns < 20 ? DEFAULT_COLUMNS : columns;
     }
 }

@@ -1,6 +1,5 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption;
 import io.sunder.harness.run.Interruption.StoppedException;
@@ -10,7 +9,7 @@ import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.up.UpScript;
+import io.sunder.harness.up.UpListener;
 import io.sunder.histories.verdict.VerdictText;
 import io.sunder.workloads.client.Clock;
 import java.io.File;
@@ -31,23 +30,23 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** {@code sunder up}: a cluster under faults for somebody's own programs. */
+/** {@code sunder up}: starts a cluster with fault injection for the user's own programs. */
 @Command(
         name = "up",
         mixinStandardHelpOptions = true,
         customSynopsis = "sunder up [OPTIONS] [SCENARIO] [-- COMMAND...]",
-        description = {"Starts a cluster under faults for your own tests and tools.", ""},
+        description = {"Starts a cluster with faults for your own tests and tools.", ""},
         footer = {
             "",
             "Examples:",
             "  sunder up                        stays up; type 'kill leader(orders-0)'",
             "  sunder up quickstart -- pytest   a test suite under a scenario's faults",
             "",
-            "The command gets SUNDER_BOOTSTRAP, SUNDER_HISTORY and SUNDER_RUN.",
-            "The exit code is 1 if it fails, else that of the verdict."
+            "The command's environment has SUNDER_BOOTSTRAP, SUNDER_HISTORY and SUNDER_RUN.",
+            "The exit code is 1 if the command fails, otherwise that of the verdict."
         })
 final class UpCommand implements Callable<Integer> {
-    private static final String QUIET = "name: up\nworkload: {producers: 1, consumers: 1, rate: 20}\n";
+    private static final String DEFAULT_SCENARIO = "name: up\nworkload: {producers: 1, consumers: 1, rate: 20}\n";
 
     @Spec
     private CommandSpec command = CommandSpec.create();
@@ -56,8 +55,8 @@ final class UpCommand implements Callable<Integer> {
             paramLabel = "SCENARIO -- COMMAND",
             description =
                     "A scenario file or a name from the library (default: three brokers, the topic orders, no faults)."
-                            + " After --, the command to run; without one the cluster stays up and takes orders.")
-    private List<String> words = new ArrayList<>();
+                            + " After --, the command to run; without one, the cluster stays up and accepts commands.")
+    private List<String> positionals = new ArrayList<>();
 
     @Mixin
     private ScenarioOverrides overrides = new ScenarioOverrides();
@@ -69,39 +68,40 @@ final class UpCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         ParseResult parsed = command.root().commandLine().getParseResult();
         List<String> program = afterDashes(parsed.originalArgs());
-        List<String> named = words.subList(
-                0, words.size() - afterDashes(parsed.expandedArgs()).size());
+        List<String> named = positionals.subList(
+                0, positionals.size() - afterDashes(parsed.expandedArgs()).size());
         if (named.size() > 1) {
             throw new ParameterException(
                     command.commandLine(), "write -- before the command: sunder up SCENARIO -- COMMAND");
         }
         program.stream().findFirst().ifPresent(this::requireExecutable);
         Scenario written = named.isEmpty()
-                ? ScenarioFile.parse("up", QUIET, overrides::over)
-                : ScenarioFile.parse(named.get(0), RunCommand.text(named.get(0)), overrides::over);
+                ? ScenarioFile.parse("up", DEFAULT_SCENARIO, overrides::applyTo)
+                : ScenarioFile.parse(named.get(0), RunCommand.text(named.get(0)), overrides::applyTo);
         Console console = StandardOutput.console();
         Interruption stop = new Interruption();
-        try (OrderlyEnd end = new OrderlyEnd(stop);
-                UpScript script = new UpScript(
-                        overrides.over(written).withSeed(options.seed.orElse(written.seed())),
+        try (GracefulShutdown shutdown = new GracefulShutdown(stop);
+                UpListener script = new UpListener(
+                        overrides.applyTo(written).withSeed(options.seed.orElse(written.seed())),
                         program,
                         console,
                         stop,
                         Clock.system())) {
-            RunSettings settings = settings(script.scenario());
-            console.say(
+            RunSettings settings = options.settings(
+                    script.scenario(), ScenarioWriter.text(script.scenario()), new LinkEngine.Auto(), Map.of());
+            console.print(
                     "scenario  " + written.name() + " on " + settings.cluster().target() + ", seed "
                             + settings.scenario().seed());
             ScenarioRun.Result result =
                     new ScenarioRun(settings, console, stop, Clock.system()).execute(Instant.now(), script);
-            console.say("\n" + VerdictText.render(result.verdict(), StandardOutput.colours()));
-            console.say("see        " + result.directory().page());
-            return end.exitWith(
+            console.print("\n" + VerdictText.render(result.verdict(), StandardOutput.colours()));
+            console.print("see        " + result.directory().report());
+            return shutdown.exitWith(
                     script.commandFailed()
                             ? ExitCode.INVALID
                             : ExitCode.of(result.verdict().outcome()));
         } catch (StoppedException e) {
-            console.say("sunder: " + e.getMessage());
+            console.print("sunder: " + e.getMessage());
             return ExitCode.UNKNOWN;
         }
     }
@@ -110,7 +110,7 @@ final class UpCommand implements Callable<Integer> {
         return arguments.stream().dropWhile(word -> !word.equals("--")).skip(1).toList();
     }
 
-    /** Said before a cluster is started for it. */
+    /** Fails early, before a cluster is started, if the program does not exist. */
     private void requireExecutable(String program) {
         Stream<Path> places = program.contains("/")
                 ? Stream.of(Path.of(program))
@@ -119,25 +119,7 @@ final class UpCommand implements Callable<Integer> {
         if (places.noneMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file))) {
             throw new ParameterException(
                     command.commandLine(),
-                    "'" + program + "' is no program that can be run; for a line of the shell write: -- sh -c 'LINE'");
-        }
-    }
-
-    private RunSettings settings(Scenario scenario) {
-        try {
-            RunSettings settings = new RunSettings(
-                    scenario,
-                    ScenarioWriter.text(scenario),
-                    options.store,
-                    new LinkEngine.Fitting(),
-                    options.readyTimeout,
-                    new RunSettings.Containers(
-                            options.runtime,
-                            ImageSettings.of(Map.of(), scenario.cluster().images(), System.getenv())));
-            settings.cluster();
-            return settings;
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), e.getMessage(), e);
+                    "'" + program + "' is not an executable; to run a shell command, write: -- sh -c 'COMMAND'");
         }
     }
 }

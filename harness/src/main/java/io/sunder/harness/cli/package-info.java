@@ -1,4 +1,4 @@
-/** The command line: reads arguments, calls the rest, and turns outcomes into exit codes. */
+/** The command line: parses arguments, calls the other packages, prints results and maps them to exit codes. */
 @NullMarked
 package io.sunder.harness.cli;
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -18,8 +19,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Faults of administrators bite on a real Kafka, and those of many links on the target broker, each with its witness. */
+/** Administrative faults on Kafka, and multi-link faults on the built-in broker, take effect and have a witness. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("scenarios")
 class AdminFaultsIT {
     private static final Duration LIMIT = Duration.ofMinutes(6);
 
@@ -27,14 +29,15 @@ class AdminFaultsIT {
     private Path folder;
 
     @Test
-    void whatAnAdministratorDoesBitesAndTheOrderedLossIsAllowed() throws IOException, InterruptedException {
+    void administrativeFaultsTakeEffectAndAForcedUncleanElectionMayLoseRecords()
+            throws IOException, InterruptedException {
         Ended ended = SunderProcess.run(folder, LIMIT, "run", "admin-faults");
 
         Map<String, String> witnesses = witnesses(ended);
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
         assertTrue(witnesses.get("moved").contains("orders-0 moved from ["), ended.output());
         assertEquals("the controller held a preferred election of orders-0", witnesses.get("preferred"));
-        assertEquals("topic orders told that it had {flush.messages=5000}", witnesses.get("configured"));
+        assertEquals("topic orders reported the settings {flush.messages=5000}", witnesses.get("configured"));
         assertTrue(witnesses.get("throttled").contains("at most 20000 a second"), ended.output());
         assertTrue(witnesses.get("lagged").contains("all brokers told"), ended.output());
         assertEquals("the controller held an unclean election of orders-0", witnesses.get("ordered"));
@@ -44,14 +47,14 @@ class AdminFaultsIT {
     }
 
     @Test
-    void partitionsOfEveryShapeBiteAndLoseNothing() throws IOException, InterruptedException {
+    void networkPartitionsOfEveryShapeTakeEffectAndLoseNothing() throws IOException, InterruptedException {
         Ended ended = SunderProcess.run(
                 folder, LIMIT, "run", "partition-shapes", SunderProcess.LIGHT, "--target", "target-broker");
 
         Map<String, String> witnesses = witnesses(ended);
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
         assertEquals(
-                List.of("bridged", "deaf", "felt", "halved", "heartbeats", "mute", "ring"),
+                List.of("bridged", "clients-delayed", "halved", "heartbeats", "inbound-cut", "outbound-cut", "ring"),
                 witnesses.keySet().stream().sorted().toList());
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What people may type, short of starting a cluster. */
+/** Tests commands and arguments that do not start a cluster. */
 @ResourceLock(Resources.SYSTEM_OUT)
 class ArgumentsTest {
     @TempDir
@@ -48,55 +48,48 @@ class ArgumentsTest {
             run quikstart                         | no such file, and no scenario of that name; did you mean 'quickstart'? 'sunder list scenarios' shows all
             run --brokers 2                       | replication factor 3 needs as many brokers; there are 2
             run --brokers 0                       | --brokers must be at least 1, not 0
-            run --brokers two                     | Invalid value for option '--brokers': 'two' is not a whole number
+            run --brokers two                     | 'two' is not an integer
             run --rate -1                         | --rate must be at least 0, not -1
-            run --seed x                          | 'x' is not a whole number
+            run --seed x                          | 'x' is not an integer
             run --seed 99999999999999999999       | '99999999999999999999' is out of range
             run --time-limit 5                    | '5' is not a duration such as 500ms, 45s or 2m
-            run --time-limit 2s                   | --time-limit leaves none of the scenario's faults time to begin
+            run --time-limit 2s                   | too short for any of the scenario's faults
             run --target foo                      | unknown target 'foo'; expected kafka, kafka:VERSION
-            run --target kafka --kafka-home /x    | --target and --kafka-home exclude each other
-            run --kafka-home /nowhere             | /nowhere is no Kafka home
+            run --target kafka --kafka-home /x    | cannot be combined with --kafka-home
+            run --kafka-home /nowhere             | /nowhere is not a Kafka home
             run --defect nope                     | no defect 'nope'; 'sunder list defects' shows all
             run --target kafka --defect KIP-101   | --defect needs --target target-broker
             run --kafka-home /x --defect KIP-101  | --defect needs --target target-broker
             run --nemesis boom                    | 'boom' is not a kind of random faults; known: kill, stop, pause
-            run --nemesis-interval 3s             | --nemesis-interval belongs to --nemesis
+            run --nemesis-interval 3s             | --nemesis-interval requires --nemesis
             run --nemesis kill --time-limit 4s    | random faults need a time limit of more than 4s, not 4s
-            run --nemesis kill --nemesis-interval 3ms | a random nemesis's interval is at least 100 ms
-            campaign quickstart --seed 7          | --seed is for one run; a campaign's seeds are named by --seeds 1..50
-            selftest --only nope                  | no defect 'nope'; 'sunder list defects' shows all
-            selftest --jobs 0                     | --jobs must be at least 1, not 0
-            selftest --histories --only KIP-101   | --only names defects; --histories has none
-            selftest --real --only KIP-101        | no real bug 'KIP-101'; known: KAFKA-20734
-            selftest --real --times 0             | --times must be at least 1, not 0
-            selftest --real --histories           | --real takes neither --histories nor --jobs
-            selftest --times 2                    | --times belongs to --real
-            run --property listeners=x            | the property listeners can't be set
+            run --nemesis kill --nemesis-interval 3ms | must be at least 100 ms
+            campaign quickstart --seed 7          | --seed is for a single run; use --seeds in a campaign
+            run --property listeners=x            | the property listeners cannot be set
             run --property ssl.key.password=[hidden] | ssl.key.password (--property ssl.key.password=VALUE
-            run --property foo                    | 'foo' gives no value to a name; NAME=VALUE was expected
-            run /                                 | /: is a folder; a scenario file was expected
-            run --toxiproxy abc                   | 'abc' is neither a toxiproxy-server program that can be run, nor an address such as 127.0.0.1:8474, nor 'embedded' or 'container'
-            run --toxiproxy container             | --toxiproxy container drives nodes in containers only
-            run --runtime docker --toxiproxy 127.0.0.1:8474 | names a server on this machine, which containers can't use
+            run --property foo                    | is not of the form NAME=VALUE
+            run /                                 | /: is a directory; a scenario file was expected
+            run --toxiproxy abc                   | is not an executable toxiproxy-server
+            run --toxiproxy container             | --toxiproxy container requires nodes in containers
+            run --runtime docker --toxiproxy 127.0.0.1:8474 | which containers cannot reach
             run --runtime podman                  | Invalid value for option '--runtime'
-            run --runtime docker --image zoo=x    | no image 'zoo' is used; kafka=IMAGE, target-broker=IMAGE or toxiproxy=IMAGE was expected
-            images build --toxiproxy /nowhere     | /nowhere is no program that can be run
-            check                                 | no history was named
+            run --runtime docker --image zoo=x    | unknown image key 'zoo'; kafka=IMAGE, target-broker=IMAGE or toxiproxy=IMAGE was expected
+            images build --toxiproxy /nowhere     | is not an executable file
+            check                                 | no history given
             check /nowhere.jsonl                  | /nowhere.jsonl: there is no such file
             explain /nowhere.jsonl --event 1      | /nowhere.jsonl: there is no such file
             explain x.jsonl --offset 3            | --offset needs --partition
-            explain x.jsonl                       | name the record by one of --partition with --offset, --value, or --event
-            explain x.jsonl --event 1 --value 2   | name the record by one of --partition with --offset, --value, or --event
+            explain x.jsonl                       | select the record with exactly one of
+            explain x.jsonl --event 1 --value 2   | select the record with exactly one of
             explain x.jsonl --event -1            | an event's index must not be negative
             slice /nowhere.jsonl --around 1       | /nowhere.jsonl: there is no such file
-            slice x.jsonl                         | name the finding by one of --around and --anomaly
+            slice x.jsonl                         | select the finding with exactly one of
             slice x.jsonl --anomaly lost          | 'lost' is not an anomaly; known: lost-write
-            slice ../histories/examples/lost-write.jsonl --anomaly lost-write -o /nowhere/x.jsonl | /nowhere/x.jsonl: cannot be written: there is no folder /nowhere
-            slice x.jsonl --anomaly lost-write:0  | 'lost-write:0' does not say which finding
-            replay nothing                        | nothing: no run: neither a folder with a schedule.yaml nor the name of one in store
+            slice ../histories/examples/lost-write.jsonl --anomaly lost-write -o /nowhere/x.jsonl | there is no directory /nowhere
+            slice x.jsonl --anomaly lost-write:0  | does not select a finding
+            replay nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store
             replay nothing --times 0              | --times must be at least 1, not 0
-            shrink nothing                        | nothing: no run: neither a folder with a schedule.yaml nor the name of one in store
+            shrink nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store
             shrink nothing --times 2              | --times must be at least 3, not 2
             run --nemesis kil                     | did you mean 'kill'?
             run --defect KIP-102                  | did you mean 'KIP-101'?
@@ -107,14 +100,14 @@ class ArgumentsTest {
             run --print --brokers 2               | replication factor 3 needs as many brokers
             run --target kafka:3.8.1              | Sunder needs Kafka 3.9 or later
             campaign quickstart --target kafka:3.8.1 | Sunder needs Kafka 3.9 or later
-            list everything                       | 'everything' can't be listed
+            list everything                       | 'everything' cannot be listed
             runn                                  | Did you mean: sunder run or sunder hunt?
             """)
-    void refusesWithOneLineThatSaysWhy(String arguments, String words) {
+    void rejectsInvalidArgumentsWithOneLine(String arguments, String expected) {
         Ended ended = sunder(arguments.split(" "));
 
         assertEquals(ExitCode.USAGE, ended.exitCode(), ended.output());
-        assertTrue(ended.output().contains(words), ended.output());
+        assertTrue(ended.output().contains(expected), ended.output());
         assertFalse(ended.output().contains("\tat "), ended.output());
     }
 
@@ -125,18 +118,19 @@ class ArgumentsTest {
         "check --help",
         "explain --help",
         "slice --help",
+        "explain slice --help",
+        "report open --help",
+        "setup images --help",
         "replay --help",
         "shrink --help",
-        "selftest --help",
         "list --help",
         "doctor --help",
-        "bench --help",
         "import --help",
         "export --help",
         "images --help",
         "images build --help"
     })
-    void teaches(String arguments) {
+    void printsHelp(String arguments) {
         Ended ended = sunder(arguments.split(" "));
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
@@ -163,17 +157,6 @@ class ArgumentsTest {
         assertEquals(
                 "unclean-election",
                 ScenarioFile.parse("printed", ended.output()).name());
-    }
-
-    @Test
-    void testsItsOwnJudgement() {
-        Ended ended = sunder("selftest", "--histories", "--count", "76", "--json");
-
-        assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
-        assertTrue(ended.output().contains("\"diagonal\":true"), ended.output());
-        assertEquals(
-                ExitCode.USAGE,
-                sunder("selftest", "--histories", "--count", "0").exitCode());
     }
 
     @Test
@@ -206,7 +189,7 @@ class ArgumentsTest {
     }
 
     @Test
-    void printsWhatTheOptionsMakeOfAScenario() {
+    void printsTheScenarioWithOptionsApplied() {
         Scenario printed = ScenarioFile.parse(
                 "printed",
                 sunder("run", "--print", "--seed", "7", "--target", "kafka:4.3.1", "--time-limit", "30s")
@@ -221,9 +204,14 @@ class ArgumentsTest {
     @ParameterizedTest
     @CsvSource({
         "run --print NAME 2, --producers, --concurrency",
+        "explain slice ../histories/examples/lost-write.jsonl NAME 3, --event, --around",
+        "check ../histories/examples/healed-partition.jsonl NAME, --multi-pass, --in-turns",
+        "NAME quickstart, check scenario, scenario check",
+        "NAME bash, setup completion, completion",
+        "NAME ../histories/examples/lost-write.jsonl --anomaly lost-write, explain slice, slice",
         "explain ../histories/examples/lost-write.jsonl --offset 1 NAME orders-0, --partition, --key"
     })
-    void anOptionsOldNameStillWorks(String line, String name, String old) {
+    void anOldCommandOrOptionNameStillWorks(String line, String name, String old) {
         Ended ended = sunder(line.replace("NAME", name).split(" "));
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
@@ -231,15 +219,15 @@ class ArgumentsTest {
     }
 
     @Test
-    void checksEveryScenarioThoughOneHasAMistake() throws IOException {
+    void checksEveryScenarioEvenIfOneIsInvalid() throws IOException {
         Path node = Files.writeString(folder.resolve("node.yaml"), "{name: a, faults: [{at: 1s, kill: 7}]}");
         Path target = Files.writeString(folder.resolve("target.yaml"), "{name: b, target: kafak}");
 
         Ended ended = sunder("scenario", "check", node.toString(), target.toString(), "quickstart");
 
         assertEquals(ExitCode.USAGE, ended.exitCode(), ended.output());
-        for (String words : List.of("node.yaml:1:", "there is no node 7", "unknown target", "quickstart: ok")) {
-            assertTrue(ended.output().contains(words), ended.output());
+        for (String expected : List.of("node.yaml:1:", "there is no node 7", "unknown target", "quickstart: ok")) {
+            assertTrue(ended.output().contains(expected), ended.output());
         }
         assertEquals(ExitCode.VALID, sunder("scenario", "check", "quickstart").exitCode());
         assertEquals(ExitCode.USAGE, sunder("scenario").exitCode());

@@ -22,7 +22,7 @@ import org.openqa.selenium.interactions.Actions;
 final class Browser implements AutoCloseable {
     final ChromeDriver driver;
 
-    /** Skips the test where there is none; CI sees to it that there is. */
+    /** Starts the browser, or skips the test if none is installed. The nightly tier installs one. */
     Browser() {
         ChromeOptions options = new ChromeOptions()
                 .setBinary(onPath("chromium", "chromium-browser", "google-chrome"))
@@ -90,7 +90,7 @@ final class Browser implements AutoCloseable {
         return one(selector).getText();
     }
 
-    /** Clicks where a canvas shows a colour, as a person would who sees it. */
+    /** Clicks on a pixel of a canvas that has the given colour. */
     void clickOn(String canvas, int red, int green, int blue) {
         List<?> place = (List<?>) driver.executeScript("""
                 const [canvas, ...colour] = arguments;
@@ -107,7 +107,7 @@ final class Browser implements AutoCloseable {
                 .perform();
     }
 
-    /** What the console has got since the last call. */
+    /** Returns the console messages since the last call. */
     List<String> errors() {
         return driver.manage().logs().get("browser").getAll().stream()
                 .map(Object::toString)

@@ -16,12 +16,14 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A campaign that is broken off, goes on, and sums up; on small clusters of the target broker. */
+/** Interrupts and resumes a campaign on small clusters of the built-in broker. */
+@Tag("ci")
 class CampaignIT {
-    /** Two runs of it are as expected. */
+    /** A scenario whose runs end as expected. */
     private static final String CALM = """
             name: calm
             target: target-broker
@@ -32,10 +34,10 @@ class CampaignIT {
             time-limit: 5s
             """;
 
-    /** It expects what does not come. */
-    private static final String IN_VAIN = CALM.replace("calm", "in-vain") + "expect: invalid\n";
+    /** A scenario that expects an anomaly that does not occur. */
+    private static final String EXPECTS_ANOMALY = CALM.replace("calm", "in-vain") + "expect: invalid\n";
 
-    /** The last case, at which the machine had failed; it is no result. */
+    /** A harness error in the last case, in the format of earlier versions. The case must be run again. */
     private static final String NO_RESULT = """
             {"scenario":"calm","seed":2,"ending":"harness-error","expected":"valid","message":"no disk","seconds":1.0}
             """;
@@ -48,17 +50,17 @@ class CampaignIT {
     private Path folder;
 
     @Test
-    void goesOnWhereItWasBrokenOffAndTellsWhatDidNotEndAsExpected() throws IOException, InterruptedException {
+    void resumesAfterAnInterruptAndReportsUnexpectedResults() throws IOException, InterruptedException {
         Files.createDirectory(folder.resolve("scenarios"));
         Files.writeString(folder.resolve("scenarios/calm.yaml"), CALM);
-        Files.writeString(folder.resolve("scenarios/a-in-vain.yaml"), IN_VAIN);
+        Files.writeString(folder.resolve("scenarios/a-in-vain.yaml"), EXPECTS_ANOMALY);
 
-        List<String> before = brokenOffAfterTheFirstResult();
+        List<String> before = interruptAfterTheFirstResult();
         Files.createDirectories(folder.resolve(KILLED).resolve("nodes"));
         Files.writeString(folder.resolve("nightly/results.jsonl"), NO_RESULT, StandardOpenOption.APPEND);
         Ended ended = SunderProcess.run(folder, Duration.ofMinutes(3), COMMAND);
 
-        assertContains(ended.output(), "4 cases, " + before.size() + " of them done before");
+        assertContains(ended.output(), "4 cases, " + before.size() + " of them already done");
         List<String> results = results();
         assertEquals(before, results.subList(0, before.size()));
         assertEquals(5, new HashSet<>(results).size(), ended.output());
@@ -72,7 +74,7 @@ class CampaignIT {
         assertEquals(5, results().size());
     }
 
-    private List<String> brokenOffAfterTheFirstResult() throws IOException, InterruptedException {
+    private List<String> interruptAfterTheFirstResult() throws IOException, InterruptedException {
         try (SunderProcess sunder = SunderProcess.start(folder, COMMAND)) {
             await().atMost(2, MINUTES)
                     .until(() -> !results().isEmpty() || !sunder.handle().isAlive());
@@ -81,22 +83,22 @@ class CampaignIT {
             Ended ended = sunder.await(Duration.ofSeconds(30));
 
             assertTrue(nodes.stream().noneMatch(ProcessHandle::isAlive));
-            // What was found before counts, though most cases are left.
-            boolean found = results().get(0).contains("\"ending\":\"valid\",\"expected\":\"invalid\"");
+            // A failure before the interrupt decides the exit code, although most cases were not run.
+            boolean found = results().get(0).contains("\"status\":\"valid\",\"expected\":\"invalid\"");
             assertEquals(found ? ExitCode.INVALID : ExitCode.UNKNOWN, ended.exitCode(), ended.output());
             assertTrue(!results().isEmpty() && results().size() < 4, ended.output());
             return results();
         }
     }
 
-    /** On a machine that is short of time a case may come to no verdict; the summaries have to say that, too. */
+    /** On a slow machine a verdict may be unknown. The summaries must report that too. */
     private void assertSummaries(Ended ended) throws IOException {
         List<String> results = results();
         long failed = results.stream()
-                .filter(line -> line.contains("\"ending\":\"valid\",\"expected\":\"invalid\""))
+                .filter(line -> line.contains("\"status\":\"valid\",\"expected\":\"invalid\""))
                 .count();
         long ok = results.stream()
-                .filter(line -> line.contains("\"ending\":\"valid\",\"expected\":\"valid\""))
+                .filter(line -> line.contains("\"status\":\"valid\",\"expected\":\"valid\""))
                 .count();
         assertTrue(failed > 0, ended.output());
         assertEquals(ExitCode.INVALID, ended.exitCode(), ended.output());
@@ -109,14 +111,14 @@ class CampaignIT {
         assertContains(page, "Z/report.html");
         assertFalse(Files.exists(folder.resolve("nightly/runs/latest")), "an artefact would have the run twice");
         try (Stream<Path> kept = Files.list(folder.resolve("nightly/runs/in-vain"))) {
-            // Neither case is as expected, and what was broken off is gone.
+            // Both cases ended unexpectedly. The interrupted run was deleted.
             assertEquals(2, kept.filter(CampaignIT::isRun).count());
         }
-        assertFalse(Files.exists(folder.resolve(KILLED)), "what a campaign that was killed had under way is gone, too");
+        assertFalse(Files.exists(folder.resolve(KILLED)), "the incomplete run of a killed campaign was kept");
     }
 
-    private static void assertContains(String text, String words) {
-        assertTrue(text.contains(words), text);
+    private static void assertContains(String text, String part) {
+        assertTrue(text.contains(part), text);
     }
 
     private static boolean isRun(Path path) {

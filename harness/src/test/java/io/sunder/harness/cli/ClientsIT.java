@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.ReusableCluster;
 import io.sunder.harness.run.RunClients;
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunListener;
 import io.sunder.harness.run.ScheduleFile;
-import io.sunder.harness.run.Script;
-import io.sunder.harness.run.StandingCluster;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,12 +36,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The adapters of the documentation, and an old Java client, on one Kafka cluster. */
+/** Runs the documented adapters and an old Java client against one Kafka cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("clients")
 class ClientsIT {
     static final Path EXAMPLES = Path.of("../docs/examples").toAbsolutePath().normalize();
 
-    /** The quickstart's own faults make a producer send twice only by chance. */
+    /** The quickstart's own faults cause a retry only by chance, so this scenario forces one. */
     private static final String LOST_ANSWER = """
             faults:
               - {id: answer-lost, when: {acked: 20}, drop: {from: client, to: leader(orders-0), api: Produce, message: response, count: 3}, for: 6s}
@@ -49,9 +51,9 @@ class ClientsIT {
     @TempDir
     private static Path folder;
 
-    private Optional<StandingCluster> cluster = Optional.empty();
+    private Optional<ReusableCluster> cluster = Optional.empty();
 
-    /** A program that {@code .ci/clients} has installed. */
+    /** Returns the path of a program that {@code .ci/clients} installed. */
     static String installed(String name) {
         String home = System.getenv("SUNDER_CLIENTS");
         assumeTrue(home != null, "export SUNDER_CLIENTS=$(.ci/clients) to test clients in Python and Go");
@@ -66,11 +68,12 @@ class ClientsIT {
         return client.startsWith("java:") ? client : "'" + installed(client) + "'";
     }
 
-    private StandingCluster cluster() {
+    private ReusableCluster cluster() {
         if (cluster.isEmpty()) {
             String text = "name: clients";
-            cluster = Optional.of(new StandingCluster(
-                    ScheduleFile.like(Map.of("ready-timeout", "3m"), ScenarioFile.parse("clients", text), text, folder),
+            cluster = Optional.of(new ReusableCluster(
+                    ScheduleFile.replaySettings(
+                            Map.of("ready-timeout", "3m"), ScenarioFile.parse("clients", text), text, folder),
                     new OngoingRuns(),
                     RunDirectory.create(folder, "cluster", Instant.now())));
         }
@@ -79,7 +82,7 @@ class ClientsIT {
 
     @AfterAll
     void stop() {
-        cluster.ifPresent(StandingCluster::close);
+        cluster.ifPresent(ReusableCluster::close);
     }
 
     @ParameterizedTest
@@ -143,7 +146,7 @@ class ClientsIT {
                 "sed -u 6q | " + command("franz-go") + "; exit 9",
                 true);
         assertEquals(Outcome.UNKNOWN, verdict.outcome(), verdict.toPrettyJson());
-        assertThat(verdict.unknown()).anyMatch(reason -> reason.contains("the program ended with exit code 9"));
+        assertThat(verdict.unknownMessages()).anyMatch(reason -> reason.contains("the program exited with code 9"));
         assertThat(folder.resolve("dies/latest/clients").toFile().list()).hasSizeGreaterThan(4);
     }
 
@@ -159,10 +162,10 @@ class ClientsIT {
                         Workload.PRODUCER,
                         Map.of("enable.idempotence", String.valueOf(idempotent), "delivery.timeout.ms", "120000")));
         return cluster()
-                .play(
+                .execute(
                         scenario,
                         RunDirectory.create(folder, scenario.name(), Instant.now()),
-                        Script.until(scenario.limits().time()))
+                        RunListener.until(scenario.limits().time()))
                 .verdict();
     }
 }

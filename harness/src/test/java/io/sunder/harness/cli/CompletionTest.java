@@ -16,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Real shells complete with the scripts. */
+/** Runs the completion scripts in real shells. */
 class CompletionTest {
-    /** What is typed stands before the bar, what Tab adds after it. */
+    /** The text before the bar is typed, and Tab must add the text after it. */
     private static final List<String> LINES = List.of(
             "sunder camp|aign",
             "sunder bro|ker",
-            "sunder images bu|ild",
+            "sunder setup im|ages",
             "sunder run quick|start",
             "sunder run --time|-limit",
             "sunder run --seed 7 quick|start",
@@ -32,11 +32,11 @@ class CompletionTest {
             "sunder check lat|est",
             "sunder check my-h|istory.jsonl",
             "sunder campaign --compare my-h|istory.jsonl",
-            "sunder bench check --hea|p",
+            "sunder explain slice --anom|aly",
             "sunder list def|ects",
-            "sunder completion f|ish");
+            "sunder setup completion f|ish");
 
-    /** An interactive bash edits lines even if they come from a pipe; setsid keeps it off the developer's terminal. */
+    /** An interactive bash completes lines even from a pipe. setsid detaches it from the developer's terminal. */
     private static final String BASH = """
             { echo 'source ./script; sunder() { echo sunder "$@" >>completed; }'; printf '%s\\t\\n' "$@"; } | $(command -v setsid) bash --norc -i
             """;

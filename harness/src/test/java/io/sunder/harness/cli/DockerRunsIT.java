@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Runs in containers as a user starts them: how they end, that two at once leave each other alone, and what refusals say. */
+/** Runs in containers through the command line: shutdown, isolation of concurrent runs, and error messages. */
 @Tag("docker")
 @Execution(ExecutionMode.CONCURRENT)
 class DockerRunsIT {
@@ -88,7 +88,7 @@ class DockerRunsIT {
     }
 
     @Test
-    void theTargetBrokersImageServesByItself() throws Exception {
+    void theBuiltInBrokersImageRunsStandalone() throws Exception {
         var docker = daemon.client();
         ExposedPort port = ExposedPort.tcp(9092);
         String id = docker.createContainerCmd("sunder/target-broker:local")
@@ -120,7 +120,7 @@ class DockerRunsIT {
     }
 
     @Test
-    void anImageThatIsNowhereIsRefusedWithWhatToDo() throws IOException, InterruptedException {
+    void aMissingImageIsReportedWithAdvice() throws IOException, InterruptedException {
         Ended ended = SunderProcess.run(
                 folder,
                 Duration.ofMinutes(3),
@@ -131,8 +131,8 @@ class DockerRunsIT {
                 "kafka=localhost:1/nowhere/kafka:0");
         assertEquals(ExitCode.HARNESS, ended.exitCode(), ended.output());
         for (String words : Arrays.asList(
-                "localhost:1/nowhere/kafka:0 is not here and can't be pulled",
-                "sunder images build",
+                "localhost:1/nowhere/kafka:0 is not present and cannot be pulled",
+                "sunder setup images",
                 "--image kafka=")) {
             assertTrue(ended.output().contains(words), ended.output());
         }
@@ -145,7 +145,7 @@ class DockerRunsIT {
                 folder, "run", "alter-partition-held", "--runtime", "docker", "--toxiproxy", "container")) {
             Ended ended = sunder.await(Duration.ofMinutes(1));
             assertEquals(ExitCode.HARNESS, ended.exitCode(), ended.output());
-            assertTrue(ended.output().contains("only the embedded link engine can"), ended.output());
+            assertTrue(ended.output().contains("only the embedded link engine supports"), ended.output());
             assertEquals(Set.of(), containersOf(sunder));
         }
     }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Following a file in simulated time: at each pause somebody writes, and a check takes as long as it is told to. */
+/** Follows a file in simulated time: the file grows at each pause, and a check takes a configured time. */
 class FollowTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final String[] LINES = {
@@ -54,7 +54,7 @@ class FollowTest {
                 file,
                 () -> {
                     now += checkTakes;
-                    return HistoryCheck.soFar(HistorySource.of(file), 3);
+                    return HistoryCheck.checkInterim(HistorySource.of(file), 3);
                 },
                 new Follow.Limits(SECOND, idle, untilComplete),
                 () -> now,
@@ -83,9 +83,9 @@ class FollowTest {
         Path file = Files.createFile(folder.resolve("growing.jsonl"));
         for (String line : LINES) {
             toWrite.add(line.substring(0, 9));
-            toWrite.add(line.substring(9) + "\n"); // seen half-written, too
+            toWrite.add(line.substring(9) + "\n"); // the line is also seen half-written
             for (int i = 0; line.contains("begin") && i < 6; i++) {
-                toWrite.add("\n"); // long enough for a check while the fault is in force
+                toWrite.add("\n"); // long enough for a check while the fault is active
             }
         }
         Verdict verdict = follow(file, Optional.empty(), true);
@@ -112,7 +112,7 @@ class FollowTest {
     }
 
     @Test
-    void endsWhenAskedWithTheVerdictOnAllThatIsThere() throws Exception {
+    void stopsOnRequestWithTheVerdictOnTheWholeFile() throws Exception {
         Path file = Files.createFile(folder.resolve("stopped.jsonl"));
         for (String line : LINES) {
             toWrite.add(line + "\n");
@@ -124,7 +124,7 @@ class FollowTest {
     }
 
     @Test
-    void checksMoreSeldomWhenACheckTakesLong() throws Exception {
+    void checksLessOftenWhenACheckIsSlow() throws Exception {
         Path file = Files.createFile(folder.resolve("slow.jsonl"));
         checkTakes = Duration.ofSeconds(2).toNanos();
         for (int i = 0; i < 300; i++) {
@@ -139,7 +139,7 @@ class FollowTest {
     }
 
     @Test
-    void stopsAtWhatIsMalformed() throws Exception {
+    void stopsAtAMalformedLine() throws Exception {
         Path file = Files.createFile(folder.resolve("bad.jsonl"));
         toWrite.add("{}\n");
         HistoryException thrown = assertThrows(HistoryException.class, () -> follow(file, Optional.empty(), false));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Saved histories at the command line: check, import, export. */
+/** Tests the commands for saved histories: check, import and export. */
 @ResourceLock(Resources.SYSTEM_OUT)
 class HistoryCommandsTest {
     private static final String VALID = """
@@ -69,7 +69,7 @@ class HistoryCommandsTest {
     }
 
     @Test
-    void aRunsFolderStandsForItsHistory() throws IOException {
+    void aRunDirectoryResolvesToItsHistory() throws IOException {
         Files.writeString(folder.resolve("history.jsonl.zst"), VALID);
         Ended ended = sunder(new byte[0], "check", folder.toString());
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.err());
@@ -115,24 +115,24 @@ class HistoryCommandsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "check, no history was named",
+        "check, no history given",
         "check - -, only once",
         "check --follow a b, takes one file",
         "check --follow -, takes one file",
-        "check --until-complete a, belong to --follow",
+        "check --until-complete a, require --follow",
         "check --follow --idle-timeout soon a, is not a duration",
         "import a, Missing required option",
         "import a -o b --contract colour=red, has no field 'colour'",
         "import a -o b --contract acks=most, acks must be one of",
         "import nowhere.edn -o b, there is no such file",
-        "import -o b, Missing what to import",
+        "import -o b, nothing to import",
         "import - - -o b, standard input can be read only once",
         "import /dev/null -o b, expected a history in EDN or JSON Lines",
         "export a, Missing required option",
         "export a --format xml, xml",
         "export nowhere.jsonl --format csv, there is no such file",
     })
-    void refusesWhatMakesNoSense(String arguments, String words) {
+    void rejectsInvalidArguments(String arguments, String words) {
         Ended ended = sunder(arguments.split(" ", -1));
         assertEquals(ExitCode.USAGE, ended.exitCode, ended::err);
         assertTrue(ended.err.contains(words), ended.err);
@@ -157,7 +157,7 @@ class HistoryCommandsTest {
     }
 
     @Test
-    void importsListsAndNamesWhatItCanRead() throws IOException {
+    void importsListsAndNamesTheSupportedFormats() throws IOException {
         String sent = file("sent.txt", "5\n7\n");
         String received = file("received.txt", "7\n");
         Ended imported = sunder("import", "--acknowledged", sent, "--read-back", received, "-o", "-");
@@ -166,11 +166,11 @@ class HistoryCommandsTest {
         String help = sunder("import", "--help").out;
         ImportFormats.ALL.forEach(format -> assertTrue(
                 help.replaceAll("\\s+", " ").contains("- " + format.description()),
-                () -> format.word() + " in " + help));
+                () -> format.name() + " in " + help));
     }
 
     @Test
-    void anExportThatFailsLeavesWhatWasThere() throws IOException {
+    void aFailedExportKeepsTheExistingFile() throws IOException {
         String bad = file("bad.jsonl", VALID + "{}x\n");
         String target = file("target.csv", "precious");
         assertEquals(ExitCode.USAGE, sunder("export", bad, "--format", "csv", "-o", target).exitCode);
@@ -190,11 +190,11 @@ class HistoryCommandsTest {
     }
 
     @Test
-    void aCutHistoryIsExportedWithAWarning() throws IOException {
+    void aTruncatedHistoryIsExportedWithAWarning() throws IOException {
         Ended ended = sunder("export", file("torn.jsonl", VALID + "{\"ind"), "--format", "edn");
         assertEquals(ExitCode.VALID, ended.exitCode);
         assertEquals(4, ended.out.lines().count());
-        assertTrue(ended.err.contains("warning: the history is cut off: line 5"), ended.err);
+        assertTrue(ended.err.contains("warning: the history is truncated: line 5"), ended.err);
     }
 
     @Test
@@ -241,7 +241,7 @@ class HistoryCommandsTest {
         Ended ended = sunder("check", file("a", VALID.replace("send", "produce").replace("poll", "fetch")));
 
         assertEquals(ExitCode.UNKNOWN, ended.exitCode);
-        assertTrue(ended.out.contains("unknown f were not checked: fetch, produce"), ended.out);
+        assertTrue(ended.out.contains("unsupported f were not checked: fetch, produce"), ended.out);
     }
 
     @Test

@@ -3,21 +3,23 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.sunder.harness.campaign.ResultFile;
 import io.sunder.harness.cli.SunderProcess.Ended;
+import io.sunder.harness.trial.ResultFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A hunt finds a planted bug without its scenario, and leaves what a person needs. */
+/** A hunt finds a planted defect without its scenario, saves the evidence, resumes, and can be merged. */
+@Tag("search")
 class HuntIT {
     @TempDir
     private Path folder;
 
     @Test
-    void findsAPlantedBugAndKnowsItWhenCalledAgain() throws IOException, InterruptedException {
+    void findsAPlantedDefectAndRemembersItWhenResumed() throws IOException, InterruptedException {
         Ended first = hunt("8m");
         assertEquals(ExitCode.INVALID, first.exitCode(), first.output());
         assertThat(first.output())
@@ -26,7 +28,7 @@ class HuntIT {
         assertThat(folder.resolve("night/summary.html")).content().contains("Z/report.html");
         assertThat(folder.resolve("night/coverage/io.sunder.broker.replica/Partition.java.html"))
                 .exists();
-        assertThat(new ResultFile(folder.resolve("night")).last())
+        assertThat(new ResultFile(folder.resolve("night")).latest())
                 .allMatch(result -> result.key().seed() % 3 == 2);
         assertThat(folder.resolve("night/clusters")).doesNotExist();
 
@@ -41,7 +43,7 @@ class HuntIT {
                 .contains("unfinished: 1/3, 3/3", "of the episodes: all/runs/hunt/")
                 .containsPattern("[1-9]\\d+ of \\d+ branches");
         assertThat(folder.resolve("all/summary.html")).content().contains("Z/report.html");
-        assertThat(folder.resolve("learned/corpus.json")).content().contains("strikes");
+        assertThat(folder.resolve("learned/corpus.json")).content().contains("template");
     }
 
     private Ended hunt(String budget) throws IOException, InterruptedException {

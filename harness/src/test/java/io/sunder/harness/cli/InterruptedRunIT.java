@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -19,13 +20,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Nothing outlives a run, however it ends. */
+/** No process outlives a run, however it ends. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("nodes")
 class InterruptedRunIT {
     @TempDir
     private Path folder;
 
-    /** Two faults that only a heal ends: a swallowed link, and a broker that is dead until then. */
+    /** Two faults that last until they are healed: a blackholed link and a killed broker. */
     private static final String SCENARIO = """
             name: interrupted
             topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
@@ -54,13 +56,15 @@ class InterruptedRunIT {
             assertTrue(ended.output().contains("end     swallowed"), ended.output());
             assertTrue(ended.output().contains("end     dead"), ended.output());
             assertTrue(ended.output().contains("final     read"), ended.output());
-            assertTrue(ended.output().contains(" s of 300 s"), "both faults had struck, and yet: " + ended.output());
+            assertTrue(
+                    ended.output().contains(" s of 300 s"),
+                    "the run was not reported as stopped early: " + ended.output());
             assertEquals(ExitCode.UNKNOWN, ended.exitCode(), ended.output());
         }
     }
 
     @Test
-    void aHarnessThatWasStoppedSaysSo() throws IOException, InterruptedException {
+    void aSuspendedHarnessIsReported() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("still.yaml"), "{name: still, target: target-broker, time-limit: 9s}");
         try (SunderProcess sunder = SunderProcess.start(folder, "run", "still.yaml", SunderProcess.LIGHT)) {
             awaitOutput(sunder, "acked");
@@ -83,7 +87,7 @@ class InterruptedRunIT {
             Ended ended = sunder.await(Duration.ofSeconds(6));
 
             assertEquals(ExitCode.UNKNOWN, ended.exitCode(), ended.output());
-            assertTrue(ended.output().contains("stopped before the workload began"), ended.output());
+            assertTrue(ended.output().contains("stopped before the workload started"), ended.output());
             assertTrue(nodes.stream().noneMatch(ProcessHandle::isAlive), "left behind: " + nodes);
         }
     }

@@ -3,17 +3,12 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.sunder.harness.campaign.CampaignPlan.CampaignCase;
-import io.sunder.harness.campaign.CampaignPlan.CaseKey;
-import io.sunder.harness.campaign.CaseResult;
-import io.sunder.harness.campaign.CaseResult.Ending;
-import io.sunder.harness.campaign.ResultFile;
-import io.sunder.harness.campaign.WorkShard;
+import io.sunder.harness.trial.ResultFile;
+import io.sunder.harness.trial.Results;
+import io.sunder.harness.trial.TrialResult.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shards are begun by the real commands with no time to run anything; then they are given results. */
+/** The real commands create the shards with a budget of zero. The tests then add results to them. */
 class MergeCommandTest {
     private static final String RUN = "runs/quickstart/20261202T054000.000Z";
 
@@ -34,59 +29,37 @@ class MergeCommandTest {
                 .toArray(String[]::new));
     }
 
-    private void begin(String name, String options) {
+    private void start(String name, String options) {
         assertEquals(ExitCode.UNKNOWN, sunder("campaign quickstart --budget 0s --folder ~" + name + " " + options));
     }
 
-    private void ended(String name, String scenario, long seed, Ending ending) throws IOException {
-        if (ending != Ending.VALID) {
+    private void addResult(String name, String scenario, long seed, Status status) throws IOException {
+        if (status != Status.VALID) {
             Files.writeString(
                     Files.createDirectories(folder.resolve(name).resolve(RUN)).resolve("report.html"), "of " + seed);
         }
         new ResultFile(folder.resolve(name))
-                .add(new CaseResult(
-                        new CaseKey(scenario, seed),
-                        ending,
-                        Ending.VALID,
-                        Map.of(),
-                        "",
-                        1,
-                        ending == Ending.VALID ? "" : "/another/machine/" + RUN));
-    }
-
-    @Test
-    void eachCaseGoesToOneShardAndEachShardGetsEveryScenario() {
-        List<CampaignCase> all =
-                CampaignSources.cases(List.of("quickstart", "vacuous", "unclean-election"), List.of(1L, 2L, 3L, 4L));
-        List<CampaignCase> dealt = new ArrayList<>();
-        for (int number = 1; number <= 3; number++) {
-            List<CampaignCase> own = new WorkShard(number, 3).of(all);
-            assertThat(own)
-                    .hasSize(4)
-                    .extracting(CampaignCase::scenario)
-                    .contains("quickstart", "vacuous", "unclean-election");
-            dealt.addAll(own);
-        }
-        assertThat(dealt).containsExactlyInAnyOrderElementsOf(all);
+                .add(Results.of(scenario, seed, status, Map.of())
+                        .withFolder(status == Status.VALID ? "" : "/another/machine/" + RUN));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0/3", "4/3", "1/0", "3", "a/b", "1/99999999999"})
-    void whatIsNoShardIsRefused(String shard) {
+    void anInvalidShardIsRefused(String shard) {
         assertEquals(ExitCode.USAGE, sunder("campaign quickstart --budget 0s --folder ~a --shard " + shard));
     }
 
     @Test
-    void itIsGreenOnlyWithEveryCaseOfEveryShard() throws IOException {
-        begin("a", "--shard 1/2");
-        ended("a", "quickstart", 1, Ending.VALID);
-        ended("a", "quickstart", 3, Ending.VALID);
+    void passesOnlyWithEveryCaseOfEveryShard() throws IOException {
+        start("a", "--shard 1/2");
+        addResult("a", "quickstart", 1, Status.VALID);
+        addResult("a", "quickstart", 3, Status.VALID);
         assertEquals(ExitCode.VALID, sunder("campaign quickstart --budget 0s --folder ~a --shard 1/2"));
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~a --folder ~all"));
-        begin("b", "--shard 2/2");
+        start("b", "--shard 2/2");
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~a ~b --folder ~all"));
         assertThat(folder.resolve("all/summary.html")).content().contains("2 of 3 cases run", "unfinished: 2/2");
-        ended("b", "quickstart", 2, Ending.VALID);
+        addResult("b", "quickstart", 2, Status.VALID);
         assertEquals(ExitCode.VALID, sunder("merge ~b ~a --folder ~all --compare ~all"));
         assertThat(folder.resolve("all/summary.html"))
                 .content()
@@ -94,13 +67,13 @@ class MergeCommandTest {
     }
 
     @Test
-    void failedRunsComeAlongEvenIfTheyHaveTheSameName() throws IOException {
-        begin("a", "--shard 1/2");
-        begin("b", "--shard 2/2");
-        ended("a", "quickstart", 1, Ending.INVALID);
-        ended("b", "quickstart", 2, Ending.INVALID);
+    void failedRunsAreCopiedEvenIfTheyHaveTheSameName() throws IOException {
+        start("a", "--shard 1/2");
+        start("b", "--shard 2/2");
+        addResult("a", "quickstart", 1, Status.INVALID);
+        addResult("b", "quickstart", 2, Status.INVALID);
         assertEquals(ExitCode.INVALID, sunder("merge ~a ~b --folder ~all"));
-        assertThat(new ResultFile(folder.resolve("all")).last()).hasSize(2).allSatisfy(result -> {
+        assertThat(new ResultFile(folder.resolve("all")).latest()).hasSize(2).allSatisfy(result -> {
             Path page = Path.of(result.folder(), "report.html");
             assertThat(page).hasContent("of " + result.key().seed());
             assertThat(folder.resolve("all/summary.html"))
@@ -120,16 +93,16 @@ class MergeCommandTest {
                 "--shard 2/2 vacuous"
             })
     void shardsOfOtherWorkAreRefused(String options) {
-        begin("a", "--shard 1/2");
-        begin("b", options);
+        start("a", "--shard 1/2");
+        start("b", options);
         assertEquals(ExitCode.USAGE, sunder("merge ~a ~b --folder ~all"));
         assertThat(folder.resolve("all")).doesNotExist();
     }
 
     @Test
-    void nobodyWritesOverAnothersResults() throws IOException {
-        begin("a", "--shard 1/2");
-        ended("a", "quickstart", 1, Ending.INVALID);
+    void noCommandOverwritesTheResultsOfAnother() throws IOException {
+        start("a", "--shard 1/2");
+        addResult("a", "quickstart", 1, Status.INVALID);
         assertEquals(ExitCode.USAGE, sunder("merge ~a --folder ~a"));
         assertEquals(ExitCode.USAGE, sunder("campaign quickstart --budget 0s --folder ~a --shard 2/2"));
         assertEquals(ExitCode.INVALID, sunder("merge ~a --folder ~all"));
@@ -138,20 +111,20 @@ class MergeCommandTest {
     }
 
     @Test
-    void theShardsOfAHuntBeginWithOneCorpusAndEndInOne() throws IOException {
+    void theShardsOfAHuntStartWithOneCorpusAndEndInOne() throws IOException {
         Path corpus = Files.createDirectories(folder.resolve("corpus")).resolve("corpus.json");
-        Files.writeString(corpus, "{\"counts\":{\"old\":5},\"plans\":[]}");
+        Files.writeString(corpus, "{\"version\":2,\"counts\":{\"old\":5},\"plans\":[]}");
         for (int number = 1; number <= 2; number++) {
             sunder("hunt --unguided --budget 0s --corpus ~corpus --folder ~" + number + " --shard " + number + "/2");
             Path own = folder.resolve(number + "/corpus/corpus.json");
             Files.writeString(own, Files.readString(own).replace("\"old\"", "\"new" + number + "\":1,\"old\""));
-            ended(Integer.toString(number), "hunt", number, Ending.VALID);
+            addResult(Integer.toString(number), "hunt", number, Status.VALID);
         }
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 --folder ~all"));
         assertEquals(ExitCode.VALID, sunder("merge ~1 ~2 --folder ~all --corpus ~corpus"));
         assertThat(corpus).content().contains("{\"new1\":1,\"new2\":1,\"old\":5}");
 
-        // As it is after a kill.
+        // Simulates a shard that was killed.
         Path shard = folder.resolve("2/shard.json");
         Files.writeString(shard, Files.readString(shard).replace("\"ended\":true", "\"ended\":false"));
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 ~2 --folder ~all"));

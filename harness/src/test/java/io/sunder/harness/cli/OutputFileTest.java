@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Output goes to what was named, and never takes its place; what can't be written is told. */
+/** Output goes to the named destination without replacing links or devices, and write failures are reported. */
 class OutputFileTest {
     private static final File FULL = new File("/dev/full");
 
@@ -36,7 +36,7 @@ class OutputFileTest {
     }
 
     @Test
-    void aFileIsReplacedAndWhatLiesBesideItStays() throws IOException {
+    void aFileIsReplacedWithoutTouchingItsNeighbours() throws IOException {
         Path file = Files.writeString(folder.resolve("a"), "before");
         Path other = Files.writeString(folder.resolve("a.unfinished"), "somebody's");
         write(file);
@@ -70,7 +70,7 @@ class OutputFileTest {
     }
 
     @Test
-    void aPipeTakesWhatItIsGiven() throws IOException, InterruptedException {
+    void aPipeIsWrittenTo() throws IOException, InterruptedException {
         Path pipe = folder.resolve("pipe");
         assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
         Process reader = new ProcessBuilder("cat", pipe.toString()).start();
@@ -87,7 +87,7 @@ class OutputFileTest {
 
     @Test
     @EnabledIf("hasFullDevice")
-    void aDeviceStaysThereFullOrNot() {
+    void aDeviceIsNeverReplaced() {
         write(Path.of("/dev/null"));
         HistoryException thrown = assertThrows(HistoryException.class, () -> write(FULL.toPath()));
         assertTrue(thrown.getMessage().startsWith("/dev/full: cannot be written"), thrown::getMessage);
@@ -103,8 +103,7 @@ class OutputFileTest {
                 "slice ../histories/examples/duplicate.jsonl --anomaly duplicate",
                 "run quickstart --print"
             })
-    void whatAFullDiskTakesFromStandardOutputIsAnErrorOfTheHarness(String command)
-            throws IOException, InterruptedException {
+    void aFullDiskUnderStandardOutputIsAHarnessError(String command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(SunderProcess.command(List.of(command.split(" ", -1))))
                 .redirectOutput(FULL)
                 .redirectError(folder.resolve("errors").toFile())
@@ -112,7 +111,7 @@ class OutputFileTest {
         try {
             assertTrue(process.waitFor(60, TimeUnit.SECONDS));
             assertEquals(ExitCode.HARNESS, process.exitValue(), this::errors);
-            assertTrue(errors().contains("standard output can't be written"), this::errors);
+            assertTrue(errors().contains("standard output cannot be written"), this::errors);
         } finally {
             process.destroyForcibly();
         }

@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.RecordedSchedule;
-import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -15,16 +15,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A run of the target broker with a bug, run again and made small. */
-@Isolated("a replay strikes by the clock, and a shrink has a budget of time")
+/** Replays and shrinks a run of the built-in broker with a planted defect. */
+@Isolated("replays inject faults at fixed times")
+@Tag("search")
 class ReplayIT {
     /** The bug needs the first two faults. */
     private static final String BUGGY = """
@@ -41,18 +42,22 @@ class ReplayIT {
               - {id: noise, at: 500ms, delay: {from: client, to: leader(orders-0), latency: 5ms}, for: 500ms}
             """;
 
+    /** Named explicitly, because some runs show further anomalies. */
+    private static final String ANOMALY = "vanished-read";
+
     @TempDir
     private Path folder;
 
     @Test
-    void whatARunShowedShowsAgainAndInASmallerScenarioToo() throws IOException, InterruptedException {
+    void replayReproducesTheAnomalyAndShrinkRemovesTheUnneededFault() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("buggy.yaml"), BUGGY);
         Ended run = SunderProcess.run(folder, Duration.ofMinutes(1), "run", "buggy.yaml", "--defect", "RP-14794");
         assertEquals(ExitCode.INVALID, run.exitCode(), run.output());
         Path original = folder.resolve("store/latest").toRealPath();
-        assertSettled(original);
+        assertScheduleIsConcrete(original);
 
-        Ended replay = SunderProcess.run(folder, Duration.ofMinutes(2), "replay", "latest", "--times", "1", "--json");
+        Ended replay = SunderProcess.run(
+                folder, Duration.ofMinutes(2), "replay", "latest", "--anomaly", ANOMALY, "--times", "1", "--json");
         assertEquals(ExitCode.INVALID, replay.exitCode(), replay.output());
         assertTrue(replay.output().contains("\"run\":\"" + original + "\""), replay.output());
         assertTrue(replay.output().contains("\"looked-for\":\"vanished-read\",\"times\":1"), replay.output());
@@ -61,8 +66,8 @@ class ReplayIT {
         assertShrinks(original);
     }
 
-    /** What the command line said is in the schedule, and every fault has its time and ids. */
-    private static void assertSettled(Path run) throws IOException {
+    /** Checks that the schedule includes the command-line options, and a time and node ids for every fault. */
+    private static void assertScheduleIsConcrete(Path run) throws IOException {
         Path file = run.resolve("schedule.yaml");
         RecordedSchedule schedule = RecordedSchedule.read("schedule.yaml", Files.readString(file));
         assertEquals("RP-14794", schedule.concrete().cluster().properties().get("sunder.defect"));
@@ -74,29 +79,36 @@ class ReplayIT {
                 .anyMatch(fault -> fault.fault().toString().contains("leader(orders-0)")));
     }
 
+    /** Interrupts the shrinking at its first smaller scenario, so that the test needs no time budget. */
     private void assertShrinks(Path original) throws IOException, InterruptedException {
-        Ended shrink = SunderProcess.run(
-                folder,
-                Duration.ofMinutes(3),
-                "shrink",
-                original.toString(),
-                "--times",
-                "3",
-                "--budget",
-                "50s",
-                "--folder",
-                "small");
-
-        assertTrue(Set.of(ExitCode.VALID, ExitCode.UNKNOWN).contains(shrink.exitCode()), shrink.output());
-        assertTrue(Files.exists(folder.resolve("small/scenario.yaml")), shrink.output());
-        String text = Files.readString(folder.resolve("small/scenario.yaml"));
-        Scenario small = ScenarioFile.parse("small", text);
-        Set<String> ids = small.faults().stream().map(FaultSpec::id).collect(Collectors.toSet());
-        assertTrue(ids.containsAll(List.of("fetches-stall", "leader-dies")), shrink.output());
-        assertTrue(Files.readString(folder.resolve("small/summary.md")).contains("vanished-read"));
-        assertTrue(HistoryCheck.check(folder.resolve("small/history.jsonl")).count(AnomalyKind.VANISHED_READ) > 0);
-        try (Stream<Path> runs = Files.list(folder.resolve("small/runs/buggy"))) {
-            assertTrue(runs.filter(path -> !Files.isSymbolicLink(path)).count() <= 2, "folders of tries are left");
+        String[] command = {"shrink", original.toString(), "--anomaly", ANOMALY, "--times", "3", "--folder", "small"};
+        try (SunderProcess sunder = SunderProcess.start(folder, command)) {
+            await().atMost(Duration.ofMinutes(10))
+                    .until(() -> shrunkFaults().size() == 2 || !sunder.handle().isAlive());
+            if (sunder.handle().isAlive()) {
+                sunder.signal("INT");
+            }
+            sunder.await(Duration.ofMinutes(1));
         }
+
+        // Without a budget, the command only repeats the saved decisions and writes the results.
+        String[] resume =
+                Stream.concat(Stream.of(command), Stream.of("--budget", "0s")).toArray(String[]::new);
+        Ended shrink = SunderProcess.run(folder, Duration.ofMinutes(1), resume);
+
+        assertEquals(Set.of("fetches-stall", "leader-dies"), shrunkFaults(), shrink.output());
+        assertEquals(ExitCode.UNKNOWN, shrink.exitCode(), shrink.output());
+        assertTrue(shrink.output().contains("unfinished the budget is used up"), shrink.output());
+        assertTrue(Files.readString(folder.resolve("small/summary.md")).contains("| kept | faults |"));
+        assertTrue(HistoryCheck.check(folder.resolve("small/history.jsonl")).count(AnomalyKind.VANISHED_READ) > 0);
+    }
+
+    private Set<String> shrunkFaults() throws IOException {
+        Path file = folder.resolve("small/scenario.yaml");
+        return Files.exists(file)
+                ? ScenarioFile.parse("small", Files.readString(file)).faults().stream()
+                        .map(FaultSpec::id)
+                        .collect(Collectors.toSet())
+                : Set.of();
     }
 }

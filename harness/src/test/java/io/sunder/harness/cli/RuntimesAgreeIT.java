@@ -23,22 +23,23 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The quickstart on each runtime and engine: the same faults, all witnessed, no anomalies, and valid. On a real Toxiproxy
- * the stalls are witnessed by the operating system's counts, which takes {@code ss} and, in containers, root. (Local
- * processes on the embedded engine are {@link ControlRunsIT}'s.)
+ * Runs the quickstart on each runtime and link engine: all faults must have a witness, and the verdict must be valid.
+ * With a real Toxiproxy, stalls are witnessed by socket statistics, which need {@code ss} and, in containers, root.
+ * {@link ControlRunsIT} covers local processes with the embedded engine.
  */
 @Tag("docker")
 @Isolated("beside another cluster on two processors, faults come too late to show an effect")
 class RuntimesAgreeIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Set<String> FAULTS =
-            Set.of("lost-responses", "stalled-fetches", "leader-cut-off", "then-killed", "leader-stands-still");
+            Set.of("lost-responses", "stalled-fetches", "leader-cut-off", "then-killed", "leader-paused");
 
     /**
-     * The quickstart's faults one after the other: on a busy machine the system's counts take longer than its leader has to live. They
-     * tell nothing once a fetcher has hung up on a stalled link, so here fetchers are patient.
+     * The quickstart's faults without overlap: on a busy machine, reading socket statistics takes longer than the
+     * leader lives. Socket timeouts are long, because the statistics disappear when a fetcher closes a stalled
+     * connection.
      */
-    private static final String IN_TURN = """
+    private static final String SEQUENTIAL_FAULTS = """
             name: in-turn
             target: target-broker
             topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
@@ -50,7 +51,7 @@ class RuntimesAgreeIT {
               - {id: lost-responses, at: 2s, blackhole: {from: follower(orders-0), to: leader(orders-0), direction: response}, for: 3s}
               - {id: stalled-fetches, after: {fault: lost-responses, delay: 2s}, stall: {from: follower(orders-1), to: leader(orders-1)}, for: 3s}
               - {id: leader-cut-off, at: 13s, isolate: leader(orders-0), for: 5s}
-              - {id: leader-stands-still, at: 20s, pause: leader(orders-1), for: 2s}
+              - {id: leader-paused, at: 20s, pause: leader(orders-1), for: 2s}
               - {id: then-killed, at: 24s, kill: leader(orders-0), restart-after: 1s}
             """;
 
@@ -59,10 +60,10 @@ class RuntimesAgreeIT {
 
     @ParameterizedTest(name = "{0}, {1}")
     @CsvSource({"process, program, in-turn.yaml", "auto, embedded, quickstart.yaml", "docker, container, in-turn.yaml"})
-    void theQuickstartEndsAlike(String runtime, String engine, String scenario)
+    void theQuickstartHasTheSameResult(String runtime, String engine, String scenario)
             throws IOException, InterruptedException {
-        Files.writeString(folder.resolve("in-turn.yaml"), IN_TURN);
-        // How much is acknowledged depends on what else the machine does.
+        Files.writeString(folder.resolve("in-turn.yaml"), SEQUENTIAL_FAULTS);
+        // Throughput depends on the load of the machine.
         Files.writeString(
                 folder.resolve("quickstart.yaml"),
                 ScenarioLibrary.text("quickstart")
@@ -80,7 +81,7 @@ class RuntimesAgreeIT {
 
         assertEquals(!runtime.equals("process"), ended.output().contains("runtime   docker"), ended.output());
         JsonNode verdict = JsonMapper.shared().readTree(Files.readString(folder.resolve("store/latest/verdict.json")));
-        // A leader that is cut off may rightly tell an old end offset.
+        // An isolated leader may legally return a stale end offset.
         assertTrue(
                 Set.of("stale-end-offset").containsAll(verdict.path("anomalies").propertyNames()), ended.output());
         Set<String> faults = new TreeSet<>();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ScriptGuardTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    /** What the script starts. */
+    /** The program that the script starts. */
     static final class Guarded {
         private Guarded() {}
 

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assertions;
 
-/** The {@code sunder} command in a JVM of its own, as users start it: with real exit codes and signals. */
+/** Runs the {@code sunder} command in its own JVM, with real exit codes and signals. */
 public final class SunderProcess implements AutoCloseable {
-    /** Sends a second where the load is not the point: a cluster takes half a processor with it, and nearly two with 500. */
+    /**
+     * A send rate for tests where load does not matter: a cluster needs half a CPU at this rate, and nearly two at 500.
+     */
     public static final String LIGHT = "--rate=50";
 
     private static final List<String> CLASSES = classes();
@@ -28,7 +30,7 @@ public final class SunderProcess implements AutoCloseable {
         this.output = output;
     }
 
-    /** Starts the command in a folder; what it prints goes to the file {@code output} there. */
+    /** Starts the command in a directory, with its output redirected to a file there. */
     static SunderProcess start(Path folder, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(defaultSignals());
         command.addAll(command(List.of(arguments)));
@@ -41,7 +43,7 @@ public final class SunderProcess implements AutoCloseable {
         return new SunderProcess(process, output);
     }
 
-    /** What starts the command in a JVM of its own. */
+    /** Returns the command line that starts Sunder in a new JVM. */
     static List<String> command(List<String> arguments) {
         return command(CLASSES, arguments);
     }
@@ -52,14 +54,20 @@ public final class SunderProcess implements AutoCloseable {
                 "-Xmx512m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
-                "-Dsunder.home=" + Path.of("..").toAbsolutePath().normalize()));
+                "-Dsunder.home="
+                        + Path.of(System.getProperty("sunder.home", ".."))
+                                .toAbsolutePath()
+                                .normalize()));
         command.addAll(options);
         command.add(Main.class.getName());
         command.addAll(arguments);
         return command;
     }
 
-    /** The class path; once the harness is a jar, with the class data of a short run, which spare each later run three seconds. */
+    /**
+     * Returns the class path options. With a packaged harness they include a class data archive, which saves 3 s per
+     * run.
+     */
     private static List<String> classes() {
         String all = System.getProperty("java.class.path");
         if (!Main.class
@@ -99,7 +107,7 @@ public final class SunderProcess implements AutoCloseable {
         return List.of("-cp", String.join(":", jars), "-XX:SharedArchiveFile=" + archive, "-Xlog:disable");
     }
 
-    /** A build in the background has signals of the terminal ignored, and its children inherit that; a user's commands don't. */
+    /** Restores default signal handling: a background build ignores terminal signals, and its children inherit that. */
     private static List<String> defaultSignals() throws IOException {
         List<String> prefix = List.of("env", "--default-signal=INT,HUP");
         List<String> probe = new ArrayList<>(prefix);
@@ -112,14 +120,14 @@ public final class SunderProcess implements AutoCloseable {
         }
     }
 
-    /** Runs the command to its end. */
+    /** Runs the command and waits for it to exit. */
     public static Ended run(Path folder, Duration limit, String... arguments) throws IOException, InterruptedException {
         try (SunderProcess sunder = start(folder, arguments)) {
             return sunder.await(limit);
         }
     }
 
-    /** How it ended. */
+    /** The exit code and output of a finished command. */
     public record Ended(int exitCode, String output) {}
 
     Ended await(Duration limit) throws IOException, InterruptedException {

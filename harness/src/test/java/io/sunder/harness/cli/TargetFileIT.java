@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs that Sunder knows only by their target files. */
+/** Tests brokers that Sunder knows only from a target file. */
 class TargetFileIT {
     private static final Path EXAMPLE =
             Path.of("../docs/examples/my-broker.yaml").toAbsolutePath();
@@ -33,8 +33,11 @@ class TargetFileIT {
                         + faults + "]}");
     }
 
-    /** After a kill kfake draws leaders anew within their epoch, and has forgotten sequence numbers: docs/targets/kfake.md. */
+    /**
+     * After a kill, kfake picks new leaders without a new epoch and loses sequence numbers; see docs/targets/kfake.md.
+     */
     @Test
+    @Tag("clients")
     @EnabledIfEnvironmentVariable(named = "KFAKE", matches = ".+")
     void theQuickstartFindsNoLossInKfakeUntilOneIsPlanted() throws Exception {
         scenario("{when: {acked: 30}, kill: any, for: 1s}");
@@ -48,10 +51,10 @@ class TargetFileIT {
             assertThat(output)
                     .contains(
                             "broker-1 (id 0) broker-2 (id 1) broker-3 (id 2)",
-                            "bytes swallowed",
+                            "bytes dropped",
                             "bytes held",
                             "broker-3 was killed",
-                            "stood still",
+                            "its process was suspended",
                             "read complete")
                     .doesNotContain("no witness")
                     .doesNotContainPattern(" (?!epoch-fork|duplicate)\\S+ +[\\d,]+ +violation");
@@ -59,6 +62,7 @@ class TargetFileIT {
     }
 
     @Test
+    @Tag("clients")
     @EnabledIfEnvironmentVariable(named = "KFAKE", matches = ".+")
     void aClusterThatIsNotAsItsFileSaysIsRefused() throws Exception {
         String shipped = Files.readString(Path.of("src/main/resources/io/sunder/harness/target/kfake.yaml"));
@@ -66,40 +70,44 @@ class TargetFileIT {
         Files.writeString(folder.resolve("past.yaml"), shipped.replace("$client.host", "$address"));
 
         assertThat(run("--target=ids.yaml --adapt").output()).contains("broker-1 has the id 0", "ids.yaml says 5");
-        assertThat(run("--target=past.yaml --adapt").output()).contains("so faults would miss them");
+        assertThat(run("--target=past.yaml --adapt").output()).contains("so clients would bypass faults");
     }
 
     @Test
-    void linksBetweenProcessesBiteAndAWayPastThemIsRefused() throws Exception {
+    @Tag("scenarios")
+    void linkFaultsTakeEffectBetweenProcessesAndABypassIsRejected() throws Exception {
         assumeTrue(
                 new ProcessBuilder("/bin/sh", "-c", "unshare -m true || unshare -rm true")
                                 .start()
                                 .waitFor()
                         == 0,
                 "no namespaces");
-        linksBite("process");
+        assertLinkFaultsTakeEffect("process");
 
         Files.writeString(
                 folder.resolve("past.yaml"),
                 Files.readString(EXAMPLE)
                         .replace("${here}", EXAMPLE.getParent().toString())
                         .replace("$host", "$address"));
-        assertThat(run("--target=past.yaml").output()).contains("a connection goes past the link mesh");
+        assertThat(run("--target=past.yaml").output()).contains("a connection bypasses the link mesh");
     }
 
     @Test
     @Tag("docker")
-    void linksBetweenContainersBite() throws Exception {
-        linksBite("docker");
+    void linkFaultsTakeEffectBetweenContainers() throws Exception {
+        assertLinkFaultsTakeEffect("docker");
     }
 
-    /** The cluster's ids begin at 0: were they taken for Sunder's numbers, the cut would miss the fetcher, and the ISR stay. */
-    private void linksBite(String runtime) throws IOException, InterruptedException {
+    /**
+     * Node ids start at 0 here. If they were confused with Sunder's numbers, the cut would miss the fetcher and the ISR
+     * would not shrink.
+     */
+    private void assertLinkFaultsTakeEffect(String runtime) throws IOException, InterruptedException {
         scenario(
                 "{at: 0s, cut: {from: follower(orders-0), to: leader(orders-0)}}, {when: {isr-shrunk: orders-0}, kill: leader(orders-0), for: 1s}");
         Ended ended = run("s.yaml --target=" + folder.relativize(EXAMPLE) + " --runtime=" + runtime);
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
-        assertThat(ended.output()).contains("broker-1 (id 0)", "12 links", "proven to go through them", "witness f2");
+        assertThat(ended.output()).contains("broker-1 (id 0)", "12 links", "verified to use them", "witness f2");
     }
 }

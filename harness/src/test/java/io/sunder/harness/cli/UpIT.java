@@ -17,10 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code sunder up} and {@code sunder fault}, as users start them. */
+/** Tests {@code sunder up} and {@code sunder fault} as separate processes. */
 class UpIT {
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
@@ -28,6 +29,7 @@ class UpIT {
     private Path folder;
 
     @Test
+    @Tag("clients")
     void aPytestSuiteRunsUnderFaultsAndItsEventsAreJudged() throws IOException, InterruptedException {
         Path example = ClientsIT.EXAMPLES.resolve("pytest");
         Ended up = SunderProcess.run(
@@ -49,6 +51,7 @@ class UpIT {
     }
 
     @Test
+    @Tag("ci")
     void aCommandThatFailsOrMissesTheFaultsDoesNotPassAndLeavesNothingRunning()
             throws IOException, InterruptedException {
         Files.writeString(
@@ -65,7 +68,8 @@ class UpIT {
                 "sh",
                 "-c",
                 "sleep 600 & echo $! >orphan; exit 7");
-        assertThat(up.output()).contains("UNKNOWN", "failed with exit code 7", "before these faults had begun: late");
+        assertThat(up.output())
+                .contains("UNKNOWN", "failed with exit code 7", "before these faults were injected: late");
         assertEquals(1, up.exitCode(), up.output());
         assertThat(ProcessIdentity.of(Long.parseLong(
                         Files.readString(folder.resolve("orphan")).strip())))
@@ -73,11 +77,12 @@ class UpIT {
     }
 
     @Test
-    void takesOrdersFromKeyboardAndSocketAlsoForATopicOfTheUsers()
+    @Tag("ci")
+    void acceptsCommandsFromStandardInputAndTheSocketForAUserTopic()
             throws IOException, InterruptedException, ExecutionException {
         try (SunderProcess up = SunderProcess.start(folder, "up", "--target=target-broker")) {
             String bootstrap = printed(up, "bootstrap (\\S+)\n");
-            printed(up, "(type an order)");
+            printed(up, "(type a command)");
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
                 admin.createTopics(List.of(new NewTopic("mine", Map.of(0, List.of(2)))))
                         .all()
@@ -88,7 +93,7 @@ class UpIT {
             up.type("status");
             assertThat(printed(up, "nodes (.*)\n")).contains("broker-1 running", "broker-2 stopped");
             up.type("heal");
-            printed(up, "(healed by-hand)");
+            printed(up, "(healed manual)");
             assertEquals(0, fault("quit"));
             Ended ended = up.await(LIMIT);
             assertEquals(0, ended.exitCode(), ended.output());

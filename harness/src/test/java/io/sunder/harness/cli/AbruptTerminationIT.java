@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -27,20 +28,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs that somebody ends or stops at a random moment, by seed: what was recorded is there, no node is left, and no exit code
- * says more than is known. {@code -Dsunder.harsh.ends=200 -Dsunder.harsh.target=kafka} makes a long test of it.
+ * Kills, terminates or suspends the harness at seeded random moments. The recorded history must be readable, no node
+ * may be left, and the exit code must match the verdict. For a long test, use {@code -Dsunder.harsh.ends=200
+ * -Dsunder.harsh.target=kafka}.
  */
 @Execution(ExecutionMode.CONCURRENT)
-class HarshEndsIT {
+@Tag("nodes")
+class AbruptTerminationIT {
     private static final int ENDS = Integer.getInteger("sunder.harsh.ends", 6);
     private static final String TARGET = System.getProperty("sunder.harsh.target", "target-broker");
     private static final List<String> SIGNALS =
             List.of(System.getProperty("sunder.harsh.signals", "KILL,TERM,KILL,STOP,KILL,INT")
                     .split(",", -1));
-    /** The recorder writes every 100 ms; a busy machine may keep it from that for a while. */
-    private static final long MOST_UNWRITTEN_MS = Long.getLong("sunder.harsh.unwritten", 1_000);
+    /** The recorder flushes every 100 ms, but a busy machine may delay it. */
+    private static final long MAX_UNWRITTEN_MS = Long.getLong("sunder.harsh.unwritten", 1_000);
 
-    private static final int LONGEST_MS = 9_000;
+    private static final int MAX_DELAY_MS = 9_000;
 
     @TempDir
     Path folder;
@@ -49,7 +52,7 @@ class HarshEndsIT {
     private long longestUnwrittenMs;
 
     @Test
-    void atWhateverMomentARunIsHitNothingIsLostOrLeftAndNoCodeLies() throws IOException, InterruptedException {
+    void aSignalAtAnyMomentLeavesAReadableHistoryNoNodesAndTheRightExitCode() throws IOException, InterruptedException {
         Random random = new Random(Integer.getInteger("sunder.harsh.seed", 18));
         for (int i = 0; i < ENDS; i++) {
             String signal = SIGNALS.get(i % SIGNALS.size());
@@ -62,17 +65,17 @@ class HarshEndsIT {
                             .until(() -> sunder.output().contains("acked")
                                     || !sunder.handle().isAlive());
                 }
-                long moment = 100L + random.nextInt(LONGEST_MS);
+                long moment = 100L + random.nextInt(MAX_DELAY_MS);
                 MILLISECONDS.sleep(moment);
                 hit(sunder, signal, place, signal + " after " + moment + " ms" + (atWork ? " of work" : ""));
             }
         }
         System.out.println(counts.values().stream().mapToInt(count -> count).sum() + " runs of " + TARGET + " hit: "
                 + counts + "; the longest that was not written yet: " + longestUnwrittenMs + " ms");
-        assertTrue(longestUnwrittenMs <= MOST_UNWRITTEN_MS, longestUnwrittenMs + " ms were not written yet");
+        assertTrue(longestUnwrittenMs <= MAX_UNWRITTEN_MS, longestUnwrittenMs + " ms were not written yet");
     }
 
-    /** In a mount namespace of its own, which takes root. */
+    /** Uses a private mount namespace, which requires root. */
     @ParameterizedTest
     @ValueSource(ints = {400, 600})
     void aFullDiskIsAnErrorOfTheHarnessAndTheHistoryStaysReadable(int kilobytes)
@@ -94,7 +97,7 @@ class HarshEndsIT {
             assertTrue(process.waitFor(90, SECONDS), "still running");
             assumeTrue(process.exitValue() != 99 && !Files.readString(output).startsWith("unshare:"), "no root");
             assertEquals(ExitCode.HARNESS, process.exitValue(), Files.readString(output));
-            assertTrue(Files.readString(output).contains("can't be written"), Files.readString(output));
+            assertTrue(Files.readString(output).contains("cannot be written"), Files.readString(output));
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
@@ -145,19 +148,19 @@ class HarshEndsIT {
     }
 
     private void ended(Ended ended, Path place, String signal, String what) throws IOException {
-        if (ended.output().isEmpty()) { // Java had hardly started, and ends as any program does
+        if (ended.output().isEmpty()) { // the JVM had barely started, and exited with the signal's code
             assertTrue(ended.exitCode() > 128 && ended.exitCode() < 160, () -> what + ": " + ended);
             count(signal + ", before it began");
             return;
         }
         Path verdict = place.resolve("store/latest/verdict.json");
         boolean judged = Files.exists(verdict);
-        String told = judged ? Files.readString(verdict) : "\"verdict\" : \"unknown\"";
+        String verdictJson = judged ? Files.readString(verdict) : "\"verdict\" : \"unknown\"";
         int right = Stream.of("valid", "invalid", "unknown")
-                .filter(word -> told.contains("\"verdict\" : \"" + word + "\""))
+                .filter(word -> verdictJson.contains("\"verdict\" : \"" + word + "\""))
                 .mapToInt(List.of("valid", "invalid", "unknown")::indexOf)
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(told));
+                .orElseThrow(() -> new AssertionError(verdictJson));
         assertEquals(right, ended.exitCode(), () -> what + ": " + ended.output());
         assertTrue(ended.exitCode() != ExitCode.INVALID, () -> what + ": " + ended.output());
         count(signal + (judged ? ", judged" : ", before the workload"));

@@ -3,7 +3,7 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sunder.harness.campaign.StoreServer;
+import io.sunder.harness.summary.StoreServer;
 import io.sunder.histories.history.HistorySource;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,10 +27,11 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.interactions.Actions;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The page of a planted KIP-101 loss in a real browser. Alone on the machine, since the loss hangs on two seconds. */
+/** Tests the HTML report of a KIP-101 loss in a real browser. Runs alone, since the loss needs a two-second window. */
 @Isolated
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class RunPageIT {
+@Tag("browser")
+class RunReportIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String TRUNCATED =
             "broker 3 truncated orders-0 from \\d+ to %d at [\\d.]+ s, when it became follower in epoch 1";
@@ -84,9 +86,9 @@ class RunPageIT {
     }
 
     @Test
-    void itSaysWhoTruncatedWhat() {
+    void namesTheBrokerThatTruncated() {
         assertThat(browser.text("h1"))
-                .matches("\\d+ acknowledged records? of orders-0 (is|are) gone: offsets? " + firstLost + ".*");
+                .matches("\\d+ acknowledged records? of orders-0 (is|are) missing: offsets? " + firstLost + ".*");
         assertThat(browser.text("#what"))
                 .containsPattern(TRUNCATED.formatted(firstLost))
                 .contains("broker 3 became leader of orders-0 in epoch 2");
@@ -96,7 +98,7 @@ class RunPageIT {
     }
 
     @Test
-    void theTerminalSaysTheSameAndTheFolderIsSmall() throws IOException, InterruptedException {
+    void theTerminalAgreesWithTheReportAndTheRunDirectoryIsSmall() throws IOException, InterruptedException {
         assertThat(output).containsPattern(TRUNCATED.formatted(firstLost)).endsWith("report.html\n");
         assertThat(SunderProcess.run(folder, LIMIT, "dump", "latest", "--node", "3", "orders-0")
                         .output())
@@ -108,14 +110,14 @@ class RunPageIT {
     }
 
     @Test
-    void aClickOnALostRecordTellsItsStoryAndShowsTheLogLines() {
+    void aClickOnALostRecordShowsItsEventsAndLogLines() {
         browser.one("#record").clear();
         browser.one("#record").sendKeys(Long.toString(firstLost + 200), Keys.ENTER);
-        assertThat(browser.text("#told")).doesNotContain("lost-write");
+        assertThat(browser.text("#traced")).doesNotContain("lost-write");
         browser.clickOn("#latencies canvas", 0xc4, 0x16, 0x2a);
-        assertThat(browser.text("#told")).contains("lost-write (violation)");
+        assertThat(browser.text("#traced")).contains("lost-write (violation)");
         assertThat(browser.text("#steps"))
-                .contains("it is acknowledged at offset")
+                .contains("the send is acknowledged at offset")
                 .containsPattern(TRUNCATED.formatted(firstLost));
         assertThat(browser.all("#lines .hit"))
                 .anyMatch(line -> line.getDomProperty("textContent").contains("Truncating to offset " + firstLost));
@@ -167,21 +169,21 @@ class RunPageIT {
                                     "orders|first-leader-dies|defect-kip-101|was killed",
                                     Matcher.quoteReplacement(name)));
         }
-        browser.open(ReportCommand.write(history, ReportCommand.pageOf(history)));
-        assertThat(List.of("header", "h1", "#who", "#told", "#steps"))
+        browser.open(ReportCommand.write(history, ReportCommand.reportOf(history)));
+        assertThat(List.of("header", "h1", "#who", "#traced", "#steps"))
                 .allMatch(part -> browser.text(part).contains("</script><script>"));
         assertThat(browser.all("#broken, img")).isEmpty();
     }
 
     @Test
-    void aValidHistoryHasAPageToo() {
+    void aValidHistoryHasAReport() {
         browser.open(ReportCommand.write(
                 Path.of("../histories/examples/healed-partition.jsonl"), folder.resolve("valid.html")));
-        assertThat(browser.text("h1")).startsWith("No guarantee was broken");
+        assertThat(browser.text("h1")).startsWith("No guarantee was violated");
     }
 
     @Test
-    void theStoreLeadsToIt() {
+    void theStoreIndexLinksToTheReport() {
         browser.driver.get(server.address().toString());
         assertThat(browser.text(".nights")).contains("defect-kip-101 1 of 1 failed");
         browser.one("td a").click();

@@ -29,11 +29,13 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An Apache Kafka that Sunder did not start, with a listener for SASL over TLS and one for SASL alone. */
-class RunningClusterIT {
+/** Tests against an existing Kafka cluster, with one listener for SASL over TLS and one for SASL alone. */
+@Tag("scenarios")
+class ExistingClusterIT {
     private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
     @TempDir
@@ -132,23 +134,23 @@ class RunningClusterIT {
     }
 
     @Test
-    void overTlsItStrikesByCommandsIgnoresOldRecordsAndDeletesOnlyItsOwnTopic() throws Exception {
+    void overTlsInjectsByCommandIgnoresOldRecordsAndDeletesOnlyItsOwnTopic() throws Exception {
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", plain), new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>("precious", "would be a phantom"))
                     .get();
         }
         Ended ended = run(tls, "sesame", """
-                topics: [{name: precious, given: true}, {name: own}]
+                topics: [{name: precious, existing: true}, {name: own}]
                 faults:
-                  - {when: {acked: 10}, for: 1s, node: controller, does: [stills], run: "kill -STOP %1$d", heal: "kill -CONT %1$d",
+                  - {when: {acked: 10}, for: 1s, node: controller, effects: [pause], run: "kill -STOP %1$d", heal: "kill -CONT %1$d",
                      witness: "grep -q stopped /proc/%1$d/status && echo id $SUNDER_BROKER_ID"}
                   - {at: 0s, run: "touch struck", heal: "true", witness: "true", optional: true}
                 """.formatted(kafka.pid()));
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
         assertThat(ended.output())
-                .contains("broker-1 (id 7), running already; 0 links", "succeeded then: id 7", "would prove nothing")
+                .contains("broker-1 (id 7), existing; 0 links", "succeeded after it: id 7", "cannot show an effect")
                 .containsPattern("replica-read +[1-9]");
         assertThat(folder.resolve("struck")).doesNotExist();
         await().untilAsserted(() ->
@@ -156,9 +158,12 @@ class RunningClusterIT {
         assertEquals(1, start(List.of("grep"), "-rq sesame store").waitFor(), "the password is in the run's folder");
     }
 
-    /** Clients send neither request on the connection that they begin with, so only rewritten addresses bring them onto the link. */
+    /**
+     * Clients do not send these requests on the bootstrap connection, so the faults work only if addresses are
+     * rewritten.
+     */
     @Test
-    void withoutTlsClientsAreLedThroughLinks() throws Exception {
+    void withoutTlsClientsAreRoutedThroughLinks() throws Exception {
         Ended ended = run(readable, "sesame", """
                 workload: {name: group, consumers: 1}
                 faults:
@@ -171,7 +176,7 @@ class RunningClusterIT {
     }
 
     @Test
-    void aStrikeThatOutlastsThePatienceOfCtrlCIsHealed() throws Exception {
+    void anInjectionThatOutlastsTheShutdownTimeoutIsHealed() throws Exception {
         Ended ended = run(readable, "sesame", """
                 topics: [{name: interrupted}]
                 faults: [{at: 0s, run: "touch slow; kill -INT $PPID; sleep 15", heal: "rm slow", witness: "test -e slow"}]
@@ -184,14 +189,14 @@ class RunningClusterIT {
     }
 
     @Test
-    void aTopicThatIsThereIsNeitherTakenOverNorDeleted() throws Exception {
+    void anExistingTopicIsNeitherUsedNorDeleted() throws Exception {
         assertThat(run(tls, "sesame", "topics: [{name: precious}]").output())
                 .contains("has the topic precious already");
         assertThat(owner.listTopics().names().get()).contains("precious");
     }
 
     @Test
-    void saysWhyItCannotGetIn() throws Exception {
+    void explainsAuthenticationAndConnectionFailures() throws Exception {
         assertThat(run(tls, "wrong", "").output()).contains("by SASL_SSL failed", "Invalid username or password");
         assertThatThrownBy(() -> new BootstrapTarget("localhost:" + readable)
                         .brokers(Map.of(
@@ -199,7 +204,7 @@ class RunningClusterIT {
                                 "SASL_PLAINTEXT",
                                 "sasl.jaas.config",
                                 LOGIN + "password=open sesame;")))
-                .hasMessageContaining("sasl.jaas.config can't be used")
+                .hasMessageContaining("sasl.jaas.config is invalid")
                 .satisfies(error -> assertThat(Utils.stackTrace(error)).doesNotContain("sesame"));
         assertThatThrownBy(() -> new BootstrapTarget("localhost:1,localhost:" + tls).brokers(Map.of()))
                 .hasMessageContainingAll(

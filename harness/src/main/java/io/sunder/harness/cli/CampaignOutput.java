@@ -1,0 +1,132 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.campaign.Merge;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.report.Console.Colour;
+import io.sunder.harness.report.Console.ScreenLine;
+import io.sunder.harness.summary.CampaignHtml;
+import io.sunder.harness.summary.CampaignReport;
+import io.sunder.harness.summary.GitHubNotes;
+import io.sunder.harness.trial.TimeBudget;
+import io.sunder.harness.trial.Trial;
+import io.sunder.harness.trial.TrialKey;
+import io.sunder.harness.trial.TrialListener;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialResult.Category;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+
+/** Prints the progress and the summary of a campaign. */
+final class CampaignOutput implements TrialListener {
+    private final Console console;
+    private final TimeBudget budget;
+    private final IntConsumer exitCodeSoFar;
+    private final List<TrialResult> results = new ArrayList<>();
+    private final Map<TrialKey, Duration> startTimes = new LinkedHashMap<>();
+    private int done;
+    private int planned;
+
+    /** Creates a listener that reports the exit code after each result, for the case of an interrupt. */
+    CampaignOutput(Console console, TimeBudget budget, IntConsumer exitCodeSoFar) {
+        this.console = console;
+        this.budget = budget;
+        this.exitCodeSoFar = exitCodeSoFar;
+    }
+
+    @Override
+    public void planned(List<TrialResult> earlier, int remaining) {
+        results.addAll(earlier);
+        planned = remaining;
+        console.print("campaign   " + (earlier.size() + remaining) + " cases"
+                + (earlier.isEmpty() ? "" : ", " + earlier.size() + " of them already done"));
+    }
+
+    @Override
+    public void started(Trial trial) {
+        startTimes.put(trial.key(), budget.elapsed());
+    }
+
+    @Override
+    public void completed(Trial trial, TrialResult result) {
+        startTimes.remove(trial.key());
+        results.add(result);
+        done++;
+        exitCodeSoFar.accept(exitCode(results, results.size() + planned - done));
+        String message = result.message().lines().findFirst().orElse("");
+        console.print(colour(result.category())
+                .of(String.format(
+                        Locale.ROOT,
+                        "%4d/%d  %-40s %-13s %6.1f s%s%s",
+                        done,
+                        planned,
+                        result.key(),
+                        result.status().json(),
+                        result.seconds(),
+                        done == planned ? "" : "  (" + timeLeft() + ")",
+                        result.category() == Category.AS_EXPECTED ? "" : "  " + message)));
+    }
+
+    @Override
+    public void tick() {
+        List<ScreenLine> lines = new ArrayList<>();
+        lines.add(Colour.BOLD.of(Console.bar(done, planned) + " " + done + " of " + planned + " cases, "
+                + Console.clock(budget.elapsed()) + (done == 0 ? "" : ", " + timeLeft())));
+        results.stream()
+                .collect(Collectors.groupingBy(TrialResult::category, TreeMap::new, Collectors.counting()))
+                .forEach((category, count) ->
+                        lines.add(colour(category).of("so far     " + count + " " + category.describe())));
+        startTimes.forEach((key, start) -> lines.add(Colour.PLAIN.of(
+                "running    " + key + ", " + Console.clock(budget.elapsed().minus(start)))));
+        console.screen(lines);
+    }
+
+    private static Colour colour(Category category) {
+        return switch (category) {
+            case AS_EXPECTED -> Colour.GREEN;
+            case FAILED -> Colour.RED;
+            case UNKNOWN, HARNESS_ERROR -> Colour.YELLOW;
+        };
+    }
+
+    private String timeLeft() {
+        Duration needed = budget.elapsed().multipliedBy(planned - done).dividedBy(done);
+        long minutes = Math.min(needed.toMinutes(), budget.remaining().toMinutes());
+        return "about " + Math.max(1, minutes) + " min left";
+    }
+
+    /** Prints the summary of the campaign, hunt or merge in a directory, also for GitHub Actions. */
+    static void print(Path directory, CampaignReport report, Console console) {
+        int notRun = report.plan().notRun(report.results()).size();
+        console.print("");
+        console.print(report.table());
+        if (notRun > 0) {
+            console.print(notRun + " of " + report.plan().cases().size() + " cases not run"
+                    + (Merge.isMerged(directory) ? "" : "; run the command again to resume"));
+        }
+        report.remarks().forEach(console::print);
+        report.comparison().ifPresent(comparison -> console.print(comparison.text()));
+        console.print("see        " + directory.resolve(CampaignHtml.FILE));
+        GitHubNotes.annotations(report.results(), System.getenv()).forEach(console::print);
+        GitHubNotes.summarize(report, System.getenv());
+    }
+
+    /** Returns the worst exit code. An expected verdict counts as valid, and a case that was not run as unknown. */
+    static int exitCode(List<TrialResult> results, int planned) {
+        return results.stream()
+                .map(result -> switch (result.category()) {
+                    case AS_EXPECTED -> ExitCode.VALID;
+                    case FAILED -> ExitCode.INVALID;
+                    case UNKNOWN -> ExitCode.UNKNOWN;
+                    case HARNESS_ERROR -> ExitCode.HARNESS;
+                })
+                .reduce(results.size() < planned ? ExitCode.UNKNOWN : ExitCode.VALID, ExitCode::worse);
+    }
+}

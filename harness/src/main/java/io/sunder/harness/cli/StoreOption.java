@@ -1,0 +1,34 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.histories.history.HistorySource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** The {@code --store} option of every command that creates runs or looks them up by name. */
+final class StoreOption {
+    @Option(
+            names = "--store",
+            paramLabel = "DIR",
+            defaultValue = "store",
+            description = "The directory that contains the runs (default: ${DEFAULT-VALUE}).")
+    Path directory = Path.of("store");
+
+    /** Resolves an argument that names either a history file or a run, such as {@code latest}, to a history file. */
+    Path history(String name) {
+        Path file = Path.of(name);
+        return Files.isRegularFile(file)
+                ? file
+                : RunDirectory.named(name, directory)
+                        .filter(run -> Files.isRegularFile(run.history()) || Files.isRegularFile(run.log()))
+                        .map(RunDirectory::history)
+                        .findFirst()
+                        .orElse(file);
+    }
+
+    /** Returns the source for a file argument, where {@code -} is standard input. */
+    static HistorySource source(Path file) {
+        return file.toString().equals("-") ? HistorySource.standardInput(System.in) : HistorySource.of(file);
+    }
+}
