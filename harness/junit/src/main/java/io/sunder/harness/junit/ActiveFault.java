@@ -1,32 +1,32 @@
 package io.sunder.harness.junit;
 
 import io.sunder.harness.nemesis.FaultScheduler;
-import io.sunder.harness.nemesis.StruckFault;
+import io.sunder.harness.nemesis.InjectedFault;
 import java.util.List;
 
-/** A fault that was struck by hand. Closing it heals it. */
+/** A fault that the test injected. Closing it heals it. */
 public final class ActiveFault implements AutoCloseable {
     private final FaultScheduler nemesis;
-    private final StruckFault struck;
+    private final InjectedFault fault;
 
-    ActiveFault(FaultScheduler nemesis, StruckFault struck) {
+    ActiveFault(FaultScheduler nemesis, InjectedFault fault) {
         this.nemesis = nemesis;
-        this.struck = struck;
+        this.fault = fault;
     }
 
-    /** Its name in history and verdict. */
+    /** Returns the fault's id, as used in the history and the verdict. */
     public String id() {
-        return struck.id();
+        return fault.id();
     }
 
-    /** What was hit: {@code broker-2}, or links such as {@code 2>1}. */
+    /** Returns the affected nodes or links, such as {@code broker-2} or {@code 2>1}. */
     public List<String> targets() {
-        return struck.targets();
+        return fault.targets();
     }
 
-    /** Heals it and returns when it is healed; no effect the second time. */
+    /** Heals the fault and waits until it is healed. Further calls have no effect. */
     public void heal() {
-        nemesis.heal(struck.id());
+        nemesis.heal(fault.id());
     }
 
     @Override

@@ -1,59 +1,72 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.fault.Roles;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** The cluster under test, to look at; what is done to it goes through {@link Nemesis} and {@link Links}. */
+/** A read-only view of the cluster under test. Use {@link Nemesis} and {@link Links} to inject faults. */
 public final class Cluster {
+    /** The state of a node's process. */
+    public enum NodeState {
+        /** The process is running. */
+        RUNNING,
+        /** The process is suspended by a fault. */
+        PAUSED,
+        /** The process has not been started, or was stopped or killed by a fault. */
+        STOPPED,
+        /** The process exited by itself. */
+        CRASHED
+    }
+
     private final TestRun run;
 
     Cluster(TestRun run) {
         this.run = run;
     }
 
-    /** Where a client of the test's own finds the brokers, through the links {@code client>j}. */
+    /**
+     * Returns {@code bootstrap.servers} for the test's own clients, which connect through the links {@code client>j}.
+     */
     public String bootstrapServers() throws InterruptedException {
         return run.live().cluster().bootstrapServers();
     }
 
-    /** The brokers' ids. */
+    /** Returns the broker ids. */
     public List<Integer> brokers() throws InterruptedException {
-        return run.liveOrOver().roles().brokers();
+        return run.liveOrEnded().roles().brokers();
     }
 
     /**
-     * The leader of a partition such as {@code orders-0}; empty while none is known.
+     * Returns the leader of a partition such as {@code orders-0}, or empty while no leader is known.
      *
      * @throws IllegalArgumentException if the run's topics have no such partition
      */
-    public OptionalInt leader(String key) throws InterruptedException {
+    public OptionalInt leader(String partition) throws InterruptedException {
         Roles roles = run.live().roles();
-        return roles.leader(known(key, roles.keys()));
+        return roles.leader(known(partition, roles.partitions()));
     }
 
     /**
-     * The in-sync replicas of a partition; empty while none are known.
+     * Returns the in-sync replicas of a partition, or an empty list while they are not known.
      *
      * @throws IllegalArgumentException if the run's topics have no such partition
      */
-    public List<Integer> isr(String key) throws InterruptedException {
+    public List<Integer> isr(String partition) throws InterruptedException {
         Roles roles = run.live().roles();
-        return roles.isr(known(key, roles.keys()));
+        return roles.isr(known(partition, roles.partitions()));
     }
 
-    /** A misspelt partition would look like one without a leader, for which a test may wait in vain. */
-    static String known(String key, List<String> keys) {
-        if (!keys.contains(key)) {
+    /** Rejects an unknown partition, which would otherwise look leaderless and make a test wait forever. */
+    static String known(String partition, List<String> partitions) {
+        if (!partitions.contains(partition)) {
             throw new IllegalArgumentException(
-                    "there is no partition '" + key + "'; the run has " + String.join(", ", keys));
+                    "there is no partition '" + partition + "'; the run has " + String.join(", ", partitions));
         }
-        return key;
+        return partition;
     }
 
-    /** Whether a node's process runs, stands still, or is gone. */
+    /** Returns the state of a node's process. */
     public NodeState state(int id) throws InterruptedException {
-        return run.live().cluster().state(id);
+        return NodeState.valueOf(run.live().cluster().state(id).name());
     }
 }

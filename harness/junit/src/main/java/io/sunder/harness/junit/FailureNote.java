@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
-/** Has a failure name the run's folder, so that whoever reads the report finds history and logs. */
+/** Adds the run directory to a test failure, so that the test report leads to the history and the logs. */
 final class FailureNote {
     private FailureNote() {}
 
@@ -14,8 +14,8 @@ final class FailureNote {
     }
 
     /**
-     * The failure with the folder. An assertion's has it in its message, which is all that many reports show. Any other stays the
-     * exception that it is, since its type says what went wrong, and has the folder in its stack trace, as suppressed.
+     * Returns the failure with the run directory added. An assertion error gets it in its message, since many reports
+     * show only that. Any other exception keeps its type and gets the directory as a suppressed exception.
      */
     static Throwable on(Throwable failure, Path directory) {
         String message = Optional.ofNullable(failure.getMessage()).orElse("");
@@ -31,7 +31,7 @@ final class FailureNote {
         return failure;
     }
 
-    /** Expected and actual value are kept for those who show them side by side. */
+    /** Copies an assertion error with a new message, keeping the expected and actual values for diff viewers. */
     private static AssertionFailedError withMessage(AssertionError failure, String message) {
         if (failure instanceof AssertionFailedError both && both.isExpectedDefined() && both.isActualDefined()) {
             return new AssertionFailedError(message, both.getExpected(), both.getActual(), failure);
@@ -39,7 +39,7 @@ final class FailureNote {
         return new AssertionFailedError(message, failure);
     }
 
-    /** A line in another exception's stack trace. */
+    /** Carries the run directory in another exception's stack trace. */
     private static final class RunKept extends Exception {
         private static final long serialVersionUID = 1L;
 

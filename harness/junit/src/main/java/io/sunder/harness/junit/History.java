@@ -3,27 +3,30 @@ package io.sunder.harness.junit;
 import io.sunder.histories.verdict.Verdict;
 import java.nio.file.Path;
 
-/** The history of a run that is over, checked. */
+/** The checked history of a finished run. */
 public final class History {
     private final Path directory;
     private final Verdict verdict;
-    private final Runnable looked;
+    private final Runnable onOutcomeAsserted;
 
-    /** @param looked is told when somebody looks at the verdict: then it is theirs to judge */
-    History(Path directory, Verdict verdict, Runnable looked) {
+    /** Creates a history that calls {@code onOutcomeAsserted} when a test asserts on its outcome. */
+    History(Path directory, Verdict verdict, Runnable onOutcomeAsserted) {
         this.directory = directory;
         this.verdict = verdict;
-        this.looked = looked;
+        this.onOutcomeAsserted = onOutcomeAsserted;
     }
 
-    /** The run's folder, with the history, the verdict and the nodes' logs. */
+    /** Returns the run directory, which contains the history, the verdict and the nodes' logs. */
     public Path directory() {
         return directory;
     }
 
-    /** What the history proves. */
+    /** Returns the verdict. Reading it does not disable the automatic check after the test; see {@link SunderTest}. */
     public Verdict verdict() {
-        looked.run();
         return verdict;
+    }
+    /** Records that the test has asserted on the outcome itself, which replaces the automatic check. */
+    void outcomeAsserted() {
+        onOutcomeAsserted.run();
     }
 }

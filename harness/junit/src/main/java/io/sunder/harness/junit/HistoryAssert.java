@@ -10,11 +10,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.assertj.core.api.AbstractAssert;
 
-/** Assertions on a checked history. Every failure shows the verdict and names the run's folder. */
+/**
+ * Assertions on a checked history. A failure message includes the verdict and the run directory.
+ *
+ * <p>{@link #isValid}, {@link #isInvalid} and {@link #isUnknown} replace the automatic check after the test. The other
+ * assertions do not.
+ */
 public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> {
     /**
-     * What an acknowledged write that is gone can be found as: one that readers had seen is a vanished read, and one whose
-     * place another value has taken before their eyes an inconsistent offset.
+     * The anomalies that indicate a lost record. A record that was read before its loss is reported as a vanished read,
+     * or as inconsistent offsets if another record took its offset.
      */
     private static final Set<AnomalyKind> LOSSES = EnumSet.of(
             AnomalyKind.LOST_WRITE,
@@ -27,23 +32,24 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
         super(history, HistoryAssert.class);
     }
 
-    /** Enough was seen, every fault took effect, and no promise was broken. */
+    /** Verifies that the run tested enough, every fault took effect, and no guarantee was violated. */
     public HistoryAssert isValid() {
         return hasOutcome(Outcome.VALID);
     }
 
-    /** A promise was broken. */
+    /** Verifies that a guarantee was violated. */
     public HistoryAssert isInvalid() {
         return hasOutcome(Outcome.INVALID);
     }
 
-    /** Nothing was seen broken, but too little was seen to say so: too few operations, or a fault that hit nothing. */
+    /** Verifies that no violation was found but the run was inconclusive, for example because a fault had no effect. */
     public HistoryAssert isUnknown() {
         return hasOutcome(Outcome.UNKNOWN);
     }
 
     HistoryAssert hasOutcome(Outcome expected) {
         isNotNull();
+        actual.outcomeAsserted();
         if (verdict().outcome() != expected) {
             fail("expected the history to be " + expected.json() + ", but it is "
                     + verdict().outcome().json());
@@ -52,8 +58,8 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
     }
 
     /**
-     * No record that was acknowledged or read was lost, not even one that the contract allows to be lost. Where it can't be told,
-     * since the final read is incomplete or a fault hit nothing, this fails too.
+     * Verifies that no acknowledged or consumed record was lost, even where the contract allows it. Also fails if the
+     * run was inconclusive, for example because the final read is incomplete.
      */
     public HistoryAssert hasNoLostWrites() {
         isNotNull();
@@ -66,12 +72,12 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
             fail("expected no lost writes, but there are: " + lost);
         }
         if (!verdict().unknown().isEmpty()) {
-            fail("expected no lost writes, but it can't be told");
+            fail("expected no lost writes, but the run was inconclusive");
         }
         return this;
     }
 
-    /** At least one anomaly of the kind was found, of whatever class. */
+    /** Verifies that at least one anomaly of this kind was found, whether it is a violation or allowed. */
     public HistoryAssert has(AnomalyKind kind) {
         isNotNull();
         if (verdict().count(kind) == 0) {
@@ -89,7 +95,7 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
                 "%s",
                 problem + "\n" + VerdictText.render(verdict(), false).indent(2)
                         + FailureNote.of(actual.directory())
-                        + "\nlook again: sunder check "
+                        + "\nto check it again: sunder check "
                         + actual.directory().resolve(verdict().history()));
     }
 }

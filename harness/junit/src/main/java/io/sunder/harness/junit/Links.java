@@ -1,16 +1,26 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.LinkId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * Strikes single links by hand: {@code 2>1} is what broker 2 opens to broker 1, {@code client>1} what clients open to it; either end
- * may be a role, as in {@code follower(orders-0)>leader(orders-0)}. What {@link Nemesis} says of faults holds here.
+ * Injects faults on single links. The link {@code 2>1} carries the connections that broker 2 opens to broker 1, and
+ * {@code client>1} those that clients open to it. Either end may be a role, as in
+ * {@code follower(orders-0)>leader(orders-0)}. Faults are recorded and healed as described for {@link Nemesis}.
  */
 public final class Links {
+    /** The direction of data on a link, seen from the end that opened the connection. */
+    public enum Direction {
+        /** From the end that connects to the end that accepts. */
+        REQUEST,
+        /** From the end that accepts to the end that connects. */
+        RESPONSE,
+        /** Both directions. */
+        BOTH
+    }
+
     private final TestRun run;
     private final Nemesis nemesis;
 
@@ -19,47 +29,48 @@ public final class Links {
         this.nemesis = new Nemesis(run);
     }
 
-    /** All links of the cluster. */
+    /** Returns all links of the cluster. */
     public List<String> all() throws InterruptedException {
-        return run.liveOrOver().links().stream().sorted().map(LinkId::toString).toList();
+        return run.liveOrEnded().links().stream().sorted().map(LinkId::toString).toList();
     }
 
-    /** Resets the link's connections, and refuses new ones. */
+    /** Resets the link's connections and refuses new ones. */
     public ActiveFault cut(String link) throws InterruptedException {
-        return strike("cut", link, Direction.BOTH, "");
+        return inject("cut", link, Direction.BOTH, "");
     }
 
-    /** Swallows what is sent, both ways. */
+    /** Discards all data in both directions. */
     public ActiveFault blackhole(String link) throws InterruptedException {
         return blackhole(link, Direction.BOTH);
     }
 
-    /** Swallows what is sent one way, or both. */
+    /** Discards all data in the given direction. */
     public ActiveFault blackhole(String link, Direction direction) throws InterruptedException {
-        return strike("blackhole", link, direction, "");
+        return inject("blackhole", link, direction, "");
     }
 
-    /** Holds what is sent, both ways, until it is healed. */
+    /** Holds all data in both directions until the fault is healed. */
     public ActiveFault stall(String link) throws InterruptedException {
         return stall(link, Direction.BOTH);
     }
 
-    /** Holds what is sent one way, or both, until it is healed. */
+    /** Holds all data in the given direction until the fault is healed. */
     public ActiveFault stall(String link, Direction direction) throws InterruptedException {
-        return strike("stall", link, direction, "");
+        return inject("stall", link, direction, "");
     }
 
-    /** Lets everything take longer, both ways. */
+    /** Adds latency in both directions. */
     public ActiveFault delay(String link, Duration latency) throws InterruptedException {
-        return strike("delay", link, Direction.BOTH, ", latency: " + latency.toMillis() + "ms");
+        return inject("delay", link, Direction.BOTH, ", latency: " + latency.toMillis() + "ms");
     }
 
-    private ActiveFault strike(String kind, String link, Direction direction, String more) throws InterruptedException {
-        return nemesis.strike(kind + ": {link: " + Nemesis.quoted(link) + ", direction: "
-                + direction.name().toLowerCase(Locale.ROOT) + more + "}");
+    private ActiveFault inject(String kind, String link, Direction direction, String options)
+            throws InterruptedException {
+        return nemesis.inject(kind + ": {link: " + Nemesis.quoted(link) + ", direction: "
+                + direction.name().toLowerCase(Locale.ROOT) + options + "}");
     }
 
-    /** Heals all faults that are on, on links and nodes. */
+    /** Heals all active faults, on both links and nodes. */
     public void heal() throws InterruptedException {
         nemesis.heal();
     }

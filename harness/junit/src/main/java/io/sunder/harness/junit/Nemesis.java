@@ -1,60 +1,96 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.nemesis.InjectedFault;
 import io.sunder.harness.nemesis.ScheduleReader;
-import io.sunder.harness.nemesis.StruckFault;
-import io.sunder.harness.run.Script.LiveRun;
+import io.sunder.harness.run.RunListener.LiveRun;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Strikes faults by hand. Each is recorded in the history with begin, witness and end, and healed at the end of the run in any
- * case; one that had no effect makes the verdict unknown. Nodes are ids or roles: {@code 2}, {@code leader(orders-0)}, {@code any}.
+ * Injects faults from a test. The history records each fault's start, witness and end, and all faults are healed when
+ * the run ends. A fault that had no effect makes the verdict unknown. A node is given by id or by role: {@code 2},
+ * {@code leader(orders-0)} or {@code any}.
  */
 public final class Nemesis {
+    /**
+     * The state of an injected fault.
+     *
+     * @param id the fault's id in the history and the verdict
+     * @param kind the kind of fault, such as {@code kill}
+     * @param targets the affected nodes or links
+     * @param start the time of the injection, since the start of the workload
+     * @param end the time of the heal, or empty while the fault is active
+     * @param witness the evidence that the fault took effect, if there is any yet
+     * @param failure the reason why injecting or healing failed, if it did
+     */
+    public record FaultStatus(
+            String id,
+            String kind,
+            List<String> targets,
+            Duration start,
+            Optional<Duration> end,
+            Optional<String> witness,
+            Optional<String> failure) {
+        public FaultStatus {
+            targets = List.copyOf(targets);
+        }
+    }
+
     private final TestRun run;
 
     Nemesis(TestRun run) {
         this.run = run;
     }
 
-    /** SIGKILL of a node; healing starts it again. */
+    /** Kills a node with SIGKILL. Healing restarts it. */
     public ActiveFault kill(String node) throws InterruptedException {
-        return strike("kill: " + quoted(node));
+        return inject("kill: " + quoted(node));
     }
 
-    /** SIGSTOP of a node; healing lets it go on. */
+    /** Pauses a node with SIGSTOP. Healing resumes it. */
     public ActiveFault pause(String node) throws InterruptedException {
-        return strike("pause: " + quoted(node));
+        return inject("pause: " + quoted(node));
     }
 
-    /** Nothing arrives between the node and all others. */
+    /** Drops all traffic between a node and the other nodes. */
     public ActiveFault isolate(String node) throws InterruptedException {
-        return strike("isolate: " + quoted(node));
+        return inject("isolate: " + quoted(node));
     }
 
     /**
-     * Strikes any fault of a scenario's, written as there but without a beginning: {@code {pause: any, for: 3s}}. Returns when it
-     * has struck.
+     * Injects any fault, written as in a scenario file but without a start time, such as <code>{pause: any, for:
+     * 3s}</code>. Returns once the fault is active.
      *
-     * @throws io.sunder.harness.yaml.ScenarioException if there is no such fault, node or partition
-     * @throws io.sunder.harness.fault.FaultException if it could not strike
+     * @throws io.sunder.histories.history.SunderException if the fault, node or partition does not exist, or the
+     *     injection fails
      */
-    public ActiveFault strike(String fault) throws InterruptedException {
+    public ActiveFault inject(String fault) throws InterruptedException {
         LiveRun live = run.live();
-        String id = "by-hand-" + run.nextFault();
-        StruckFault struck = live.nemesis()
-                .strike(ScheduleReader.readOne(id, fault, live.scenario().names()));
-        return new ActiveFault(live.nemesis(), struck);
+        String id = "manual-" + run.nextFault();
+        InjectedFault injected = live.nemesis()
+                .inject(ScheduleReader.readOne(id, fault, live.scenario().names()));
+        return new ActiveFault(live.nemesis(), injected);
     }
 
-    /** Heals all faults that are on, and returns when they are healed. */
+    /** Heals all active faults and waits until they are healed. */
     public void heal() throws InterruptedException {
-        LiveRun live = run.liveOrOver();
-        live.nemesis().struck().forEach(fault -> live.nemesis().heal(fault.id()));
+        LiveRun live = run.liveOrEnded();
+        live.nemesis().injected().forEach(fault -> live.nemesis().heal(fault.id()));
     }
 
-    /** The faults so far. */
-    public List<StruckFault> struck() throws InterruptedException {
-        return run.liveOrOver().nemesis().struck();
+    /** Returns the faults injected so far, including healed ones. */
+    public List<FaultStatus> faults() throws InterruptedException {
+        return run.liveOrEnded().nemesis().injected().stream()
+                .map(fault -> new FaultStatus(
+                        fault.id(),
+                        fault.kind(),
+                        fault.targets(),
+                        fault.began(),
+                        fault.ended(),
+                        fault.witness(),
+                        fault.problem()))
+                .toList();
     }
 
     static String quoted(String text) {

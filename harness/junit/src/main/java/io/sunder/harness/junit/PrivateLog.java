@@ -8,15 +8,16 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
 
 /**
- * Sets up the renamed Logback in this jar, which writes only to the {@code sunder.log} of runs. Left alone it would read the user's
- * {@code logback.xml}, or log to the console. Public only for Logback to find it.
+ * Configures the relocated Logback in this jar to write only to each run's {@code sunder.log}. By default it would read
+ * the user's {@code logback.xml} or log to the console. Public only so that Logback can load it; not a supported API.
  */
 public final class PrivateLog extends ContextAwareBase implements Configurator {
     @Override
     public ExecutionStatus configure(LoggerContext loggers) {
         loggers.getStatusManager().add(new NopStatusListener());
         loggers.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.OFF);
-        loggers.getLogger(KafkaNames.RENAMED + "org.apache.kafka").setLevel(Level.ERROR);
+        loggers.getLogger(RelocatingClassLoader.RELOCATION_PREFIX + "org.apache.kafka")
+                .setLevel(Level.ERROR);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 }

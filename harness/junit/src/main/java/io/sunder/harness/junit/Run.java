@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.opentest4j.AssertionFailedError;
 
-/** The run of a test: its workload, and in the end its history. */
+/** The run of one test: the progress of its workload and, at the end, its history. */
 public final class Run {
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final TestRun run;
 
@@ -16,43 +16,44 @@ public final class Run {
         this.run = run;
     }
 
-    /** The run's folder, which is kept if the test fails. */
+    /** Returns the run directory, which is kept if the test fails. */
     public Path directory() {
         return run.directory().map(RunDirectory::path).orElseThrow();
     }
 
-    /** Sends acknowledged so far. */
+    /** Returns the number of sends acknowledged so far. */
     public long acknowledged() throws InterruptedException {
-        return run.liveOrOver().progress().acknowledged();
+        return run.liveOrEnded().progress().acknowledged();
     }
 
     /**
-     * Waits until so many more sends than now are acknowledged.
+     * Waits until {@code count} more sends have been acknowledged.
      *
-     * @throws AssertionFailedError if they are not within the limit
+     * @throws AssertionFailedError if that does not happen within the timeout
      */
-    public void awaitAcknowledged(long more, Duration limit) throws InterruptedException {
+    public void awaitAcknowledged(long count, Duration timeout) throws InterruptedException {
         long before = run.live().progress().acknowledged();
-        long begun = Clock.system().nanoTime();
-        while (acknowledged() < before + more) {
-            if (Clock.system().nanoTime() - begun > limit.toNanos()) {
-                throw new AssertionFailedError("within " + limit.toMillis() + " ms only " + (acknowledged() - before)
-                        + " of " + more + " further sends were acknowledged");
+        long startNanos = Clock.system().nanoTime();
+        while (acknowledged() < before + count) {
+            if (Clock.system().nanoTime() - startNanos > timeout.toNanos()) {
+                throw new AssertionFailedError("within " + timeout.toMillis() + " ms only " + (acknowledged() - before)
+                        + " of " + count + " further sends were acknowledged");
             }
-            Clock.system().sleep(LOOK.toNanos());
+            Clock.system().sleep(POLL_INTERVAL.toNanos());
         }
     }
 
-    /** Lets clients and faults go on for a while. */
-    public void goOn(Duration time) throws InterruptedException {
+    /** Lets the workload and the active faults continue for the given time. */
+    public void continueFor(Duration time) throws InterruptedException {
         run.live();
         Clock.system().sleep(time.toNanos());
     }
 
     /**
-     * Ends the run and gives its history. A scenario first goes on until its time limit, and any other run until there are as many
-     * acknowledged sends as a verdict needs, for some seconds at most; then everything is healed, read from the beginning, and
-     * checked. The same however often it is called; faults, waits and questions to the cluster belong before it.
+     * Ends the run and returns its checked history. A scenario first runs until its time limit; any other run continues
+     * for up to 10 seconds until enough sends are acknowledged for a verdict. Then all faults are healed, all
+     * partitions are read from the beginning, and the history is checked. Further calls return the same result. Inject
+     * faults and query the cluster before this call.
      */
     public History history() throws InterruptedException {
         return run.finish();

@@ -1,10 +1,10 @@
 package io.sunder.harness.junit;
 
-/** Where assertions on histories begin; to be imported statically beside AssertJ's own. */
+/** The entry point for assertions on histories. Import it statically beside AssertJ's own. */
 public final class SunderAssertions {
     private SunderAssertions() {}
 
-    /** Asserts on a checked history. */
+    /** Returns assertions on a checked history. */
     public static HistoryAssert assertThat(History history) {
         return new HistoryAssert(history);
     }

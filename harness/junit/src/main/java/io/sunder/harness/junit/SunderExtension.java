@@ -17,39 +17,39 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Starts a run before each test, hands out what the test takes, and checks and ends the run after it. */
+/** Starts a run before each test, resolves the test's parameters, and checks and stops the run afterwards. */
 final class SunderExtension
         implements BeforeEachCallback,
                 AfterEachCallback,
                 ParameterResolver,
                 TestExecutionExceptionHandler,
                 LifecycleMethodExecutionExceptionHandler {
-    private static final Namespace OURS = Namespace.create(SunderExtension.class);
+    private static final Namespace NAMESPACE = Namespace.create(SunderExtension.class);
     private static final Map<Class<?>, Function<TestRun, Object>> PARAMETERS = Map.of(
             Cluster.class, Cluster::new, Links.class, Links::new, Nemesis.class, Nemesis::new, Run.class, Run::new);
 
     @Override
     public void beforeEach(ExtensionContext context) throws InterruptedException {
-        SunderTest wanted = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), SunderTest.class)
+        SunderTest annotation = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), SunderTest.class)
                 .or(() -> onClass(context))
                 .orElseThrow(() -> new ExtensionConfigurationException("@SunderTest is missing"));
         String test = TestSettings.name(
                 context.getRequiredTestClass(), context.getRequiredTestMethod().getName());
         Thread thread = Thread.currentThread();
-        ClassLoader users = thread.getContextClassLoader();
-        // The threads of the run inherit it.
-        thread.setContextClassLoader(new KafkaNames());
+        ClassLoader originalLoader = thread.getContextClassLoader();
+        // The run's threads inherit this class loader.
+        thread.setContextClassLoader(new RelocatingClassLoader());
         try {
             TestRun run = TestRun.begin(
-                    TestSettings.of(wanted, test, context.getUniqueId(), context::getConfigurationParameter),
-                    !wanted.scenario().isEmpty());
-            context.getStore(OURS).put(TestRun.class, run);
+                    TestSettings.of(annotation, test, context.getUniqueId(), context::getConfigurationParameter),
+                    !annotation.scenario().isEmpty());
+            context.getStore(NAMESPACE).put(TestRun.class, run);
         } finally {
-            thread.setContextClassLoader(users);
+            thread.setContextClassLoader(originalLoader);
         }
     }
 
-    /** At the test's class, or at one that it is nested in. */
+    /** Finds the annotation on the test class or on an enclosing class. */
     private static Optional<SunderTest> onClass(ExtensionContext context) {
         for (Class<?> one = context.getRequiredTestClass(); one != null; one = one.getEnclosingClass()) {
             Optional<SunderTest> found = AnnotationSupport.findAnnotation(one, SunderTest.class);
@@ -61,7 +61,7 @@ final class SunderExtension
     }
 
     private static Optional<TestRun> run(ExtensionContext context) {
-        return Optional.ofNullable(context.getStore(OURS).get(TestRun.class, TestRun.class));
+        return Optional.ofNullable(context.getStore(NAMESPACE).get(TestRun.class, TestRun.class));
     }
 
     @Override
@@ -72,35 +72,37 @@ final class SunderExtension
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         TestRun run = run(context)
-                .orElseThrow(() -> new ParameterResolutionException("there is a run only for a test: "
+                .orElseThrow(() -> new ParameterResolutionException("a run exists only during a test: "
                         + parameter.getParameter().getType().getSimpleName()
-                        + " can be had in test methods, @BeforeEach and @AfterEach"));
+                        + " is available in test methods, @BeforeEach and @AfterEach"));
         return PARAMETERS.get(parameter.getParameter().getType()).apply(run);
     }
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw noted(context, failure);
+        throw withRunDirectory(context, failure);
     }
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw noted(context, failure);
+        throw withRunDirectory(context, failure);
     }
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw noted(context, failure);
+        throw withRunDirectory(context, failure);
     }
 
-    private static Throwable noted(ExtensionContext context, Throwable failure) {
+    private static Throwable withRunDirectory(ExtensionContext context, Throwable failure) {
         return run(context)
                 .flatMap(TestRun::directory)
                 .map(kept -> FailureNote.on(failure, kept.path()))
                 .orElse(failure);
     }
 
-    /** The folder of a test that passed goes; that of one that failed stays. */
+    /**
+     * Checks the verdict unless the test asserted on the outcome. The run directory is kept only if the test failed.
+     */
     @Override
     public void afterEach(ExtensionContext context) throws InterruptedException {
         Optional<TestRun> found = run(context);
@@ -114,7 +116,7 @@ final class SunderExtension
                                 "sunder.run.directory", kept.path().toString()));
                 return;
             }
-            if (!run.isJudged()) {
+            if (!run.isOutcomeAsserted()) {
                 new HistoryAssert(run.finish())
                         .hasOutcome(Outcome.valueOf(run.expected().toUpperCase(Locale.ROOT)));
             }

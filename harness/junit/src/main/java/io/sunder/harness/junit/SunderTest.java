@@ -9,13 +9,17 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives each test method of a class, or the one that it stands at, a run of its own: a cluster whose links go through a mesh,
- * and clients that write and read. Test methods are marked {@code @Test}, {@code @RepeatedTest} or {@code @ParameterizedTest}
- * as ever, and may take {@link Cluster}, {@link Links}, {@link Nemesis} and {@link Run}. A test that never looks at the verdict
- * is checked all the same when its method returns, against what is expected ({@code valid} unless the scenario says otherwise).
+ * Gives each test method its own run: a cluster whose links pass through a proxy, and clients that write and read.
+ * Annotate a class or a single method. Test methods still need {@code @Test}, {@code @RepeatedTest} or
+ * {@code @ParameterizedTest}, and may take {@link Cluster}, {@link Links}, {@link Nemesis} and {@link Run} as
+ * parameters.
  *
- * <p>At a method it replaces the one at the class as a whole. The JUnit configuration parameters {@code sunder.target}, {@code
- * sunder.runtime}, {@code sunder.seed} and {@code sunder.store} override what tests say.
+ * <p>When a test method returns, the verdict must be {@code valid}, or what the scenario expects. Only
+ * {@link HistoryAssert#isValid}, {@link HistoryAssert#isInvalid} and {@link HistoryAssert#isUnknown} replace this
+ * automatic check.
+ *
+ * <p>An annotation on a method replaces the one on its class entirely. The JUnit configuration parameters
+ * {@code sunder.target}, {@code sunder.runtime}, {@code sunder.seed} and {@code sunder.store} override the annotation.
  */
 @Documented
 @Inherited
@@ -23,21 +27,24 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @ExtendWith(SunderExtension.class)
 public @interface SunderTest {
-    /** {@code kafka}, {@code kafka:VERSION}, {@code kafka-home:DIR} or {@code target-broker}; the scenario's, or kafka. */
+    /**
+     * The system under test: {@code kafka}, {@code kafka:VERSION}, {@code kafka-home:DIR} or {@code target-broker}.
+     * Defaults to the scenario's target, or {@code kafka}.
+     */
     String target() default "";
 
-    /** Where nodes run: {@code process}, {@code docker} or {@code auto}, as of {@code sunder run}. */
+    /** Where nodes run: {@code process}, {@code docker} or {@code auto}, as for {@code sunder run}. */
     String runtime() default "process";
 
-    /** How many brokers; 0 for the scenario's, or 3. */
+    /** The number of brokers. Defaults to the scenario's, or 3. */
     int brokers() default 0;
 
-    /** A scenario that is run as a whole: a file, or a name of the library. Without one the test strikes faults itself. */
+    /** A scenario to run in full: a file, or a name from the library. Without one, the test injects its own faults. */
     String scenario() default "";
 
-    /** Further lines of a scenario, such as {@code topics}, {@code workload} or {@code properties}; not beside one. */
+    /** Inline scenario YAML, such as {@code topics} or {@code workload}, used when {@link #scenario} is not set. */
     String settings() default "";
 
-    /** Where chance comes from; repetition n of a repeated test adds n - 1. 0 for the scenario's, or 1. */
+    /** The seed for random choices; repetition n of a repeated test adds n - 1. Defaults to the scenario's, or 1. */
     long seed() default 0;
 }

@@ -3,9 +3,9 @@ package io.sunder.harness.junit;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption;
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunListener;
+import io.sunder.harness.run.RunListener.LiveRun;
 import io.sunder.harness.run.RunSettings;
-import io.sunder.harness.run.Script;
-import io.sunder.harness.run.Script.LiveRun;
 import io.sunder.workloads.client.Clock;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -20,35 +20,37 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.LoggerFactory;
 
-/** The run of one test, on a thread of its own: it goes on until the test wants its history. */
-final class TestRun implements Script, AutoCloseable {
-    private static final long END_SECONDS = 60;
+/** The run of one test. It executes on its own thread until the test requests the history. */
+final class TestRun implements RunListener, AutoCloseable {
+    private static final long STOP_TIMEOUT_SECONDS = 60;
 
     private final RunSettings settings;
-    private final boolean whole;
+    private final boolean fullScenario;
     private final Overtime overtime;
     private final Interruption stop = new Interruption();
-    private final Thread atExit = new Thread(stop::force, "sunder-test-end");
+    private final Thread shutdownHook = new Thread(stop::force, "sunder-test-end");
     private final CompletableFuture<LiveRun> live = new CompletableFuture<>();
     private final CompletableFuture<io.sunder.harness.run.ScenarioRun.Result> result = new CompletableFuture<>();
     private volatile Optional<RunDirectory> directory = Optional.empty();
     private final AtomicInteger faults = new AtomicInteger();
-    private volatile boolean wanted;
-    private volatile boolean judged;
+    private volatile boolean historyRequested;
+    private volatile boolean outcomeAsserted;
 
-    private TestRun(RunSettings settings, boolean whole) {
+    private TestRun(RunSettings settings, boolean fullScenario) {
         this.settings = settings;
-        this.whole = whole;
+        this.fullScenario = fullScenario;
         this.overtime = new Overtime(settings.scenario().limits().minAcknowledged());
     }
 
-    /** Starts a run and returns when its workload is at work. If {@code whole}, it lasts at least until its time limit. */
-    static TestRun begin(RunSettings settings, boolean whole) throws InterruptedException {
-        // Several threads that log for the first time at once would get stand-ins for loggers.
+    /**
+     * Starts a run and waits until its workload has started. A {@code fullScenario} runs at least until its time limit.
+     */
+    static TestRun begin(RunSettings settings, boolean fullScenario) throws InterruptedException {
+        // Initialize SLF4J first: threads that race to initialize it would get substitute loggers.
         LoggerFactory.getILoggerFactory();
-        TestRun run = new TestRun(settings, whole);
-        Runtime.getRuntime().addShutdownHook(run.atExit);
-        Thread thread = new Thread(run::conduct, "sunder-test-run");
+        TestRun run = new TestRun(settings, fullScenario);
+        Runtime.getRuntime().addShutdownHook(run.shutdownHook);
+        Thread thread = new Thread(run::execute, "sunder-test-run");
         thread.setDaemon(true);
         thread.start();
         try {
@@ -60,15 +62,15 @@ final class TestRun implements Script, AutoCloseable {
         }
     }
 
-    private void conduct() {
+    private void execute() {
         Console silent = new Console(
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, false, 80);
         try {
             result.complete(new io.sunder.harness.run.ScenarioRun(settings, silent, stop, Clock.system())
                     .execute(Instant.now(), this));
-            // A cluster that never got ready has a verdict, but no workload to wait for.
+            // A cluster that never became ready has a verdict, but no workload to wait for.
             live.completeExceptionally(new IllegalStateException(
-                    String.join("; ", result.join().verdict().unknown())));
+                    String.join("; ", result.join().verdict().unknownMessages())));
         } catch (InterruptedException | RuntimeException | Error e) {
             live.completeExceptionally(e);
             result.completeExceptionally(e);
@@ -76,46 +78,47 @@ final class TestRun implements Script, AutoCloseable {
     }
 
     @Override
-    public void created(RunDirectory made) {
-        directory = Optional.of(made);
+    public void created(RunDirectory created) {
+        directory = Optional.of(created);
     }
 
     @Override
-    public void begun(LiveRun now) {
+    public void started(LiveRun now) {
         live.complete(now);
     }
 
     @Override
     public boolean isOver(Duration elapsed) {
-        if (!wanted) {
+        if (!historyRequested) {
             return false;
         }
-        return whole
+        return fullScenario
                 ? elapsed.compareTo(settings.scenario().limits().time()) >= 0
                 : overtime.isOver(elapsed, live.join().progress().acknowledged());
     }
 
     @Override
     public Duration length(Duration limit, Duration elapsed) {
-        return whole && elapsed.compareTo(limit) < 0 ? limit : elapsed;
+        return fullScenario && elapsed.compareTo(limit) < 0 ? limit : elapsed;
     }
 
     /**
-     * The run as it goes on; a run that broke down throws what broke it.
+     * Returns the active run, or rethrows the failure of a run that failed.
      *
-     * @throws IllegalStateException if it is over
+     * @throws IllegalStateException if the run has ended
      */
     LiveRun live() throws InterruptedException {
-        LiveRun run = liveOrOver();
+        LiveRun run = liveOrEnded();
         if (result.isDone()) {
-            throw new IllegalStateException("the run is over, since run.history() ends it; faults, waits and questions"
-                    + " to the cluster belong before that");
+            throw new IllegalStateException(
+                    "the run has ended, since run.history() was called; inject faults, wait and query"
+                            + " the cluster before that call");
         }
         return run;
     }
 
-    /** The same for what can be told, or is without effect, when the run is over. */
-    LiveRun liveOrOver() throws InterruptedException {
+    /** Like {@link #live}, but also succeeds after the run has ended. */
+    LiveRun liveOrEnded() throws InterruptedException {
         if (result.isCompletedExceptionally()) {
             get(result);
         }
@@ -126,25 +129,25 @@ final class TestRun implements Script, AutoCloseable {
         return directory;
     }
 
-    /** Heals, reads everything, checks; returns the same however often it is called. */
+    /** Heals all faults, performs the final read and checks the history. Further calls return the same result. */
     History finish() throws InterruptedException {
-        wanted = true;
+        historyRequested = true;
         io.sunder.harness.run.ScenarioRun.Result over = get(result);
-        return new History(over.directory().path(), over.verdict(), () -> judged = true);
+        return new History(over.directory().path(), over.verdict(), () -> outcomeAsserted = true);
     }
 
-    /** Whether the test looked at the verdict, as every assertion does. */
-    boolean isJudged() {
-        return judged;
+    /** Returns whether the test has asserted on the verdict's outcome. */
+    boolean isOutcomeAsserted() {
+        return outcomeAsserted;
     }
 
-    /** A number that no other fault of this run has. */
+    /** Returns a fault number that is unique in this run. */
     int nextFault() {
         return faults.incrementAndGet();
     }
 
     String expected() {
-        return whole ? settings.scenario().expect() : "valid";
+        return fullScenario ? settings.scenario().expect() : "valid";
     }
 
     private <T> T get(CompletableFuture<T> future) throws InterruptedException {
@@ -152,23 +155,23 @@ final class TestRun implements Script, AutoCloseable {
             return future.get();
         } catch (ExecutionException e) {
             String kept = directory
-                    .map(folder -> "\n" + FailureNote.of(folder.path()))
+                    .map(runDirectory -> "\n" + FailureNote.of(runDirectory.path()))
                     .orElse("");
-            throw new IllegalStateException("the run broke down: " + e.getCause() + kept, e.getCause());
+            throw new IllegalStateException("the run failed: " + e.getCause() + kept, e.getCause());
         }
     }
 
-    /** Ends a run that still goes on: it heals and stops its nodes within seconds. */
+    /** Stops the run if it is still active. It heals its faults and stops its nodes within seconds. */
     @Override
     public void close() {
-        stop.ask();
-        if (stop.isStaging()) {
+        stop.request();
+        if (stop.isStarting()) {
             stop.force();
         }
         try {
-            result.get(END_SECONDS, TimeUnit.SECONDS);
+            result.get(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            // Whoever waited for the run has seen it.
+            // The failure was already thrown to the test.
             return;
         } catch (TimeoutException e) {
             stop.force();
@@ -176,45 +179,45 @@ final class TestRun implements Script, AutoCloseable {
             stop.force();
             Thread.currentThread().interrupt();
         } finally {
-            forgetExit();
+            removeShutdownHook();
         }
     }
 
-    private void forgetExit() {
+    private void removeShutdownHook() {
         try {
-            Runtime.getRuntime().removeShutdownHook(atExit);
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
         } catch (IllegalStateException e) {
-            // The JVM is ending: the hook runs, and finds nothing left to do.
+            // The JVM is shutting down; the hook finds nothing left to do.
             return;
         }
     }
 
     /**
-     * How long a run goes on after its test has done its part: until enough sends are acknowledged for a verdict. Else a short test
-     * would be unknown on a slow machine and valid on a fast one.
+     * Extends a run after its test has finished, until enough sends are acknowledged for a verdict. Otherwise a short
+     * test would be unknown on a slow machine and valid on a fast one.
      */
     static final class Overtime {
-        /** A cluster that takes no writes, as under a fault that the test left on, must not keep it for ever. */
-        static final Duration LONGEST = Duration.ofSeconds(10);
+        /** Limits the extension when the cluster accepts no writes, such as under a fault that the test left active. */
+        static final Duration MAX_DURATION = Duration.ofSeconds(10);
 
-        private final long enough;
+        private final long minAcknowledged;
         private Optional<Duration> begun = Optional.empty();
 
-        /** @param enough the scenario's least number of acknowledged sends */
-        Overtime(long enough) {
-            this.enough = enough;
+        /** Creates an extension that lasts until {@code minAcknowledged} sends have been acknowledged. */
+        Overtime(long minAcknowledged) {
+            this.minAcknowledged = minAcknowledged;
         }
 
         /**
-         * Whether it is over. It begins when this is first asked.
+         * Returns whether the extension has ended. The first call starts it.
          *
-         * @param elapsed since the workload's start
-         * @param acknowledged sends since then
+         * @param elapsed the time since the start of the workload
+         * @param acknowledged the number of sends acknowledged in that time
          */
         boolean isOver(Duration elapsed, long acknowledged) {
             Duration from = begun.orElse(elapsed);
             begun = Optional.of(from);
-            return acknowledged >= enough || elapsed.minus(from).compareTo(LONGEST) >= 0;
+            return acknowledged >= minAcknowledged || elapsed.minus(from).compareTo(MAX_DURATION) >= 0;
         }
     }
 }

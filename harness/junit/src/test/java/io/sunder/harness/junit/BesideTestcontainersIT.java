@@ -13,7 +13,7 @@ import org.testcontainers.junit.jupiter.Container;
 import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.utility.DockerImageName;
 
-/** A test that has a container of its own, by Testcontainers' annotations, and a cluster in containers by ours. */
+/** A test that uses both its own Testcontainers container and a Sunder cluster in containers. */
 @Tag("docker")
 @Testcontainers
 @SunderTest(target = "target-broker", runtime = "docker", settings = "workload: {name: log, rate: 100}")

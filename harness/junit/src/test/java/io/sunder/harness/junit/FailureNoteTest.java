@@ -29,7 +29,7 @@ class FailureNoteTest {
     }
 
     @Test
-    void whatWasComparedCanStillBeShownSideBySide() {
+    void expectedAndActualValuesAreKept() {
         Throwable noted = FailureNote.on(new AssertionFailedError("not equal", 3, 2), FOLDER);
 
         AssertionFailedError compared = assertInstanceOf(AssertionFailedError.class, noted);
@@ -38,7 +38,7 @@ class FailureNoteTest {
     }
 
     @Test
-    void anExceptionStaysWhatItIsAndItsStackTraceNamesTheFolder() {
+    void anExceptionKeepsItsTypeAndItsStackTraceNamesTheDirectory() {
         Exception failure = new IOException("no such key");
 
         assertSame(failure, FailureNote.on(failure, FOLDER));
@@ -49,7 +49,7 @@ class FailureNoteTest {
     }
 
     @Test
-    void whatNamesItOrIsNoFailureStaysAsItIs() {
+    void abortsAndFailuresThatNameTheDirectoryAreUnchanged() {
         for (Throwable one :
                 new Throwable[] {new AssertionError("see /store/a/1"), new TestAbortedException("not here")}) {
             assertSame(one, FailureNote.on(one, FOLDER));

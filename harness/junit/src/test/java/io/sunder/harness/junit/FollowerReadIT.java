@@ -14,16 +14,20 @@ import java.util.function.ToDoubleFunction;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** The consumers of the workload {@code follower-read} on Kafka, as their own metrics tell who served them. */
+/**
+ * Verifies from the consumers' own metrics which replica serves them in the {@code follower-read} workload on Kafka.
+ */
 @SunderTest(target = "kafka", settings = """
         racks: [a, b, c]
         topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
         workload: {name: follower-read, producers: 2, consumers: 3, rate: 150}
         """)
 @ResourceLock("Kafka clients of this JVM")
+@Tag("scenarios")
 class FollowerReadIT {
     private static final MBeanServer METRICS = ManagementFactory.getPlatformMBeanServer();
 
@@ -31,17 +35,17 @@ class FollowerReadIT {
     void eachConsumerIsServedByTheReplicaInItsRack(Run run) throws InterruptedException, JMException {
         run.awaitAcknowledged(500, Duration.ofSeconds(30));
         Map<String, Map<String, Double>> before = bytesByConsumerAndNode();
-        run.goOn(Duration.ofSeconds(5));
+        run.continueFor(Duration.ofSeconds(5));
         Map<String, Map<String, Double>> after = bytesByConsumerAndNode();
 
         Map<String, String> servedBy = new TreeMap<>();
         after.forEach((consumer, nodes) -> servedBy.put(
                 consumer,
-                most(
+                busiest(
                         nodes,
                         node -> nodes.get(node)
                                 - before.getOrDefault(consumer, Map.of()).getOrDefault(node, 0.0))));
-        // Which consumer has which rack is left to the order in which they came up.
+        // Racks are assigned in the order in which the consumers start.
         assertEquals(
                 List.of("node-1", "node-2", "node-3"),
                 servedBy.values().stream().sorted().toList(),
@@ -49,11 +53,11 @@ class FollowerReadIT {
         assertThat(run.history()).isValid();
     }
 
-    private static String most(Map<String, Double> nodes, ToDoubleFunction<String> bytes) {
+    private static String busiest(Map<String, Double> nodes, ToDoubleFunction<String> bytes) {
         return nodes.keySet().stream().max(Comparator.comparingDouble(bytes)).orElseThrow();
     }
 
-    /** Bytes that consumers got, by client id and node. */
+    /** Returns the bytes received, by client id and node. */
     private static Map<String, Map<String, Double>> bytesByConsumerAndNode() throws JMException {
         Map<String, Map<String, Double>> bytes = new HashMap<>();
         for (ObjectName name :

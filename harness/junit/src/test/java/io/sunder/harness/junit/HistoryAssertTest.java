@@ -1,12 +1,16 @@
 package io.sunder.harness.junit;
 
 import static io.sunder.harness.junit.SunderAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class HistoryAssertTest {
@@ -34,16 +38,16 @@ class HistoryAssertTest {
     }
 
     @Test
-    void aLossThatTheContractAllowsIsALossAllTheSame() {
+    void aLossThatTheContractAllowsStillCountsAsALoss() {
         assertThat(history("legal-loss-acks-1")).isValid();
         assertThrows(
                 AssertionError.class,
                 () -> assertThat(history("legal-loss-acks-1")).hasNoLostWrites());
     }
 
-    /** Who looked in time has seen nearly every record before it is lost. */
+    /** A fast consumer has read nearly every record before it is lost. */
     @Test
-    void whatReadersHadSeenAndIsGoneIsALossToo() {
+    void aRecordThatWasReadAndThenDisappearedIsALoss() {
         for (String name : new String[] {"vanished-read", "unclean-election", "two-values-at-one-offset"}) {
             String message = assertThrows(
                             AssertionError.class,
@@ -55,12 +59,24 @@ class HistoryAssertTest {
     }
 
     @Test
-    void whatCannotBeToldIsNeitherValidNorWithoutLoss() {
+    void anInconclusiveRunIsNeitherValidNorFreeOfLoss() {
         for (String name : new String[] {"vacuous-fault", "incomplete-final-read"}) {
             assertThat(history(name)).isUnknown();
             assertThrows(AssertionError.class, () -> assertThat(history(name)).isValid());
             assertThrows(AssertionError.class, () -> assertThat(history(name)).hasNoLostWrites());
         }
+    }
+
+    @Test
+    void onlyAnAssertionOnTheOutcomeReplacesTheAutomaticCheck() {
+        AtomicBoolean asserted = new AtomicBoolean();
+        History duplicates = new History(
+                EXAMPLES, HistoryCheck.check(EXAMPLES.resolve("duplicate.jsonl")), () -> asserted.set(true));
+        assertEquals(Outcome.INVALID, duplicates.verdict().outcome());
+        assertThat(duplicates).hasNoLostWrites().has(AnomalyKind.DUPLICATE);
+        assertFalse(asserted.get());
+        assertThat(duplicates).isInvalid();
+        assertTrue(asserted.get());
     }
 
     private static History history(String name) {

@@ -25,9 +25,9 @@ class OvertimeTest {
     }
 
     @Test
-    void aClusterThatTakesNothingDoesNotProlongItForEver() {
+    void endsEvenIfTheClusterAcceptsNoWrites() {
         assertFalse(overtime.isOver(LATE, 50));
-        assertFalse(overtime.isOver(LATE.plus(Overtime.LONGEST).minusMillis(1), 50));
-        assertTrue(overtime.isOver(LATE.plus(Overtime.LONGEST), 50));
+        assertFalse(overtime.isOver(LATE.plus(Overtime.MAX_DURATION).minusMillis(1), 50));
+        assertTrue(overtime.isOver(LATE.plus(Overtime.MAX_DURATION), 50));
     }
 }

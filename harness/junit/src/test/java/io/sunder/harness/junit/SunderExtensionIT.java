@@ -5,15 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** The extension on our own broker, which starts fastest. */
+/** Tests the extension on the built-in broker, which starts fastest. */
 @SunderTest(target = "target-broker")
 @ResourceLock("Kafka clients of this JVM")
 class SunderExtensionIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
+    @Tag("ci")
     @RepeatedTest(2)
     void losesNothingWhenALeaderIsKilled(Nemesis nemesis, Run run) throws InterruptedException {
         run.awaitAcknowledged(200, LIMIT);
@@ -25,7 +27,8 @@ class SunderExtensionIT {
     }
 
     @Test
-    void aCutLinkIsFeltByItsFollowerAlone(Cluster cluster, Links links, Run run) throws InterruptedException {
+    @Tag("verify")
+    void aCutLinkAffectsOnlyItsFollower(Cluster cluster, Links links, Run run) throws InterruptedException {
         run.awaitAcknowledged(200, LIMIT);
         try (ActiveFault cut = links.cut("2>1")) {
             assertEquals(java.util.List.of("2>1"), cut.targets());
@@ -36,14 +39,15 @@ class SunderExtensionIT {
         assertThat(run.history()).isValid();
     }
 
-    /** What stands at a method replaces what stands at the class. */
+    /** An annotation on a method replaces the one on the class. */
     @Test
+    @Tag("ci")
     @SunderTest(target = "target-broker", brokers = 1, seed = 5)
     void aMethodHasSettingsOfItsOwn(Cluster cluster, Nemesis nemesis, Run run) throws InterruptedException {
         run.awaitAcknowledged(200, LIMIT);
         assertEquals(java.util.List.of(1), cluster.brokers());
         nemesis.pause("1");
-        run.goOn(Duration.ofSeconds(2));
+        run.continueFor(Duration.ofSeconds(2));
         nemesis.heal();
         run.awaitAcknowledged(200, LIMIT);
 

@@ -53,7 +53,7 @@ class TestSettingsTest {
     }
 
     @Test
-    void withoutAnythingItIsThreeBrokersOfKafkaAndNoFaults() {
+    void defaultsToThreeKafkaBrokersAndNoFaults() {
         RunSettings settings = of(Plain.class, PLAIN, Map.of());
 
         assertEquals("kafka:4.4.0", settings.scenario().target());
@@ -102,7 +102,7 @@ class TestSettingsTest {
         RunSettings settings = of(Settings.class, PLAIN, Map.of());
 
         assertEquals(50, settings.scenario().workload().get(Workload.RATE));
-        assertEquals(java.util.List.of("payments-0"), settings.scenario().keys());
+        assertEquals(java.util.List.of("payments-0"), settings.scenario().partitions());
     }
 
     @Test
@@ -119,7 +119,7 @@ class TestSettingsTest {
     }
 
     @Test
-    void saysWhatCannotBe() {
+    void rejectsInvalidAnnotations() {
         assertMessage(Both.class, "both a scenario and settings");
         assertMessage(Missing.class, "the library has: ");
         assertMessage(WrongInLineTwo.class, "settings of OrdersTest.loses:2:19: scenario.min-acknowledged: 'few'");
@@ -130,7 +130,7 @@ class TestSettingsTest {
         Exception error = assertThrows(
                 ExtensionConfigurationException.class, () -> of(Plain.class, PLAIN, Map.of("sunder.seed", "x")));
 
-        assertEquals("sunder.seed is 'x'; a whole number was expected", error.getMessage());
+        assertEquals("sunder.seed is 'x'; expected an integer", error.getMessage());
     }
 
     private static final class Inner {}
@@ -141,7 +141,7 @@ class TestSettingsTest {
     }
 
     @Test
-    void aLongNameIsCutToOneThatAFolderCanHave() {
+    void aLongNameIsTruncatedToAValidDirectoryName() {
         String longest = "a".repeat(99);
         RunSettings settings = TestSettings.of(
                 Plain.class.getAnnotation(SunderTest.class), "OrdersTest." + longest, PLAIN, key -> Optional.empty());

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -26,8 +27,9 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** Test classes of a user, run by JUnit's engine, and what a user gets to see of them. */
+/** Runs example test classes with JUnit's engine, and checks what their author would see. */
 @ResourceLock("Kafka clients of this JVM")
+@Tag("ci")
 class UsersTestsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -41,7 +43,7 @@ class UsersTestsIT {
     }
 
     @Test
-    void aFailedTestNamesItsRunDirectoryWhichStaysAndAPassedOnesGoes() throws IOException {
+    void onlyAFailedTestKeepsAndNamesItsRunDirectory() throws IOException {
         EngineExecutionResults results = engine(OneOfTwoFails.class).execute();
 
         results.testEvents().assertStatistics(all -> all.started(2).succeeded(1).failed(1));
@@ -61,14 +63,14 @@ class UsersTestsIT {
             Assertions.fail("the test's own complaint");
         }
 
-        /** However short a test is, its run is long enough to be judged. */
+        /** Even an empty test runs long enough for a verdict. */
         @Test
         void passes() {}
     }
 
     @Test
     void aViolationFailsATestThatNeverAskedForItsHistory() throws IOException {
-        EngineExecutionResults results = engine(OnABrokerThatForgets.class).execute();
+        EngineExecutionResults results = engine(OnADefectiveBroker.class).execute();
 
         results.testEvents().assertStatistics(all -> all.started(1).failed(1));
         String message = failureOf(results).getMessage();
@@ -76,56 +78,57 @@ class UsersTestsIT {
         assertTrue(message.contains("run directory (kept): " + runDirectories().get(0)), message);
     }
 
-    /** Shows consumers what followers haven't got, which is lost with the leader. */
+    /** This defect exposes unreplicated records to consumers, and they are lost with the leader. */
     @SunderTest(target = "target-broker", settings = """
             topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
             properties: {sunder.defect: RP-14794, replica.lag.time.max.ms: 20000, replica.socket.timeout.ms: 30000}
             workload: {name: log, producers: 2, in-flight: 8, consumers: 2, rate: 400, producer: {acks: 1}}
             """)
-    static class OnABrokerThatForgets {
+    static class OnADefectiveBroker {
         @Test
         void runs(Nemesis nemesis, Run run) throws InterruptedException {
             run.awaitAcknowledged(100, LIMIT);
-            nemesis.strike("stall: {from: followers(orders-0), to: leader(orders-0)}");
+            nemesis.inject("stall: {from: followers(orders-0), to: leader(orders-0)}");
             run.awaitAcknowledged(400, LIMIT);
             nemesis.kill("leader(orders-0)");
-            run.goOn(Duration.ofSeconds(3));
+            run.continueFor(Duration.ofSeconds(3));
             nemesis.heal();
             run.awaitAcknowledged(100, LIMIT);
         }
     }
 
     @Test
-    void aViolationFailsATestThatAskedForItsHistoryAndNeverLookedAtTheVerdict() {
-        EngineExecutionResults results = engine(LooksAway.class).execute();
+    void anUnknownVerdictFailsATestThatOnlyPrintedIt() {
+        EngineExecutionResults results = engine(PrintsTheVerdict.class).execute();
 
         assertTrue(failureOf(results).getMessage().contains("but it is unknown"), failureOf(results)::getMessage);
     }
 
-    /** What it does is no proof of anything: the fault hits a link that nobody uses, since broker 1 has everything. */
+    /** The run is vacuous: the fault is on an unused link, since broker 1 has the only replica. */
     @SunderTest(
             target = "target-broker",
             settings = "topics: [{name: orders, partitions: 1, replication-factor: 1, replicas: [[1]]}]")
-    static class LooksAway {
+    static class PrintsTheVerdict {
         @Test
         void runs(Links links, Run run) throws InterruptedException {
             links.stall("2>3").heal();
-            run.history();
+            System.out.println(run.history().verdict().outcome());
         }
     }
 
     @Test
     void aFaultAfterTheHistoryIsRefusedAndTheRefusalNamesTheRunDirectory() throws IOException {
-        Throwable failure = failureOf(engine(StrikesTooLate.class).execute());
+        Throwable failure = failureOf(engine(InjectsTooLate.class).execute());
 
         assertInstanceOf(IllegalStateException.class, failure);
         assertTrue(
-                failure.getMessage().startsWith("the run is over, since run.history() ends it"), failure::getMessage);
+                failure.getMessage().startsWith("the run has ended, since run.history() was called"),
+                failure::getMessage);
         assertEquals("run directory (kept): " + runDirectories().get(0), failure.getSuppressed()[0].getMessage());
     }
 
     @SunderTest(target = "target-broker")
-    static class StrikesTooLate {
+    static class InjectsTooLate {
         @Test
         void runs(Nemesis nemesis, Run run) throws InterruptedException {
             assertThat(run.history()).isValid();
@@ -135,7 +138,7 @@ class UsersTestsIT {
     }
 
     @Test
-    void nestedTestsOfASubclassHaveRunsForWhatStandsAroundThemToo() throws IOException {
+    void nestedTestsInheritTheAnnotationAndLifecycleMethods() throws IOException {
         EngineExecutionResults results = engine(Inherits.class).execute();
 
         results.testEvents().assertStatistics(all -> all.started(1).failed(1));
@@ -182,7 +185,7 @@ class UsersTestsIT {
 
     @SunderTest(target = "target-broker")
     static class AtTheSameTime {
-        /** Neither test gets past this alone. */
+        /** Both tests must reach this barrier. */
         private static final CyclicBarrier BOTH = new CyclicBarrier(2);
 
         @Test

@@ -1,0 +1,22 @@
+package io.sunder.harness.junit;
+
+/**
+ * Lets settings such as {@code partition.assignment.strategy} use Kafka's normal class names, although this jar
+ * relocates those classes. Kafka's clients load them through the context class loader, and accept a class with a
+ * different name.
+ */
+final class RelocatingClassLoader extends ClassLoader {
+    /** The prefix that the build adds to relocated packages. */
+    static final String RELOCATION_PREFIX = "io.sunder.shaded.";
+
+    RelocatingClassLoader() {
+        super(RelocatingClassLoader.class.getClassLoader());
+    }
+
+    @Override
+    public Class<?> loadClass(String name) throws ClassNotFoundException {
+        boolean relocated = name.startsWith("org.apache.kafka.")
+                && getResource((RELOCATION_PREFIX + name).replace('.', '/') + ".class") != null;
+        return super.loadClass(relocated ? RELOCATION_PREFIX + name : name);
+    }
+}
