@@ -1,32 +1,32 @@
 name: Sunder
-description: Runs a campaign or a hunt, builds on the last one, and uploads the results. Needs Linux and Java 17 or later.
+description: Runs a campaign or a hunt, continues from the previous one, and uploads the results. Needs Linux and Java 17 or later.
 inputs:
   command:
     description: campaign or hunt
     default: campaign
   name:
-    description: Names cache and artifact, so each job needs its own. The default is the command.
+    description: Name of the cache and the artifact; must be unique for each job. The default is the command.
   target:
     description: kafka (the default), kafka:VERSION, kafka-home:DIR, or any other target
   scenarios:
-    description: Of a campaign; files, folders or names from the library. The default is seven of the library.
+    description: Scenarios of a campaign, as files, directories or library names. The default is seven library scenarios.
   seeds:
-    description: Of a campaign; how many for each scenario. The default is 10.
+    description: Number of seeds for each scenario of a campaign. The default is 10.
   budget:
-    description: Nothing begins after this time. The default is 2h.
+    description: Time after which no new run starts. The default is 2h.
   arguments:
-    description: Further arguments of the command, separated by spaces
+    description: Additional arguments for the command, separated by spaces
   unknown:
-    description: What exit code 2 does to the job; fail or warn
+    description: How the job treats exit code 2, either fail or warn
     default: fail
 outputs:
   exit-code:
-    description: 0 as expected, 1 an unexpected verdict, 2 unknown, 254 wrong input, 255 Sunder failed
+    description: 0 as expected, 1 an unexpected verdict, 2 unknown, 254 invalid input, 255 Sunder failed
     value: ${{ steps.sunder.outputs.code }}
 runs:
   using: composite
   steps:
-    # Restored and saved in steps of their own, because actions/cache saves nothing in a job that fails.
+    # Restored and saved in separate steps, because actions/cache saves nothing in a job that fails.
     - id: downloads
       uses: actions/cache/restore@v5
       with:
@@ -67,7 +67,7 @@ runs:
       with:
         name: sunder-${{ inputs.name || inputs.command }}
         path: sunder-results/${{ inputs.name || inputs.command }}
-    - name: Tell the result
+    - name: Report the result
       shell: bash
       env:
         CODE: ${{ steps.sunder.outputs.code }}
@@ -75,9 +75,9 @@ runs:
       run: |
         case $CODE in
           0) ;;
-          1) echo "::error title=Sunder found something::A verdict was not the expected one. See summary.html in the artifact." ;;
-          2) echo "::warning title=Sunder is not sure::No run failed, but a verdict is unknown or the budget was too short."
+          1) echo "::error title=Unexpected verdict::A run did not have the expected verdict. See summary.html in the artifact." ;;
+          2) echo "::warning title=Unknown verdict::No run failed, but a verdict is unknown or the budget was too short."
              [ "$UNKNOWN" != warn ] || CODE=0 ;;
-          *) echo "::error title=Sunder could not test::Exit code $CODE is no verdict. See the log." ;;
+          *) echo "::error title=Sunder failed::Exit code $CODE is an error, not a verdict. See the log." ;;
         esac
         exit "$CODE"

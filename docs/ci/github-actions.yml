@@ -13,7 +13,7 @@ jobs:
       matrix:
         command: [campaign, hunt]
     runs-on: ubuntu-latest
-    # The budget of two hours, and time to build, to end the last run, and to shrink what a hunt found.
+    # The two-hour budget, plus time to build, finish the last run, and shrink the findings of a hunt.
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
@@ -21,7 +21,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      # For Sunder at the root of this repository. Else ./FOLDER/docs/ci, or OWNER/REPOSITORY/docs/ci@TAG.
+      # For Sunder at the root of this repository. Otherwise use ./DIRECTORY/docs/ci, or OWNER/REPOSITORY/docs/ci@TAG.
       - uses: ./docs/ci
         with:
           command: ${{ matrix.command }}

@@ -18,8 +18,8 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 17, cache: maven}
-      # Seeds come from the run's number: shards that start around midnight would not agree on the date.
-      # A verdict (1 or 2) is left to the merge, so that this job saves its cache.
+      # Seeds derive from the workflow run number, because shards that start around midnight could see different dates.
+      # Exit codes 1 and 2 are reported by the merge job, so that this job succeeds and saves its cache.
       - run: >-
           ./sunder campaign quickstart leader-restart network-partition isr-flapping
           --seeds "${GITHUB_RUN_NUMBER}001..${GITHUB_RUN_NUMBER}100" --budget 2h

@@ -1,10 +1,10 @@
 # A campaign and a hunt every night. Include this from .gitlab-ci.yml, and add a schedule.
 variables:
-  # For Sunder at the root of this repository. With Sunder's own image, the folder is /opt/sunder and nothing is built.
+  # For Sunder at the root of this repository. With Sunder's own image, the directory is /opt/sunder and nothing is built.
   SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-17
   SUNDER_FOLDER: .
   # A release, such as kafka:4.3.1. For your own build, unpack it in before_script and write kafka-home:DIR.
-  # There are also SUNDER_SCENARIOS, SUNDER_SEEDS, SUNDER_BUDGET and SUNDER_ARGUMENTS.
+  # You can also set SUNDER_SCENARIOS, SUNDER_SEEDS, SUNDER_BUDGET and SUNDER_ARGUMENTS.
   SUNDER_TARGET: kafka
 
 .sunder:
@@ -13,14 +13,14 @@ variables:
     entrypoint: [""]
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule" || $CI_PIPELINE_SOURCE == "web"
-  # The budget of two hours, and time to build, to end the last run, and to shrink what a hunt found.
+  # The two-hour budget, plus time to build, finish the last run, and shrink the findings of a hunt.
   timeout: 3h
   script:
-    # GitLab caches only what is in the project's folder.
+    # GitLab caches only paths inside the project directory.
     - export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
     - export SUNDER_JAVA_OPTIONS="${SUNDER_JAVA_OPTIONS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
     - '"$SUNDER_FOLDER/docs/ci/nightly" "$SUNDER_COMMAND" ${SUNDER_ARGUMENTS:-} || exit $?'
-  # Unknown is orange. An unexpected verdict and an error are red.
+  # An unknown verdict is a warning. An unexpected verdict or an error fails the job.
   allow_failure:
     exit_codes: [2]
   cache:

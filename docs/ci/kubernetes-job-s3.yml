@@ -1,7 +1,7 @@
-# A hunt in ten pods, with the results in an S3 bucket. The secret has the place, and rclone's settings:
+# A hunt in ten pods, with the results in an S3 bucket. The secret holds the destination and the rclone settings:
 #   kubectl create secret generic sunder-s3 --from-literal=PLACE=my-bucket/tonight --from-literal=RCLONE_S3_PROVIDER=AWS \
 #     --from-literal=RCLONE_S3_ACCESS_KEY_ID=... --from-literal=RCLONE_S3_SECRET_ACCESS_KEY=...
-# A complete Job only says that all folders are in the bucket. The verdict comes from:
+# A completed Job means only that all results were uploaded. To get the verdict, run:
 #   rclone copy :s3:my-bucket/tonight shards && sunder merge shards/*
 apiVersion: batch/v1
 kind: Job
@@ -11,13 +11,13 @@ spec:
   completionMode: Indexed
   completions: 10 # the same as SHARDS below
   parallelism: 10
-  # A pod that was evicted or broke down is replaced, and begins its shard anew.
+  # A pod that was evicted or crashed is replaced, and restarts its shard from the beginning.
   backoffLimitPerIndex: 2
   podFailurePolicy:
     rules:
       - action: Ignore
         onPodConditions: [{type: DisruptionTarget, status: "True"}]
-      - action: FailJob # wrong arguments
+      - action: FailJob # invalid arguments
         onExitCodes: {containerName: sunder, operator: In, values: [254]}
   template:
     spec:
@@ -26,14 +26,14 @@ spec:
       securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000}
       initContainers:
         - name: sunder
-          image: sunder/sunder:local # name it as your registry does
+          image: sunder/sunder:local # replace with the name in your registry
           command: [sh, -c]
           args:
             - |
               shard=$((JOB_COMPLETION_INDEX + 1))
               sunder $WORK --shard "$shard/$SHARDS" --folder "/results/$shard"
               code=$?
-              # Whatever results there are get uploaded, above all bad ones.
+              # Upload any results that exist, especially those of a failure.
               test "$code" -le 2 || test -f "/results/$shard/results.jsonl" || exit "$code"
           env:
             - name: SHARDS

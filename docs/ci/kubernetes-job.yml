@@ -1,4 +1,4 @@
-# A campaign in ten pods, with the results on a volume. Afterwards, kubernetes-merge.yml joins them.
+# A campaign in ten pods, with the results on a volume. Afterwards, kubernetes-merge.yml merges them.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -16,15 +16,15 @@ spec:
   completionMode: Indexed
   completions: 10 # the same as SHARDS below
   parallelism: 10
-  # A pod that was evicted or broke down is replaced, and goes on with the cases that are left.
+  # A pod that was evicted or crashed is replaced, and resumes with the remaining cases.
   backoffLimitPerIndex: 2
   podFailurePolicy:
     rules:
       - action: Ignore
         onPodConditions: [{type: DisruptionTarget, status: "True"}]
-      - action: FailIndex # a verdict is never tried again; the other shards go on
+      - action: FailIndex # a verdict is never retried; the other shards continue
         onExitCodes: {operator: In, values: [1, 2]}
-      - action: FailJob # wrong arguments
+      - action: FailJob # invalid arguments
         onExitCodes: {operator: In, values: [254]}
   template:
     spec:
@@ -34,7 +34,7 @@ spec:
       securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000}
       containers:
         - name: sunder
-          image: sunder/sunder:local # name it as your registry does
+          image: sunder/sunder:local # replace with the name in your registry
           command: [sh, -c]
           args:
             - |

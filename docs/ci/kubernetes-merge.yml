@@ -1,4 +1,4 @@
-# Joins what kubernetes-job.yml left on the volume. Its log has the summary; it fails unless all cases ended as expected.
+# Merges the results of kubernetes-job.yml and logs the summary. The Job fails unless all cases had the expected verdict.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -12,7 +12,7 @@ spec:
       securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000}
       containers:
         - name: sunder
-          image: sunder/sunder:local # name it as your registry does
+          image: sunder/sunder:local # replace with the name in your registry
           command: [sh, -c, exec sunder merge /results/shards/* --folder /results/merged]
           volumeMounts: [{name: results, mountPath: /results}]
       volumes:

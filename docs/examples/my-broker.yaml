@@ -1,9 +1,9 @@
-# A target file for a replicated broker with a controller. The program is Sunder's own broker, started as any other would be.
-# Its ids begin at 0 here, and a scenario still calls the first broker 1.
+# A target file for a replicated broker with a controller. It starts the built-in broker like any third-party broker.
+# Node ids start at 0 here, but scenarios still refer to the first broker as 1.
 name: my-broker
 ids: {from: 0}
 ports: {kafka: client, direct: direct, internal: peer}
-whole: isr
+recovered-when: isr
 image: &image sunder/target-broker:local
 command: &command
   - /bin/sh

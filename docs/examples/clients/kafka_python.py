@@ -1,4 +1,4 @@
-"""kafka-python as a client of Sunder: requests on stdin, answers on stdout, one JSON object a line."""
+"""Sunder client adapter for kafka-python: requests on stdin, responses on stdout, one JSON object per line."""
 import json, logging, sys, threading
 from base64 import b64decode, b64encode
 from kafka import ConsumerRebalanceListener, KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition, errors
@@ -6,7 +6,7 @@ from kafka import ConsumerRebalanceListener, KafkaConsumer, KafkaProducer, Offse
 logging.basicConfig(level=logging.WARNING, format="%(asctime)s %(name)s %(message)s")
 lock, producer, consumer = threading.Lock(), None, None
 
-def say(**line):
+def emit(**line):
     with lock: print(json.dumps(line), flush=True)
 
 def partition(key):
@@ -15,43 +15,43 @@ def partition(key):
 
 def name(p): return f"{p.topic}-{p.partition}"
 
-def failure(e):  # Only what no earlier attempt can have written is sure.
-    return dict(error=f"{type(e).__name__}: {e}", sure=isinstance(e, errors.MessageSizeTooLargeError))
+def failure(e):  # An error is definite only if no earlier attempt can have written the record.
+    return dict(error=f"{type(e).__name__}: {e}", definite=isinstance(e, errors.MessageSizeTooLargeError))
 
 def make(kind, config):
     def typed(text): return json.loads(text) if text in ("true", "false") or text.lstrip("-").isdigit() else text
     ignored = [key for key in config if key.replace(".", "_") not in kind.DEFAULT_CONFIG]
     return kind(**{key.replace(".", "_"): typed(text) for key, text in config.items() if key not in ignored}), {"ignored": ignored}
 
-class Tell(ConsumerRebalanceListener):
-    def on_partitions_assigned(self, partitions): say(assigned=[name(p) for p in partitions])
-    def on_partitions_revoked(self, partitions): say(revoked=[name(p) for p in partitions])
-    def on_partitions_lost(self, partitions): say(lost=[name(p) for p in partitions])
+class RebalanceReporter(ConsumerRebalanceListener):
+    def on_partitions_assigned(self, partitions): emit(assigned=[name(p) for p in partitions])
+    def on_partitions_revoked(self, partitions): emit(revoked=[name(p) for p in partitions])
+    def on_partitions_lost(self, partitions): emit(lost=[name(p) for p in partitions])
 
 for line in sys.stdin:
-    r, answer = json.loads(line), {}
+    r, response = json.loads(line), {}
     keys = [partition(key) for key in r.get("keys", [])]
     offsets = {partition(key): OffsetAndMetadata(offset) for key, offset in r.get("offsets", {}).items()}
     try:
         match r["do"]:
             case "hello": pass
-            case "producer": producer, answer = make(KafkaProducer, r["config"])
-            case "consumer": consumer, answer = make(KafkaConsumer, r["config"])
+            case "producer": producer, response = make(KafkaProducer, r["config"])
+            case "consumer": consumer, response = make(KafkaConsumer, r["config"])
             case "send":
                 to = partition(r["key"])
                 sent = producer.send(to.topic, b64decode(r["value"]), b64decode(r.get("record-key", "")) or None, partition=to.partition)
-                sent.add_callback(lambda m, id=r["id"]: say(id=id, offset=m.offset))
-                sent.add_errback(lambda e, id=r["id"]: say(id=id, **failure(e)))
+                sent.add_callback(lambda m, id=r["id"]: emit(id=id, offset=m.offset))
+                sent.add_errback(lambda e, id=r["id"]: emit(id=id, **failure(e)))
                 continue
             case "assign":
                 consumer.assign(keys)
                 consumer.seek_to_beginning(*keys)
             case "poll":
-                answer["records"] = [[name(m), m.offset, b64encode(m.value or b"").decode()] for some in consumer.poll(r["ms"]).values() for m in some]
-            case "end-offsets": answer["offsets"] = {name(p): end for p, end in consumer.end_offsets(keys, r["ms"]).items()}
+                response["records"] = [[name(m), m.offset, b64encode(m.value or b"").decode()] for batch in consumer.poll(r["ms"]).values() for m in batch]
+            case "end-offsets": response["offsets"] = {name(p): end for p, end in consumer.end_offsets(keys, r["ms"]).items()}
             case "subscribe":
-                consumer.subscribe(r["topics"], listener=Tell())
-                for topic in r["topics"]: consumer.partitions_for_topic(topic)  # else 3.0.13 may never finish joining
+                consumer.subscribe(r["topics"], listener=RebalanceReporter())
+                for topic in r["topics"]: consumer.partitions_for_topic(topic)  # otherwise 3.0.13 may never finish joining
             case "commit": consumer.commit(offsets, r["ms"])
             case "seek": consumer.seek(partition(r["key"]), r["offset"])
             case "init-transactions": producer.init_transactions()
@@ -63,5 +63,5 @@ for line in sys.stdin:
                 if producer: producer.close(r["ms"] / 1000)
                 if consumer: consumer.close(autocommit=False, timeout_ms=r["ms"])
             case other: raise ValueError(f"unknown request {other}")
-    except Exception as e: answer = {**failure(e), "fatal": r["do"] == "send"}
-    say(id=r["id"], **answer)
+    except Exception as e: response = {**failure(e), "fatal": r["do"] == "send"}
+    emit(id=r["id"], **response)

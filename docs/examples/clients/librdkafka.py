@@ -1,4 +1,4 @@
-"""confluent-kafka (librdkafka) as a client of Sunder: requests on stdin, answers on stdout, one JSON object a line."""
+"""Sunder client adapter for confluent-kafka (librdkafka): requests on stdin, responses on stdout, one JSON object per line."""
 import json, sys, threading
 from base64 import b64decode, b64encode
 from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaException, Producer, TopicPartition
@@ -8,21 +8,21 @@ RENAMED = {"fetch.max.wait.ms": "fetch.wait.max.ms", "metadata.max.age.ms": "top
 IGNORED = ["max.block.ms", "max.poll.records", "default.api.timeout.ms", "socket.connection.setup.timeout.max.ms", "buffer.memory"]
 lock, producer, consumer, polled = threading.Lock(), None, None, []
 
-def say(**line):
+def emit(**line):
     with lock: print(json.dumps(line), flush=True)
 
 def partition(key, offset=OFFSET_BEGINNING):
     topic, number = key.rsplit("-", 1)
     return TopicPartition(topic, int(number), offset)
 
-def failure(error):  # Only what no earlier attempt can have written is sure.
-    return dict(error=f"{error.name()}: {error.str()}", sure=error.name() == "MSG_SIZE_TOO_LARGE", fatal=error.fatal() or error.name() == "_FATAL")
+def failure(error):  # An error is definite only if no earlier attempt can have written the record.
+    return dict(error=f"{error.name()}: {error.str()}", definite=error.name() == "MSG_SIZE_TOO_LARGE", fatal=error.fatal() or error.name() == "_FATAL")
 
-def tell(kind):
+def rebalance_callback(kind):
     def callback(_, partitions):
         keys = [f"{p.topic}-{p.partition}" for p in partitions]
-        polled[:] = [record for record in polled if record[0] not in keys]  # these came before the rebalance
-        say(**{kind: keys})
+        polled[:] = [record for record in polled if record[0] not in keys]  # drop records fetched before the rebalance
+        emit(**{kind: keys})
     return callback
 
 def deliver():
@@ -37,7 +37,7 @@ def poll(seconds):
 
 for line in sys.stdin:
     r = json.loads(line)
-    seconds, answer = r["ms"] / 1000, {"ignored": IGNORED} if "config" in r else {}
+    seconds, response = r["ms"] / 1000, {"ignored": IGNORED} if "config" in r else {}
     config = {RENAMED.get(name, name): value for name, value in r.get("config", {}).items() if name not in IGNORED}
     offsets = [partition(key, offset) for key, offset in r.get("offsets", {}).items()]
     try:
@@ -51,12 +51,12 @@ for line in sys.stdin:
             case "send":
                 to = partition(r["key"])
                 producer.produce(to.topic, b64decode(r["value"]), b64decode(r.get("record-key", "")) or None, to.partition,
-                                 on_delivery=lambda e, m, id=r["id"]: say(id=id, **(failure(e) if e else {"offset": m.offset()})))
+                                 on_delivery=lambda e, m, id=r["id"]: emit(id=id, **(failure(e) if e else {"offset": m.offset()})))
                 continue
             case "assign": consumer.assign([partition(key) for key in r["keys"]])
-            case "poll": answer["records"] = poll(seconds)
-            case "end-offsets": answer["offsets"] = {key: consumer.get_watermark_offsets(partition(key), seconds)[1] for key in r["keys"]}
-            case "subscribe": consumer.subscribe(r["topics"], on_assign=tell("assigned"), on_revoke=tell("revoked"), on_lost=tell("lost"))
+            case "poll": response["records"] = poll(seconds)
+            case "end-offsets": response["offsets"] = {key: consumer.get_watermark_offsets(partition(key), seconds)[1] for key in r["keys"]}
+            case "subscribe": consumer.subscribe(r["topics"], on_assign=rebalance_callback("assigned"), on_revoke=rebalance_callback("revoked"), on_lost=rebalance_callback("lost"))
             case "commit":
                 for done in consumer.commit(offsets=offsets, asynchronous=False):
                     if done.error: raise KafkaException(done.error)
@@ -70,6 +70,6 @@ for line in sys.stdin:
                 if producer is not None: producer.flush(seconds)
                 if consumer is not None: consumer.close()
             case other: raise ValueError(f"unknown request {other}")
-    except KafkaException as e: answer = failure(e.args[0])
-    except Exception as e: answer = {"error": f"{type(e).__name__}: {e}"}
-    say(id=r["id"], **answer)
+    except KafkaException as e: response = failure(e.args[0])
+    except Exception as e: response = {"error": f"{type(e).__name__}: {e}"}
+    emit(id=r["id"], **response)

@@ -1,4 +1,4 @@
-// franz-go's kfake as a program, for Sunder's target file of that name. One process is all brokers.
+// Runs franz-go's kfake as a program, for Sunder's kfake target. One process hosts all brokers.
 package main
 
 import (
@@ -15,7 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kversion"
 )
 
-// kfake advertises what its listener calls its address.
+// advertising overrides the address of a listener, because kfake advertises the result of Addr.
 type advertising struct {
 	net.Listener
 	address net.Addr
@@ -31,11 +31,11 @@ func must[T any](value T, err error) T {
 }
 
 func main() {
-	listen := flag.String("listen", "127.0.0.1:9092", "the address of each broker, with commas")
-	advertise := flag.String("advertise", "127.0.0.1:9092", "what clients are told of each")
-	data := flag.String("data", "", "the folder for the logs; without it they stay in memory")
-	as := flag.String("as", "", "speak only the requests of this version of Kafka")
-	lose := flag.Bool("lose", false, "a planted bug: lose half of each segment at the start")
+	listen := flag.String("listen", "127.0.0.1:9092", "comma-separated listen addresses, one for each broker")
+	advertise := flag.String("advertise", "127.0.0.1:9092", "comma-separated advertised addresses, one for each broker")
+	data := flag.String("data", "", "log directory; by default, logs are kept in memory")
+	as := flag.String("as", "", "support only the API versions of this Kafka release")
+	lose := flag.Bool("lose", false, "planted defect: truncate each segment by half at startup")
 	flag.Parse()
 
 	if *lose {
@@ -43,15 +43,15 @@ func main() {
 			must(0, os.Truncate(segment, must(os.Stat(segment)).Size()/2))
 		}
 	}
-	own, told := strings.Split(*listen, ","), strings.Split(*advertise, ",")
+	listeners, advertised := strings.Split(*listen, ","), strings.Split(*advertise, ",")
 	options := []kfake.Opt{
-		kfake.NumBrokers(len(own)),
+		kfake.NumBrokers(len(listeners)),
 		kfake.DataDir(*data),
 		kfake.SyncWrites(),
 		kfake.WithLogger(kfake.BasicLogger(os.Stdout, kfake.LogLevelWarn)),
 		kfake.ListenFn(func(network, _ string) (net.Listener, error) {
-			next := advertising{must(net.Listen(network, own[0])), must(net.ResolveTCPAddr(network, told[0]))}
-			own, told = own[1:], told[1:]
+			next := advertising{must(net.Listen(network, listeners[0])), must(net.ResolveTCPAddr(network, advertised[0]))}
+			listeners, advertised = listeners[1:], advertised[1:]
 			return next, nil
 		}),
 	}

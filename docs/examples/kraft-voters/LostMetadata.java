@@ -27,8 +27,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * Five real controllers lose an acknowledged change of metadata, because one of them counts majorities by an old list of voters. See
- * docs/kraft-voters-lost.md. The argument is the number of records that the first leader writes and can't commit; 0 is the control.
+ * Five real controllers lose an acknowledged metadata change, because one of them computes majorities from a stale voter set. See
+ * docs/kraft-voters-lost.md. The argument is the number of uncommitted records that the first leader appends; 0 is the control.
  */
 public class LostMetadata {
     record Controller(int id, int port, Uuid directory) {
@@ -44,25 +44,25 @@ public class LostMetadata {
     public static void main(String[] args) throws Exception {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> PROCESSES.values().forEach(Process::destroyForcibly)));
         List<Controller> all = start(Files.createTempDirectory("controllers"));
-        until(all, admin -> set(admin, "1000"));
+        retry(all, admin -> set(admin, "1000"));
         int leader = awaitQuorum(all, info -> info.observers().size() == 2).leaderId();
         List<Controller> rest = new ArrayList<>(all);
         Controller stale = rest.remove(leader - 101);
 
         signal("STOP", rest);
-        Thread.sleep(700); // the fetches that were waiting are answered
+        Thread.sleep(700); // let pending fetch requests complete
         writeUncommitted(stale, Integer.parseInt(args[0]));
         signal("STOP", List.of(stale));
         signal("CONT", rest);
         for (Controller voter : all.subList(3, 5)) {
             var endpoint = Set.of(new RaftVoterEndpoint("CONTROLLER", "127.0.0.1", voter.port()));
-            until(
+            retry(
                     rest,
                     admin -> admin.addRaftVoter(voter.id(), voter.directory(), endpoint)
                             .all());
         }
         signal("CONT", List.of(stale));
-        tell(
+        printQuorum(
                 all,
                 awaitQuorum(
                         rest,
@@ -73,29 +73,29 @@ public class LostMetadata {
         List<Controller> majority = rest.subList(1, 4);
         signal("STOP", majority);
         try {
-            until(minority, admin -> set(admin, "2000"));
+            retry(minority, admin -> set(admin, "2000"));
             System.out.println(ids(minority) + " acknowledge " + SETTING + "=2000");
-            tell(minority, awaitQuorum(minority, any -> true));
+            printQuorum(minority, awaitQuorum(minority, any -> true));
         } catch (IllegalStateException e) {
-            System.out.println(ids(minority) + " don't answer");
+            System.out.println(ids(minority) + " did not respond");
         }
 
         signal("STOP", minority);
         signal("CONT", majority);
-        tell(majority, awaitQuorum(majority, any -> true));
+        printQuorum(majority, awaitQuorum(majority, any -> true));
         signal("CONT", minority);
         Thread.sleep(10_000);
-        var read = until(
+        var read = retry(
                 majority, admin -> admin.describeConfigs(List.of(ALL_BROKERS)).all());
-        System.out.println("in the end " + SETTING + "="
+        System.out.println("final value: " + SETTING + "="
                 + read.get(ALL_BROKERS).get(SETTING).value());
-        PROCESSES.forEach((id, process) -> System.out.print(process.isAlive() ? "" : id + " has ended by itself\n"));
+        PROCESSES.forEach((id, process) -> System.out.print(process.isAlive() ? "" : id + " exited unexpectedly\n"));
         System.exit(0);
     }
 
-    /** Three voters, and two observers. */
-    static List<Controller> start(Path folder) throws IOException {
-        System.out.println("logs: " + folder);
+    /** Starts three voters and two observers. */
+    static List<Controller> start(Path directory) throws IOException {
+        System.out.println("logs: " + directory);
         List<Controller> all = new ArrayList<>();
         for (int id = 101; id <= 105; id++) {
             try (ServerSocket free = new ServerSocket(0)) {
@@ -104,12 +104,12 @@ public class LostMetadata {
         }
         String voters = all.stream()
                 .limit(3)
-                .map(one -> one.id() + "@" + one.address() + ":" + one.directory())
+                .map(node -> node.id() + "@" + node.address() + ":" + node.directory())
                 .collect(Collectors.joining(","));
         String cluster = Uuid.randomUuid().toString();
-        for (Controller one : all) {
-            Path data = folder.resolve("data-" + one.id());
-            Path settings = Files.writeString(folder.resolve(one.id() + ".properties"), """
+        for (Controller node : all) {
+            Path data = directory.resolve("data-" + node.id());
+            Path settings = Files.writeString(directory.resolve(node.id() + ".properties"), """
                     process.roles=controller
                     node.id=%d
                     listeners=CONTROLLER://%s
@@ -118,16 +118,16 @@ public class LostMetadata {
                     log.dirs=%s
                     controller.quorum.fetch.timeout.ms=5000
                     """.formatted(
-                            one.id(), one.address(), addresses(all.subList(0, 3)), data));
-            String role = one.id() <= 103 ? "--initial-controllers=" + voters : "--no-initial-controllers";
+                            node.id(), node.address(), addresses(all.subList(0, 3)), data));
+            String role = node.id() <= 103 ? "--initial-controllers=" + voters : "--no-initial-controllers";
             StorageTool.execute(
                     new String[] {"format", "--config", settings.toString(), "--cluster-id=" + cluster, role},
                     new PrintStream(OutputStream.nullOutputStream()));
             Path meta = data.resolve("meta.properties");
             Files.writeString(
-                    meta, Files.readString(meta).replaceFirst("directory.id=.*", "directory.id=" + one.directory()));
+                    meta, Files.readString(meta).replaceFirst("directory.id=.*", "directory.id=" + node.directory()));
             PROCESSES.put(
-                    one.id(),
+                    node.id(),
                     new ProcessBuilder(
                                     Path.of(System.getProperty("java.home"), "bin", "java")
                                             .toString(),
@@ -140,13 +140,13 @@ public class LostMetadata {
                                     "kafka.Kafka",
                                     settings.toString())
                             .redirectErrorStream(true)
-                            .redirectOutput(folder.resolve(one.id() + ".log").toFile())
+                            .redirectOutput(directory.resolve(node.id() + ".log").toFile())
                             .start());
         }
         return all;
     }
 
-    /** Changes a setting of so many groups, and waits until the leader has that in its log. */
+    /** Alters the configs of {@code records} groups, and waits until the leader has appended the changes. */
     static void writeUncommitted(Controller leader, int records) throws InterruptedException {
         var change =
                 new AlterConfigOp(new ConfigEntry("consumer.session.timeout.ms", "50000"), AlterConfigOp.OpType.SET);
@@ -169,20 +169,20 @@ public class LostMetadata {
                 .all();
     }
 
-    static QuorumInfo awaitQuorum(List<Controller> asked, Predicate<QuorumInfo> wanted) throws InterruptedException {
-        return until(
-                asked,
+    static QuorumInfo awaitQuorum(List<Controller> controllers, Predicate<QuorumInfo> condition) throws InterruptedException {
+        return retry(
+                controllers,
                 admin -> admin.describeMetadataQuorum()
                         .quorumInfo()
-                        .thenApply(info -> Optional.of(info).filter(wanted).orElseThrow()));
+                        .thenApply(info -> Optional.of(info).filter(condition).orElseThrow()));
     }
 
-    /** Asks some controllers until they say yes; gives up after 40 s. */
-    static <T> T until(List<Controller> asked, Function<Admin, Future<T>> question) throws InterruptedException {
+    /** Retries a request to the given controllers until it succeeds, for at most 40 s. */
+    static <T> T retry(List<Controller> controllers, Function<Admin, Future<T>> request) throws InterruptedException {
         long deadline = System.nanoTime() + Duration.ofSeconds(40).toNanos();
         while (true) {
-            try (Admin admin = admin(asked)) {
-                return question.apply(admin).get();
+            try (Admin admin = admin(controllers)) {
+                return request.apply(admin).get();
             } catch (ExecutionException e) {
                 if (System.nanoTime() > deadline) {
                     throw new IllegalStateException(e);
@@ -192,14 +192,14 @@ public class LostMetadata {
         }
     }
 
-    static Admin admin(List<Controller> asked) {
+    static Admin admin(List<Controller> controllers) {
         return Admin.create(Map.of(
-                "bootstrap.controllers", addresses(asked), "request.timeout.ms", 4000, "default.api.timeout.ms", 4000));
+                "bootstrap.controllers", addresses(controllers), "request.timeout.ms", 4000, "default.api.timeout.ms", 4000));
     }
 
     static void signal(String name, List<Controller> to) throws IOException, InterruptedException {
         String pids =
-                to.stream().map(one -> " " + PROCESSES.get(one.id()).pid()).collect(Collectors.joining());
+                to.stream().map(node -> " " + PROCESSES.get(node.id()).pid()).collect(Collectors.joining());
         new ProcessBuilder("sh", "-c", "kill -" + name + pids).start().waitFor();
     }
 
@@ -211,9 +211,9 @@ public class LostMetadata {
         return of.stream().map(Controller::id).sorted().toList();
     }
 
-    static void tell(List<Controller> running, QuorumInfo info) {
-        System.out.println(ids(running) + " run: " + info.leaderId() + " leads in epoch " + info.leaderEpoch()
-                + ", with the voters "
+    static void printQuorum(List<Controller> running, QuorumInfo info) {
+        System.out.println(ids(running) + " running: leader " + info.leaderId() + ", epoch " + info.leaderEpoch()
+                + ", voters "
                 + info.voters().stream()
                         .map(QuorumInfo.ReplicaState::replicaId)
                         .sorted()

@@ -7,7 +7,7 @@ from confluent_kafka import Producer
 
 
 def record(process, type, value):
-    """Optional: with these events Sunder checks that no acknowledged payment is lost, doubled or reordered."""
+    """Optional: with these events Sunder checks that no acknowledged payment is lost, duplicated or reordered."""
     event = {"process": process, "type": type, "f": "send", "value": [["send", "payments-0", value]]}
     with open(os.environ["SUNDER_HISTORY"], "a") as history:
         history.write(json.dumps(event) + "\n")
@@ -20,13 +20,13 @@ def test_every_payment_is_accepted_while_the_leader_dies():
     def delivered(error, message):
         number = int(message.value())
         if error:
-            record(number, "info", number)  # it may have been written all the same
+            record(number, "info", number)  # it may have been written despite the error
         else:
             record(number, "ok", [message.offset(), number])
             accepted.append(number)
 
     for number in range(400):
-        record(number, "invoke", number)  # each send in flight needs a process number of its own
+        record(number, "invoke", number)  # each in-flight send needs its own process number
         producer.produce("payments", str(number), partition=0, on_delivery=delivered)
         producer.poll(0)
         time.sleep(0.02)

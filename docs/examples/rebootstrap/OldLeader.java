@@ -11,7 +11,7 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.utils.internals.LogContext;
 
-/** Shows without a cluster that a client of Kafka 4.4.0 takes an older leader epoch after it has rebootstrapped. */
+/** Shows without a cluster that the Kafka 4.4.0 client accepts a stale leader epoch after a rebootstrap. */
 public final class OldLeader {
     public static void main(String[] arguments) {
         for (boolean rebootstrap : List.of(false, true)) {

@@ -1,4 +1,4 @@
-// franz-go as a client of Sunder: producers and consumers. groups.go adds groups and transactions.
+// Sunder client adapter for franz-go: producers and consumers. groups.go adds groups and transactions.
 package main
 
 import (
@@ -14,22 +14,22 @@ var client *kgo.Client
 
 func serve(ctx context.Context, r request) {
 	var err error
-	answer := line{}
+	response := line{}
 	switch r.Do {
 	case "hello":
 	case "producer", "consumer":
-		answer["ignored"] = configure(r.Config)
-		if r.Config["group.id"] == "" && r.Config["transactional.id"] == "" { // else at "subscribe"
+		response["ignored"] = configure(r.Config)
+		if r.Config["group.id"] == "" && r.Config["transactional.id"] == "" { // otherwise created by "subscribe"
 			client, err = kgo.NewClient(options...)
 		}
 	case "send":
 		topic, number := partition(r.Key)
 		record := &kgo.Record{Topic: topic, Partition: number, Key: r.RecordKey, Value: r.Value}
 		client.Produce(context.Background(), record, func(sent *kgo.Record, err error) {
-			if settings["acks"] == "0" { // the library counts by itself then
+			if settings["acks"] == "0" { // with acks=0, the library's offset is only a local count
 				sent.Offset = -1
 			}
-			r.answer(line{"offset": sent.Offset, "sure": errors.Is(err, kerr.MessageTooLarge)}, err)
+			r.respond(line{"offset": sent.Offset, "definite": errors.Is(err, kerr.MessageTooLarge)}, err)
 		})
 		return
 	case "assign":
@@ -41,7 +41,7 @@ func serve(ctx context.Context, r request) {
 		client.AllowRebalance()
 		records, fetches := [][]any{}, client.PollRecords(ctx, 500)
 		fetches.EachRecord(func(m *kgo.Record) { records = append(records, []any{name(m.Topic, m.Partition), m.Offset, m.Value}) })
-		if answer["records"] = records; fetches.Err() != ctx.Err() {
+		if response["records"] = records; fetches.Err() != ctx.Err() {
 			err = fetches.Err()
 		}
 	case "end-offsets":
@@ -57,14 +57,14 @@ func serve(ctx context.Context, r request) {
 				err = errors.Join(errors.New("no end offset"), failed, end.Err)
 			}
 		}
-		answer["offsets"] = ends
+		response["offsets"] = ends
 	case "close":
 		if client != nil {
 			err = client.Flush(ctx)
 			client.CloseAllowingRebalance()
 		}
 	default:
-		err = serveGroup(ctx, r, answer)
+		err = serveGroup(ctx, r, response)
 	}
-	r.answer(answer, err)
+	r.respond(response, err)
 }

@@ -9,7 +9,7 @@ import (
 
 var session *kgo.GroupTransactSession
 
-func tell(kind string) func(context.Context, *kgo.Client, map[string][]int32) {
+func rebalanceCallback(kind string) func(context.Context, *kgo.Client, map[string][]int32) {
 	return func(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
 		keys := []string{}
 		for topic, numbers := range partitions {
@@ -17,15 +17,15 @@ func tell(kind string) func(context.Context, *kgo.Client, map[string][]int32) {
 				keys = append(keys, name(topic, number))
 			}
 		}
-		say(line{kind: keys})
+		emit(line{kind: keys})
 	}
 }
 
-func serveGroup(ctx context.Context, r request, answer line) (err error) {
+func serveGroup(ctx context.Context, r request, response line) (err error) {
 	switch r.Do {
 	case "subscribe":
 		options = append(options, kgo.ConsumeTopics(r.Topics...), kgo.DisableAutoCommit(), kgo.BlockRebalanceOnPoll(),
-			kgo.OnPartitionsAssigned(tell("assigned")), kgo.OnPartitionsRevoked(tell("revoked")), kgo.OnPartitionsLost(tell("lost")))
+			kgo.OnPartitionsAssigned(rebalanceCallback("assigned")), kgo.OnPartitionsRevoked(rebalanceCallback("revoked")), kgo.OnPartitionsLost(rebalanceCallback("lost")))
 		if settings["transactional.id"] == "" {
 			client, err = kgo.NewClient(options...)
 		} else if session, err = kgo.NewGroupTransactSession(options...); err == nil {
@@ -39,7 +39,7 @@ func serveGroup(ctx context.Context, r request, answer line) (err error) {
 			last = append(last, &kgo.Record{Topic: topic, Partition: number, Offset: next - 1, LeaderEpoch: -1})
 		}
 		err = client.CommitRecords(ctx, last...)
-	case "init-transactions", "send-offsets", "seek": // a session commits what was polled, and goes back when it aborts
+	case "init-transactions", "send-offsets", "seek": // a session commits the polled offsets, and rewinds on abort
 	case "begin":
 		err = session.Begin()
 	case "commit-transaction", "abort-transaction":
@@ -47,7 +47,7 @@ func serveGroup(ctx context.Context, r request, answer line) (err error) {
 		client.AllowRebalance()
 		committed, failed := session.End(ctx, kgo.TransactionEndTry(commit))
 		if err = failed; err == nil && commit && !committed {
-			answer["sure"], err = true, errors.New("aborted by the library")
+			response["definite"], err = true, errors.New("aborted by the library")
 		}
 	default:
 		err = errors.New("unknown request " + r.Do)

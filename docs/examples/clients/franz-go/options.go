@@ -15,7 +15,7 @@ var settings = map[string]string{}
 var options = []kgo.Opt{kgo.RecordPartitioner(kgo.ManualPartitioner()), kgo.MetadataMinAge(100 * time.Millisecond),
 	kgo.WithLogger(kgo.BasicLogger(os.Stderr, kgo.LogLevelWarn, nil))}
 
-// configure adds the options for Kafka's properties, and returns the names of those that have none.
+// configure translates Kafka properties to options, and returns the names of properties without an equivalent.
 func configure(config map[string]string) (ignored []string) {
 	maps.Copy(settings, config)
 	for key, value := range config {

@@ -1,4 +1,4 @@
-// Sunder's side of an adapter in Go: JSON lines on stdin and stdout. Nothing here depends on the library.
+// Sunder's adapter protocol in Go: JSON lines on stdin and stdout. Nothing here depends on the library.
 package main
 
 import (
@@ -25,17 +25,17 @@ type request struct {
 
 var output sync.Mutex
 
-func say(l line) {
+func emit(l line) {
 	output.Lock()
 	defer output.Unlock()
 	json.NewEncoder(os.Stdout).Encode(l)
 }
 
-func (r request) answer(l line, err error) {
+func (r request) respond(l line, err error) {
 	if l["id"] = r.ID; err != nil {
 		l["error"] = err.Error()
 	}
-	say(l)
+	emit(l)
 }
 
 func name(topic string, number int32) string { return topic + "-" + strconv.Itoa(int(number)) }

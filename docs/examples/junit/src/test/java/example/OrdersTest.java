@@ -15,12 +15,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** Each test has a cluster of its own, with clients that write to the topic "orders" and read from it. */
+/** Each test has its own cluster, with clients that write to the topic "orders" and read from it. */
 @SunderTest(target = "kafka", brokers = 3, settings = "workload: {name: log, rate: 100}")
 class OrdersTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** Each repetition has another seed. */
+    /** Each repetition has a different seed. */
     @RepeatedTest(2)
     void losesNothingWhenTheLeaderIsKilled(Nemesis nemesis, Run run) throws InterruptedException {
         run.awaitAcknowledged(100, LIMIT);
@@ -31,12 +31,12 @@ class OrdersTest {
         assertThat(run.history()).isValid().hasNoLostWrites();
     }
 
-    /** Asks for no history: it has to be valid all the same. */
+    /** Has no assertion on the history: Sunder still requires a valid verdict. */
     @Test
-    void goesOnWhileAFollowerIsCutOff(Cluster cluster, Links links, Run run) throws Exception {
+    void continuesWhileAFollowerIsCutOff(Cluster cluster, Links links, Run run) throws Exception {
         run.awaitAcknowledged(100, LIMIT);
         try (ActiveFault cut = links.cut("follower(orders-0)>leader(orders-0)")) {
-            run.goOn(Duration.ofSeconds(3));
+            run.continueFor(Duration.ofSeconds(3));
         }
         // A client of your own, from your own kafka-clients.
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
