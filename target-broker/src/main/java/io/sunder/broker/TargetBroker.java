@@ -22,14 +22,14 @@ import org.slf4j.LoggerFactory;
 /** The {@code sunder broker} command, and the main class of cluster nodes. See {@link #HELP}. */
 public final class TargetBroker {
     private static final String HELP = """
-            Usage: sunder broker [--port N] [--override KEY=VALUE]... [--defect ID]... [server.properties]
+            Usage: sunder broker [--port N] [--override KEY=VALUE]... [--defect DEFECT]... [server.properties]
             Starts a small Kafka-compatible broker, and prints bootstrap.servers=HOST:PORT once it is ready.
             Logs to standard error. Ctrl-C or SIGTERM shuts it down gracefully.
 
               server.properties      Kafka settings (default: one node on localhost:9092, temporary data directory)
               --port N               the client port; 0 selects free ports for all listeners
               --override KEY=VALUE   overrides a setting in the file
-              --defect ID            enables a planted defect; see 'sunder list defects'
+              --defect DEFECT        enables a planted defect; see 'sunder list defects'
               --sample               prints the default server.properties as a template
 
             Exit codes: 254 invalid arguments or settings, 255 startup or disk failure.
@@ -96,7 +96,7 @@ public final class TargetBroker {
             String argument = remaining.next();
             switch (argument) {
                 case "--port" -> port = OptionalInt.of(Integer.parseInt(value(remaining, "[0-9]{1,5}", "--port N")));
-                case "--defect" -> defects.add(value(remaining, ".+", "--defect ID"));
+                case "--defect" -> defects.add(value(remaining, ".+", "--defect DEFECT"));
                 case "--override" -> {
                     String[] pair =
                             value(remaining, "[^=]+=.*", "--override KEY=VALUE").split("=", 2);

@@ -52,9 +52,18 @@ public final class Controller {
         return image;
     }
 
+    /** Returns whether a broker's current registration has the given broker epoch. */
+    public boolean isRegistered(int broker, long epoch) {
+        return image.broker(broker).filter(state -> state.epoch() == epoch).isPresent();
+    }
+
     private void write(MetadataRecord record) {
         image.apply(record);
         written.add(record);
+    }
+
+    private void write(PartitionRegistration state) {
+        write(new MetadataRecord.Partition(state));
     }
 
     private <T> Decision<T> decided(T response) {
@@ -68,7 +77,7 @@ public final class Controller {
         for (PartitionRegistration before : image.partitions()) {
             PartitionRegistration after = step.apply(before);
             if (after.partitionEpoch() != before.partitionEpoch()) {
-                write(new MetadataRecord.Partition(maybeCompleteReassignment(after)));
+                write(maybeCompleteReassignment(after));
             }
         }
     }
@@ -99,12 +108,11 @@ public final class Controller {
      */
     public Decision<Heartbeat.Reply> heartbeat(Heartbeat heartbeat, long nowMs) {
         int id = heartbeat.brokerId();
-        Optional<BrokerState> existing = image.broker(id);
-        if (existing.isEmpty() || existing.get().epoch() != heartbeat.brokerEpoch()) {
+        if (!isRegistered(id, heartbeat.brokerEpoch())) {
             return decided(new Heartbeat.Reply(Errors.STALE_BROKER_EPOCH, true, false));
         }
         lastContactMs.put(id, nowMs);
-        BrokerState broker = existing.get();
+        BrokerState broker = image.broker(id).orElseThrow();
         if (heartbeat.wantsShutdown() && !broker.shuttingDown()) {
             broker = broker.withShuttingDown();
             write(new MetadataRecord.Broker(broker));
@@ -135,7 +143,7 @@ public final class Controller {
                 fenceIfNeeded(broker);
             }
         }
-        preferred.maybeRebalance(nowMs).forEach(state -> write(new MetadataRecord.Partition(state)));
+        preferred.maybeRebalance(nowMs).forEach(this::write);
         return decided(Errors.NONE);
     }
 
@@ -165,13 +173,12 @@ public final class Controller {
                 request.isr().stream().map(AlterIsr.Member::brokerId).toList();
         PartitionRegistration after =
                 maybeCompleteReassignment(before.withIsr(isr, elections.eligibleAfter(before, isr)));
-        write(new MetadataRecord.Partition(after));
+        write(after);
         return decided(new AlterIsrReply(Errors.NONE, Optional.of(after)));
     }
 
     private Errors validateAlterIsr(AlterIsr request, PartitionRegistration state) {
-        Optional<BrokerState> sender = image.broker(request.brokerId());
-        if (sender.isEmpty() || sender.get().epoch() != request.brokerEpoch()) {
+        if (!isRegistered(request.brokerId(), request.brokerEpoch())) {
             return Errors.STALE_BROKER_EPOCH;
         }
         if (state.leader() != request.brokerId()) {
@@ -209,11 +216,7 @@ public final class Controller {
         return sameIncarnation && (broker.get().isActive() || behaviour.has(Defect.KIP_841));
     }
 
-    /**
-     * Creates a topic.
-     *
-     * @param replicas the replicas of each partition, preferred leader first
-     */
+    /** Creates a topic, given the replicas of each partition with the preferred leader first. */
     public Decision<Errors> createTopic(
             String name, Uuid id, List<List<Integer>> replicas, Map<String, String> topicSettings) {
         if (image.topics().containsKey(name)) {
@@ -226,25 +229,19 @@ public final class Controller {
         if (!topicSettings.isEmpty()) {
             write(new MetadataRecord.Settings("topic:" + name, topicSettings));
         }
-        for (int i = 0; i < replicas.size(); i++) {
-            create(new TopicPartition(name, i), replicas.get(i));
-        }
-        return decided(Errors.NONE);
+        return createPartitions(name, replicas);
     }
 
     private boolean assignable(List<Integer> replicas) {
         return !replicas.isEmpty()
                 && replicas.stream().distinct().count() == replicas.size()
                 && replicas.stream().allMatch(id -> image.broker(id).isPresent())
-                && replicas.stream()
-                        .anyMatch(id -> image.broker(id).orElseThrow().isActive());
+                && replicas.stream().anyMatch(elections::isActive);
     }
 
     private void create(TopicPartition id, List<Integer> replicas) {
-        List<Integer> usable = replicas.stream()
-                .filter(r -> image.broker(r).filter(BrokerState::isActive).isPresent())
-                .toList();
-        write(new MetadataRecord.Partition(PartitionRegistration.created(id, replicas, usable, usable.get(0))));
+        List<Integer> usable = replicas.stream().filter(elections::isActive).toList();
+        write(PartitionRegistration.created(id, replicas, usable, usable.get(0)));
     }
 
     /** Deletes a topic. */
@@ -288,17 +285,13 @@ public final class Controller {
             return decided(Errors.ELECTION_NOT_NEEDED);
         }
         Optional<Integer> chosen = unclean
-                ? state.replicas().stream()
-                        .filter(r ->
-                                image.broker(r).filter(BrokerState::isActive).isPresent())
-                        .findFirst()
+                ? state.replicas().stream().filter(elections::isActive).findFirst()
                 : preferred.electable(state);
         if (chosen.isEmpty()) {
             return decided(unclean ? Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE : Errors.PREFERRED_LEADER_NOT_AVAILABLE);
         }
         List<Integer> isr = unclean ? List.of(chosen.get()) : state.isr();
-        write(new MetadataRecord.Partition(
-                state.withLeader(chosen.get(), isr, unclean ? List.of() : state.eligible())));
+        write(state.withLeader(chosen.get(), isr, unclean ? List.of() : state.eligible()));
         return decided(Errors.NONE);
     }
 
@@ -315,13 +308,12 @@ public final class Controller {
                 && existing.get().replicas().containsAll(target);
         if (sameBrokers && existing.get().target().isEmpty()) {
             // Only the order, and hence the preferred leader, changes. No replica needs to catch up.
-            write(new MetadataRecord.Partition(existing.get().withReplicas(target)));
+            write(existing.get().withReplicas(target));
             return decided(Errors.NONE);
         }
         List<Integer> all = new ArrayList<>(target);
         existing.get().replicas().stream().filter(r -> !target.contains(r)).forEach(all::add);
-        write(new MetadataRecord.Partition(
-                maybeCompleteReassignment(existing.get().withReassignment(all, target))));
+        write(maybeCompleteReassignment(existing.get().withReassignment(all, target)));
         return decided(Errors.NONE);
     }
 
@@ -346,7 +338,7 @@ public final class Controller {
         List<Integer> eligible =
                 state.eligible().stream().filter(original::contains).toList();
         PartitionRegistration reverted = elections.maybeElectLeader(state, isr, eligible, original::contains);
-        write(new MetadataRecord.Partition(reverted.withReplicas(original)));
+        write(reverted.withReplicas(original));
         return decided(Errors.NONE);
     }
 

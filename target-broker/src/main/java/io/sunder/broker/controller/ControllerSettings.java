@@ -10,11 +10,6 @@ package io.sunder.broker.controller;
  */
 public record ControllerSettings(
         long sessionTimeoutMs, int minInsyncReplicas, boolean uncleanElection, LeaderRebalance rebalance) {
-    /** Creates settings with automatic preferred leader election disabled. */
-    public ControllerSettings(long sessionTimeoutMs, int minInsyncReplicas, boolean uncleanElection) {
-        this(sessionTimeoutMs, minInsyncReplicas, uncleanElection, LeaderRebalance.OFF);
-    }
-
     /**
      * The settings of automatic preferred leader election, with their names in {@code server.properties}.
      *

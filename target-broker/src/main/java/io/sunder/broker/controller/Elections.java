@@ -25,7 +25,7 @@ record Elections(MetadataImage image, ControllerSettings settings, Behaviour beh
         return set == null ? settings.uncleanElection() : Boolean.parseBoolean(set);
     }
 
-    private boolean isActive(int broker) {
+    boolean isActive(int broker) {
         return image.broker(broker).filter(BrokerState::isActive).isPresent();
     }
 
@@ -56,8 +56,9 @@ record Elections(MetadataImage image, ControllerSettings settings, Behaviour beh
         List<Integer> eligible = new ArrayList<>();
         if (isr.size() < minInsync(state) && !behaviour.has(Defect.KIP_966)) {
             for (int replica : state.replicas()) {
-                boolean had = state.isr().contains(replica) || state.eligible().contains(replica);
-                if (had && !isr.contains(replica)) {
+                boolean wasCandidate =
+                        state.isr().contains(replica) || state.eligible().contains(replica);
+                if (wasCandidate && !isr.contains(replica)) {
                     eligible.add(replica);
                 }
             }
@@ -65,9 +66,7 @@ record Elections(MetadataImage image, ControllerSettings settings, Behaviour beh
         return eligible;
     }
 
-    /**
-     * Applies an ISR, electing a new leader if the current one cannot stay. Returns {@code state} if nothing changes.
-     */
+    /** Applies an ISR and elects a new leader if necessary. Returns {@code state} if nothing changes. */
     PartitionRegistration maybeElectLeader(
             PartitionRegistration state, List<Integer> isr, List<Integer> eligible, IntPredicate acceptable) {
         boolean stays = state.leader() >= 0 && acceptable.test(state.leader()) && isr.contains(state.leader());
@@ -157,9 +156,9 @@ record Elections(MetadataImage image, ControllerSettings settings, Behaviour beh
                 return List.of();
             }
             lastCheckMs = nowMs;
-            Map<Integer, List<PartitionRegistration>> shares = image.partitions().stream()
+            Map<Integer, List<PartitionRegistration>> byPreferredLeader = image.partitions().stream()
                     .collect(Collectors.groupingBy(PreferredLeaders::preferred, TreeMap::new, Collectors.toList()));
-            return shares.values().stream()
+            return byPreferredLeader.values().stream()
                     .filter(this::outOfBalance)
                     .flatMap(List::stream)
                     .filter(state -> !isLedByPreferred(state))
@@ -168,10 +167,11 @@ record Elections(MetadataImage image, ControllerSettings settings, Behaviour beh
                     .toList();
         }
 
-        private boolean outOfBalance(List<PartitionRegistration> share) {
-            long elsewhere =
-                    share.stream().filter(state -> !isLedByPreferred(state)).count();
-            return elsewhere * 100 > (long) share.size() * settings.toleratedPercent();
+        private boolean outOfBalance(List<PartitionRegistration> partitions) {
+            long elsewhere = partitions.stream()
+                    .filter(state -> !isLedByPreferred(state))
+                    .count();
+            return elsewhere * 100 > (long) partitions.size() * settings.toleratedPercent();
         }
     }
 }

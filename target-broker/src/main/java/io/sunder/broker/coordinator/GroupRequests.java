@@ -24,7 +24,6 @@ import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
 import org.apache.kafka.common.message.ListGroupsResponseData;
-import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ConsumerGroupDescribeRequest;
@@ -112,14 +111,13 @@ record GroupRequests(LocalGroups groups) {
         for (String id : request.data().groupIds()) {
             Errors error = coordinator.availability(id, groups.partitions());
             var none = new ConsumerGroupDescribeResponseData.DescribedGroup().setGroupId(id);
-            data.groups()
-                    .add(
-                            error != Errors.NONE
-                                    ? none.setErrorCode(error.code())
-                                    : coordinator
-                                            .describeConsumers(id, groups.core()::nameOf, groups.partitions())
-                                            .orElse(none.setErrorCode(Errors.GROUP_ID_NOT_FOUND.code())
-                                                    .setErrorMessage("Group " + id + " not found.")));
+            if (error != Errors.NONE) {
+                data.groups().add(none.setErrorCode(error.code()));
+            } else {
+                none.setErrorCode(Errors.GROUP_ID_NOT_FOUND.code()).setErrorMessage("Group " + id + " not found.");
+                var found = coordinator.describeConsumers(id, groups.core()::nameOf, groups.partitions());
+                data.groups().add(found.orElse(none));
+            }
         }
         return CompletableFuture.completedFuture(new ConsumerGroupDescribeResponse(data));
     }
@@ -131,12 +129,11 @@ record GroupRequests(LocalGroups groups) {
         List<MemberResponse> responses = new ArrayList<>();
         if (error == Errors.NONE) {
             for (MemberIdentity identity : request.members()) {
+                Errors memberError = coordinator.leave(group, identity, groups.partitions());
                 responses.add(new MemberResponse()
                         .setMemberId(identity.memberId())
                         .setGroupInstanceId(identity.groupInstanceId())
-                        .setErrorCode(coordinator
-                                .leave(group, identity, groups.partitions())
-                                .code()));
+                        .setErrorCode(memberError.code()));
             }
         }
         return CompletableFuture.completedFuture(new LeaveGroupResponse(responses, error, 0, request.version()));
@@ -170,15 +167,11 @@ record GroupRequests(LocalGroups groups) {
             data.setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
         } else {
             data.setGroups(coordinator.list().stream()
-                    .filter(group -> matchesFilters(group, request))
+                    .filter(group -> matches(group.groupState(), request.data().statesFilter()))
+                    .filter(group -> matches(group.groupType(), request.data().typesFilter()))
                     .toList());
         }
         return CompletableFuture.completedFuture(new ListGroupsResponse(data));
-    }
-
-    private static boolean matchesFilters(ListedGroup group, ListGroupsRequest request) {
-        return matches(group.groupState(), request.data().statesFilter())
-                && matches(group.groupType(), request.data().typesFilter());
     }
 
     private static boolean matches(String value, List<String> filter) {
@@ -191,10 +184,9 @@ record GroupRequests(LocalGroups groups) {
         for (String id : request.data().groupsNames()) {
             DeletableGroupResult result = new DeletableGroupResult().setGroupId(id);
             data.results().add(result);
-            all = all.thenCombine(groups.current().delete(id, groups.partitions()), (ignored, error) -> {
-                result.setErrorCode(error.code());
-                return null;
-            });
+            all = all.thenAcceptBoth(
+                    groups.current().delete(id, groups.partitions()),
+                    (ignored, error) -> result.setErrorCode(error.code()));
         }
         return all.thenApply(ignored -> new DeleteGroupsResponse(data));
     }

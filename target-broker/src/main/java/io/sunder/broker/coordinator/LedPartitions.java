@@ -44,7 +44,7 @@ final class LedPartitions {
         }
         for (PartitionRegistration state : core.image().partitions(topic)) {
             int number = state.id().partition();
-            Optional<Partition> leader = core.replicas().partition(state.id()).filter(Partition::isLeader);
+            Optional<Partition> leader = core.leaderPartition(state.id());
             if (leader.isPresent() && !logs.containsKey(number)) {
                 logs.put(number, new ReplicatedLog(core.replicas(), leader.get(), timeoutMs));
                 elected.onElection(number, leader.get().state().leaderEpoch(), logs.get(number));

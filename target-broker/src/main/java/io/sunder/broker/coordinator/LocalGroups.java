@@ -47,26 +47,22 @@ public final class LocalGroups {
 
     /** Runs the coordinator's time-based work. */
     public void tick() {
-        GroupCoordinator groupCoordinator = current();
-        removeDeletedTopics(groupCoordinator);
-        groupCoordinator.tick();
+        leaderships.refresh();
+        removeDeletedTopics();
+        coordinator.tick();
     }
 
     /** Deletes the offsets of deleted topics, including those that were recreated with a new id. */
-    private void removeDeletedTopics(GroupCoordinator groupCoordinator) {
+    private void removeDeletedTopics() {
         if (core.image().endOffset() == topicsOffset) {
             return;
         }
         topicsOffset = core.image().endOffset();
-        Set<String> deleted = new HashSet<>();
-        topics.forEach((name, id) -> {
-            if (!id.equals(core.image().topics().get(name))) {
-                deleted.add(name);
-            }
-        });
+        Set<String> deleted = new HashSet<>(topics.keySet());
+        deleted.removeIf(name -> topics.get(name).equals(core.image().topics().get(name)));
         topics = Map.copyOf(core.image().topics());
         if (!deleted.isEmpty()) {
-            groupCoordinator.onTopicsDeleted(deleted);
+            coordinator.onTopicsDeleted(deleted);
         }
     }
 }

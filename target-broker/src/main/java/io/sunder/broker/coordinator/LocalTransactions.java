@@ -3,6 +3,7 @@ package io.sunder.broker.coordinator;
 import io.sunder.broker.log.PartitionLog;
 import io.sunder.broker.log.ProducerStates.ProducerState;
 import io.sunder.broker.network.BrokerCore;
+import io.sunder.broker.replica.Partition;
 import io.sunder.broker.replica.PartitionRegistration;
 import io.sunder.broker.transaction.TransactionCoordinator;
 import io.sunder.broker.transaction.TransactionCoordinator.TransactionMarker;
@@ -173,14 +174,11 @@ public final class LocalTransactions implements TransactionPeers {
                 new EndTransactionMarker(
                         marker.commit() ? ControlRecordType.COMMIT : ControlRecordType.ABORT,
                         marker.coordinatorEpoch()));
-        return outcome(
-                id.topic().equals(Topic.GROUP_METADATA_TOPIC_NAME)
-                        ? groups.current().endTransaction(id.partition(), batch)
-                        : new ReplicatedLog(
-                                        core.replicas(),
-                                        core.leaderPartition(id).orElseThrow(),
-                                        REPLICATION_TIMEOUT_MS)
-                                .append(batch));
+        if (id.topic().equals(Topic.GROUP_METADATA_TOPIC_NAME)) {
+            return outcome(groups.current().endTransaction(id.partition(), batch));
+        }
+        Partition leader = core.leaderPartition(id).orElseThrow();
+        return outcome(new ReplicatedLog(core.replicas(), leader, REPLICATION_TIMEOUT_MS).append(batch));
     }
 
     /** Returns a producer's state in a partition's log; empty unless this broker is the leader. */
@@ -209,12 +207,12 @@ public final class LocalTransactions implements TransactionPeers {
         return verifyWithCoordinator(transactionalId, producer, id, addPartition)
                 .thenComposeAsync(
                         error -> {
-                            boolean marked = stateOf(id, producer)
+                            boolean markerArrived = stateOf(id, producer)
                                     .filter(now ->
                                             now.lastMarker() == before.get().lastMarker())
                                     .isEmpty();
                             // A marker that arrived in the meantime may have aborted this transaction (KAFKA-14884).
-                            return error == Errors.NONE && marked
+                            return error == Errors.NONE && markerArrived
                                     ? verify(transactionalId, producer, id, addPartition)
                                     : CompletableFuture.completedFuture(toProducerError(error));
                         },

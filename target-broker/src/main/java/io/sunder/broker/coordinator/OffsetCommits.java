@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles OffsetCommit and TxnOffsetCommit. Offsets of unknown partitions are rejected; the others are still committed.
  */
-record OffsetCommits(LocalGroups groups) {
+record OffsetCommits(LocalGroups groups, LocalTransactions transactions) {
     CompletionStage<OffsetCommitResponse> commit(Call call, OffsetCommitRequest request) {
         OffsetCommitRequestData requestData = request.data();
         OffsetCommitResponseData data = new OffsetCommitResponseData();
-        Pending pending = new Pending(groups);
+        Pending pending = new Pending();
         for (var topic : requestData.topics()) {
             var topicResponse =
                     new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
@@ -59,15 +59,13 @@ record OffsetCommits(LocalGroups groups) {
                 .thenApply(done -> new OffsetCommitResponse(data));
     }
 
-    CompletionStage<TxnOffsetCommitResponse> commitInTransaction(
-            TxnOffsetCommitRequest request, LocalTransactions transactions) {
+    CompletionStage<TxnOffsetCommitResponse> commitInTransaction(Call call, TxnOffsetCommitRequest request) {
         TxnOffsetCommitRequestData requestData = request.data();
         groups.current()
                 .availability(requestData.groupId(), groups.partitions())
                 .maybeThrow();
         TxnOffsetCommitResponseData data = new TxnOffsetCommitResponseData();
-        Pending pending = new Pending(groups);
-        boolean supportsStaleEpochError = TxnOffsetCommitRequest.supportsStaleMemberEpochError(request.version());
+        Pending pending = new Pending();
         for (var topic : requestData.topics()) {
             var topicResponse =
                     new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
@@ -80,10 +78,8 @@ record OffsetCommits(LocalGroups groups) {
                         topic.topicId(),
                         part.partitionIndex(),
                         offset(part.committedOffset(), part.committedLeaderEpoch(), part.committedMetadata()),
-                        error -> outcome.setErrorCode((error == Errors.STALE_MEMBER_EPOCH && !supportsStaleEpochError
-                                        ? Errors.ILLEGAL_GENERATION
-                                        : error)
-                                .code()));
+                        error -> outcome.setErrorCode(
+                                toTxnError(error, request.version()).code()));
             }
         }
         ProducerIdAndEpoch producer = new ProducerIdAndEpoch(requestData.producerId(), requestData.producerEpoch());
@@ -107,19 +103,20 @@ record OffsetCommits(LocalGroups groups) {
                 .thenApply(done -> new TxnOffsetCommitResponse(data));
     }
 
+    private static Errors toTxnError(Errors error, short version) {
+        return error == Errors.STALE_MEMBER_EPOCH && !TxnOffsetCommitRequest.supportsStaleMemberEpochError(version)
+                ? Errors.ILLEGAL_GENERATION
+                : error;
+    }
+
     private static CommittedOffset offset(long offset, int leaderEpoch, @Nullable String metadata) {
         return new CommittedOffset(offset, leaderEpoch, metadata == null ? "" : metadata, System.currentTimeMillis());
     }
 
     /** An offset commit request in progress. */
-    private static final class Pending {
-        private final LocalGroups groups;
+    private final class Pending {
         private final Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
         private final Map<TopicPartition, Consumer<Errors>> callbacks = new HashMap<>();
-
-        Pending(LocalGroups groups) {
-            this.groups = groups;
-        }
 
         void add(String topic, Uuid topicId, int number, CommittedOffset offset, Consumer<Errors> callback) {
             Optional<TopicPartition> id =

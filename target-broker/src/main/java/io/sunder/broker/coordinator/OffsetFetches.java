@@ -49,17 +49,18 @@ record OffsetFetches(LocalGroups groups) {
                                 .map(topic -> fetchTopic(topic, offsets, byId))
                                 .toList());
         if (stable) {
-            withhold(coordinator.pendingTransactionalPartitions(requested.groupId(), groups.partitions()), response);
+            hideUnstableOffsets(
+                    coordinator.pendingTransactionalPartitions(requested.groupId(), groups.partitions()), response);
         }
         return response;
     }
 
     /** Hides offsets with a pending transactional commit; using the old one would process records twice (KIP-447). */
-    private void withhold(Set<TopicPartition> undecided, OffsetFetchResponseGroup response) {
+    private void hideUnstableOffsets(Set<TopicPartition> unstable, OffsetFetchResponseGroup response) {
         for (OffsetFetchResponseTopics topic : response.topics()) {
             String name = groups.core().nameOf(topic.name(), topic.topicId()).orElse("");
             topic.setPartitions(topic.partitions().stream()
-                    .map(each -> undecided.contains(new TopicPartition(name, each.partitionIndex()))
+                    .map(each -> unstable.contains(new TopicPartition(name, each.partitionIndex()))
                             ? part(each.partitionIndex(), Optional.empty(), Errors.UNSTABLE_OFFSET_COMMIT)
                             : each)
                     .toList());

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -54,7 +55,7 @@ import org.apache.kafka.common.requests.WriteTxnMarkersResponse;
 import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 
 /** Handles transaction requests from producers, other brokers and admin clients. */
-record TransactionRequests(BrokerCore core, LocalTransactions transactions) {
+record TransactionRequests(BrokerCore core, LocalTransactions transactions, Consumer<Call> createOffsetsTopic) {
     private static final short MIN_VERSION_WITH_PRODUCER_FENCED = 2;
     private static final short MIN_INIT_VERSION_WITH_PRODUCER_FENCED = 4;
     private static final short MIN_BROKER_ADD_PARTITIONS_VERSION = 4;
@@ -131,12 +132,12 @@ record TransactionRequests(BrokerCore core, LocalTransactions transactions) {
                         each -> each, each -> exists.test(each) ? error : Errors.UNKNOWN_TOPIC_OR_PARTITION)));
     }
 
-    CompletionStage<AddOffsetsToTxnResponse> addOffsets(AddOffsetsToTxnRequest request, Runnable createOffsetsTopic) {
+    CompletionStage<AddOffsetsToTxnResponse> addOffsets(Call call, AddOffsetsToTxnRequest request) {
         AddOffsetsToTxnRequestData requestData = request.data();
         Optional<PartitionRegistration> offsets =
                 core.partitionOf(Topic.GROUP_METADATA_TOPIC_NAME, requestData.groupId());
         if (offsets.isEmpty()) {
-            createOffsetsTopic.run();
+            createOffsetsTopic.accept(call);
             throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
         }
         String id = requestData.transactionalId();

@@ -26,11 +26,6 @@ public record Behaviour(ProtocolEra era, Set<Defect> defects) {
         return of(List.of());
     }
 
-    /** Returns the behaviour with one defect enabled. See {@link #of(Collection)}. */
-    public static Behaviour of(Defect defect) {
-        return of(List.of(defect));
-    }
-
     /** Enables the given defects in the latest era that exposes all of them. Later eras mask some defects. */
     public static Behaviour of(Collection<Defect> defects) {
         ProtocolEra era =

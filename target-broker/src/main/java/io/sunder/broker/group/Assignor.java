@@ -63,11 +63,7 @@ enum Assignor {
         }
     };
 
-    /**
-     * Sets the target assignment of each member.
-     *
-     * @param partitions the partition count of each subscribed topic
-     */
+    /** Sets the target assignment of each member, given the partition count of each subscribed topic. */
     abstract void assign(Collection<ConsumerMember> members, Map<Uuid, Integer> partitions);
 
     String configName() {

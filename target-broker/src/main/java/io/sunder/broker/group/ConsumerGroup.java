@@ -225,9 +225,7 @@ final class ConsumerGroup {
         return !expired.isEmpty();
     }
 
-    /**
-     * Validates an offset commit. An older epoch is accepted for partitions that the member has held since (KIP-1251).
-     */
+    /** Validates an offset commit. An older epoch is valid for partitions held since that epoch (KIP-1251). */
     Errors check(CommitCall call) {
         ConsumerMember member = members.get(call.memberId());
         if (member == null) {
@@ -254,16 +252,14 @@ final class ConsumerGroup {
             return CompletableFuture.completedFuture(Errors.NONE);
         }
         long saving = changes;
-        return log.append(
-                        records(Optional.of(new ConsumerGroupMetadataValue().setEpoch(epoch)), wallMs),
-                        Errors.UNKNOWN_SERVER_ERROR)
-                .thenApply(error -> {
-                    if (error == Errors.NONE) {
-                        changesSaved = saving;
-                        unsaved.values().removeIf(change -> change <= saving);
-                    }
-                    return error;
-                });
+        ConsumerGroupMetadataValue groupValue = new ConsumerGroupMetadataValue().setEpoch(epoch);
+        return log.append(records(Optional.of(groupValue), wallMs)).thenApply(error -> {
+            if (error == Errors.NONE) {
+                changesSaved = saving;
+                unsaved.values().removeIf(change -> change <= saving);
+            }
+            return error;
+        });
     }
 
     /** Builds the records of all unsaved changes. {@code groupValue} is empty for the tombstone of an empty group. */

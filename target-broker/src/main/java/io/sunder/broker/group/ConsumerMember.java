@@ -50,10 +50,7 @@ final class ConsumerMember {
     /** The assigned partitions, each with the epoch in which it was assigned. */
     final Map<PartitionId, Integer> assigned = new HashMap<>();
 
-    /**
-     * The partitions pending revocation, with their assignment epochs. No other member gets them until they are
-     * released.
-     */
+    /** The partitions pending revocation, with their assignment epochs. No other member can get them yet. */
     final Map<PartitionId, Integer> revoking = new HashMap<>();
 
     final Set<PartitionId> target = new LinkedHashSet<>();
@@ -119,28 +116,25 @@ final class ConsumerMember {
         return epoch == groupEpoch && assigned.keySet().equals(target);
     }
 
-    /**
-     * Returns the assignment record. States 0, 1 and 2 are Kafka's STABLE, UNREVOKED_PARTITIONS and
-     * UNRELEASED_PARTITIONS.
-     */
+    /** Builds the assignment record. State 0 is STABLE, 1 UNREVOKED_PARTITIONS and 2 UNRELEASED_PARTITIONS. */
     ConsumerGroupCurrentMemberAssignmentValue assignment() {
         int state = !revoking.isEmpty() ? 1 : assigned.keySet().containsAll(target) ? 0 : 2;
         return new ConsumerGroupCurrentMemberAssignmentValue()
                 .setMemberEpoch(epoch)
                 .setPreviousMemberEpoch(previousEpoch)
                 .setState((byte) state)
-                .setAssignedPartitions(written(assigned))
-                .setPartitionsPendingRevocation(written(revoking));
+                .setAssignedPartitions(toStored(assigned))
+                .setPartitionsPendingRevocation(toStored(revoking));
     }
 
-    private static List<TopicPartitions> written(Map<PartitionId, Integer> since) {
+    private static List<TopicPartitions> toStored(Map<PartitionId, Integer> assignmentEpochs) {
         return PartitionId.byTopic(
-                since.keySet(),
+                assignmentEpochs.keySet(),
                 (topic, numbers) -> new TopicPartitions()
                         .setTopicId(topic)
                         .setPartitions(numbers)
                         .setAssignmentEpochs(numbers.stream()
-                                .map(number -> since.get(new PartitionId(topic, number)))
+                                .map(number -> assignmentEpochs.get(new PartitionId(topic, number)))
                                 .toList()));
     }
 
@@ -153,11 +147,11 @@ final class ConsumerMember {
         target.addAll(assigned.keySet());
     }
 
-    private void read(List<TopicPartitions> written, Map<PartitionId, Integer> since) {
-        since.clear();
-        for (TopicPartitions topic : written) {
+    private void read(List<TopicPartitions> stored, Map<PartitionId, Integer> assignmentEpochs) {
+        assignmentEpochs.clear();
+        for (TopicPartitions topic : stored) {
             for (int i = 0; i < topic.partitions().size(); i++) {
-                since.put(
+                assignmentEpochs.put(
                         new PartitionId(topic.topicId(), topic.partitions().get(i)),
                         topic.assignmentEpochs() == null
                                 ? epoch

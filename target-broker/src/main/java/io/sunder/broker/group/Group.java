@@ -4,6 +4,7 @@ import io.sunder.broker.group.GroupCoordinator.CommittedOffset;
 import io.sunder.broker.group.GroupCoordinator.JoinCall.Protocol;
 import io.sunder.broker.group.Rebalance.RebalanceTimer;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,21 +14,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.ClassicGroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.coordinator.group.generated.GroupMetadataValue;
 
 /** The state of one group. {@link Rebalance} and {@link Membership} implement its transitions. */
 final class Group {
-    private final String id;
+    final String id;
+    final Map<TopicPartition, CommittedOffset> offsets = new LinkedHashMap<>();
+    final TransactionalOffsets transactionalOffsets = new TransactionalOffsets();
+    final RebalanceTimer timer = new RebalanceTimer();
+
+    /** The ids of new members that have not yet rejoined with them, each with its expiration time. */
+    final Map<String, Long> pendingMembers = new LinkedHashMap<>();
+
+    /** The members of this generation that have not yet sent SyncGroup. */
+    final Set<String> unsynced = new LinkedHashSet<>();
+
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final Map<String, String> instances = new HashMap<>();
-    private final Map<String, Long> pendingMembers = new LinkedHashMap<>();
-    private final Set<String> unsynced = new LinkedHashSet<>();
-    private final Map<TopicPartition, CommittedOffset> offsets = new LinkedHashMap<>();
-    private final RebalanceTimer timer = new RebalanceTimer();
-    private final TransactionalOffsets transactionalOffsets = new TransactionalOffsets();
     private Optional<ConsumerGroup> consumers = Optional.empty();
-    private GroupState state = GroupState.EMPTY;
+    private ClassicGroupState state = ClassicGroupState.EMPTY;
     private long stateSinceMs;
     private int generation;
     private final Map<TopicPartition, Integer> pendingOffsets = new HashMap<>();
@@ -41,27 +49,27 @@ final class Group {
         this.stateSinceMs = wallMs;
     }
 
-    /** Restores the generation from a group metadata record. */
-    void restore(int generationId, Optional<String> type, Optional<String> name, Optional<String> leader) {
-        generation = generationId;
-        protocolType = type;
-        protocolName = name;
-        leaderId = leader;
+    /** Replaces the members and the generation with those of a group metadata record. */
+    void restore(GroupMetadataValue stored) {
+        clearMembers();
+        protocolType = Optional.ofNullable(stored.protocolType()).filter(type -> !type.isEmpty());
+        protocolName = Optional.ofNullable(stored.protocol());
+        stored.members().forEach(member -> add(new Member(member, protocolName.orElse("")), protocolType));
+        generation = stored.generation();
+        leaderId = Optional.ofNullable(stored.leader());
+        transitionTo(
+                members.isEmpty() ? ClassicGroupState.EMPTY : ClassicGroupState.STABLE, stored.currentStateTimestamp());
     }
 
-    String id() {
-        return id;
-    }
-
-    GroupState state() {
+    ClassicGroupState state() {
         return state;
     }
 
-    boolean is(GroupState expected) {
+    boolean is(ClassicGroupState expected) {
         return state == expected;
     }
 
-    void transitionTo(GroupState next, long wallMs) {
+    void transitionTo(ClassicGroupState next, long wallMs) {
         state = next;
         stateSinceMs = wallMs;
     }
@@ -90,8 +98,23 @@ final class Group {
         return leaderId.isPresent() && leaderId.get().equals(memberId);
     }
 
-    void setLeader(String memberId) {
-        leaderId = Optional.of(memberId);
+    /** Elects a leader that has rejoined and can assign. Returns false if no member has rejoined. */
+    boolean electLeader() {
+        Optional<String> elected = leaderId.flatMap(this::member)
+                .filter(Member::awaitsJoin)
+                .map(Member::id)
+                .or(this::firstRejoined);
+        if (elected.isPresent()) {
+            leaderId = elected;
+        }
+        return elected.isPresent();
+    }
+
+    private Optional<String> firstRejoined() {
+        return members.values().stream()
+                .filter(Member::awaitsJoin)
+                .map(Member::id)
+                .findFirst();
     }
 
     Collection<Member> members() {
@@ -104,14 +127,9 @@ final class Group {
 
     /** Validates a member's identity. Returns NONE, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID. */
     Errors check(String memberId, Optional<String> instanceId) {
-        if (instanceId.isPresent()) {
-            Optional<String> holder = memberOf(instanceId.get());
-            if (holder.isPresent() && !holder.get().equals(memberId)) {
-                return Errors.FENCED_INSTANCE_ID;
-            }
-            if (holder.isEmpty()) {
-                return Errors.UNKNOWN_MEMBER_ID;
-            }
+        Optional<String> holder = instanceId.flatMap(this::memberOf);
+        if (instanceId.isPresent() && !holder.equals(Optional.of(memberId))) {
+            return holder.isPresent() ? Errors.FENCED_INSTANCE_ID : Errors.UNKNOWN_MEMBER_ID;
         }
         return members.containsKey(memberId) ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;
     }
@@ -126,24 +144,6 @@ final class Group {
         return Optional.ofNullable(instances.get(instanceId));
     }
 
-    /** Returns the ids of new members that have not yet rejoined with them, each with its expiration time. */
-    Map<String, Long> pendingMembers() {
-        return pendingMembers;
-    }
-
-    /** Returns the members of this generation that have not yet sent SyncGroup. */
-    Set<String> unsynced() {
-        return unsynced;
-    }
-
-    Map<TopicPartition, CommittedOffset> offsets() {
-        return offsets;
-    }
-
-    TransactionalOffsets transactionalOffsets() {
-        return transactionalOffsets;
-    }
-
     /** Returns the consumer protocol state, if the group uses that protocol. It then has no classic members. */
     Optional<ConsumerGroup> consumers() {
         return consumers;
@@ -153,7 +153,7 @@ final class Group {
     ConsumerGroup asConsumerGroup() {
         if (consumers.isEmpty()) {
             clearMembers();
-            state = GroupState.EMPTY;
+            state = ClassicGroupState.EMPTY;
             consumers = Optional.of(new ConsumerGroup(id));
         }
         return consumers.get();
@@ -167,18 +167,19 @@ final class Group {
 
     /** Returns whether the group has no members of either protocol. */
     boolean isEmpty() {
-        return is(GroupState.EMPTY) && consumers.map(ConsumerGroup::isEmpty).orElse(true);
+        return is(ClassicGroupState.EMPTY)
+                && consumers.map(ConsumerGroup::isEmpty).orElse(true);
     }
 
     /** Records that an offset commit for these partitions is being written to the log. */
-    void commitBegins(Set<TopicPartition> ids) {
-        writeBegins();
+    void commitStarted(Set<TopicPartition> ids) {
+        writeStarted();
         ids.forEach(id -> pendingOffsets.merge(id, 1, Integer::sum));
     }
 
-    void commitEnds(Set<TopicPartition> ids) {
-        writeEnds();
-        ids.forEach(id -> pendingOffsets.computeIfPresent(id, (key, writes) -> writes == 1 ? null : writes - 1));
+    void commitCompleted(Set<TopicPartition> ids) {
+        writeCompleted();
+        ids.forEach(id -> pendingOffsets.computeIfPresent(id, (partition, writes) -> writes == 1 ? null : writes - 1));
     }
 
     /** Returns the partitions with a committed, pending or transactional offset. */
@@ -189,21 +190,17 @@ final class Group {
         return ids;
     }
 
-    void writeBegins() {
+    void writeStarted() {
         pendingWrites++;
     }
 
-    void writeEnds() {
+    void writeCompleted() {
         pendingWrites--;
     }
 
     /** Returns whether offset changes are being written or are waiting for a transaction marker. */
     boolean hasPendingWrites() {
         return pendingWrites > 0 || !transactionalOffsets.isEmpty();
-    }
-
-    RebalanceTimer timer() {
-        return timer;
     }
 
     void add(Member member, Optional<String> type) {
@@ -214,20 +211,16 @@ final class Group {
             leaderId = Optional.of(member.id());
         }
         members.put(member.id(), member);
-        member.instanceId().ifPresent(instance -> instances.put(instance, member.id()));
+        member.instanceId.ifPresent(instance -> instances.put(instance, member.id()));
         pendingMembers.remove(member.id());
     }
 
     void remove(Member member) {
         members.remove(member.id());
-        member.instanceId().ifPresent(instance -> instances.remove(instance, member.id()));
+        member.instanceId.ifPresent(instance -> instances.remove(instance, member.id()));
         unsynced.remove(member.id());
         if (isLeader(member.id())) {
-            leaderId = members.values().stream()
-                    .filter(Member::awaitsJoin)
-                    .map(Member::id)
-                    .findFirst()
-                    .or(() -> members.keySet().stream().findFirst());
+            leaderId = firstRejoined().or(() -> members.keySet().stream().findFirst());
         }
     }
 
@@ -260,33 +253,26 @@ final class Group {
 
     private Set<String> candidateProtocols() {
         Set<String> names = new LinkedHashSet<>();
-        members.values().stream().limit(1).forEach(m -> m.protocols().forEach(p -> names.add(p.name())));
-        for (Member member : members.values()) {
-            names.retainAll(member.protocols().stream().map(Protocol::name).toList());
-        }
+        members.values().stream().findFirst().ifPresent(first -> names.addAll(first.protocolNames()));
+        members.values().forEach(member -> names.retainAll(member.protocolNames()));
         return names;
     }
 
     /** Selects, among the protocols that all members support, the one that most members prefer. */
     Optional<String> selectProtocol() {
         Set<String> candidates = candidateProtocols();
-        Map<String, Integer> votes = new LinkedHashMap<>();
-        candidates.forEach(name -> votes.put(name, 0));
-        members.values()
-                .forEach(member -> member.protocols().stream()
-                        .map(Protocol::name)
+        List<String> votes = members.values().stream()
+                .flatMap(member -> member.protocolNames().stream()
                         .filter(candidates::contains)
-                        .findFirst()
-                        .ifPresent(name -> votes.merge(name, 1, Integer::sum)));
-        return votes.entrySet().stream()
-                .max(Comparator.comparingInt(Map.Entry::getValue))
-                .map(Map.Entry::getKey);
+                        .limit(1))
+                .toList();
+        return candidates.stream().max(Comparator.comparingInt(name -> Collections.frequency(votes, name)));
     }
 
     /** Starts the next generation with the current members. */
     void nextGeneration() {
         generation++;
-        protocolName = members.isEmpty() ? Optional.empty() : selectProtocol();
+        protocolName = selectProtocol();
         if (members.isEmpty()) {
             leaderId = Optional.empty();
         }
@@ -302,30 +288,5 @@ final class Group {
     /** Returns whether all members, including pending ones, have joined. */
     boolean hasAllMembersJoined() {
         return pendingMembers.isEmpty() && members.values().stream().allMatch(Member::awaitsJoin);
-    }
-
-    /** The state of a classic group. */
-    enum GroupState {
-        /** The group has no members, but may have offsets. */
-        EMPTY("Empty"),
-        /** The group waits for its members to rejoin. The next generation starts when all have, or on timeout. */
-        PREPARING_REBALANCE("PreparingRebalance"),
-        /** The generation has started, and the group waits for the leader's assignment. */
-        COMPLETING_REBALANCE("CompletingRebalance"),
-        /** The assignment is available to all members. */
-        STABLE("Stable"),
-        /** The group was deleted, or its partition has moved to another coordinator. */
-        DEAD("Dead");
-
-        private final String displayName;
-
-        GroupState(String displayName) {
-            this.displayName = displayName;
-        }
-
-        /** Returns the name used in the protocol. */
-        String displayName() {
-            return displayName;
-        }
     }
 }

@@ -3,12 +3,10 @@ package io.sunder.broker.group;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.sunder.broker.group.Group.GroupState;
 import io.sunder.broker.group.Member.Responses;
 import io.sunder.broker.replica.CoordinatorLog;
 import io.sunder.broker.replica.MetadataImage;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.kafka.common.ClassicGroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
@@ -50,9 +49,7 @@ public final class GroupCoordinator {
     private final GroupSettings settings;
     private final GroupClock clock;
     private final Supplier<String> ids;
-    private final Map<Integer, OwnedShard> shards = new TreeMap<>();
-
-    private record OwnedShard(int leaderEpoch, Shard shard) {}
+    private final Map<Integer, Shard> shards = new TreeMap<>();
 
     /** Creates a coordinator with no partitions. {@code ids} generates the unique part of each member id. */
     public GroupCoordinator(GroupSettings settings, GroupClock clock, Supplier<String> ids) {
@@ -84,42 +81,46 @@ public final class GroupCoordinator {
 
     /** Becomes the coordinator of a partition, unless it already is in this epoch. {@link #tick} loads the groups. */
     public void onElection(int partition, int leaderEpoch, CoordinatorLog log) {
-        OwnedShard existing = shards.get(partition);
-        if (existing == null || existing.leaderEpoch() != leaderEpoch) {
+        Shard existing = shards.get(partition);
+        if (existing == null || existing.leaderEpoch != leaderEpoch) {
             onResignation(partition);
-            shards.put(partition, new OwnedShard(leaderEpoch, new Shard(settings, clock, ids, log)));
+            shards.put(partition, new Shard(settings, clock, ids, log, leaderEpoch));
         }
     }
 
     /** Stops coordinating a partition that the broker no longer leads. */
     public void onResignation(int partition) {
-        OwnedShard owned = shards.remove(partition);
-        if (owned != null) {
-            owned.shard().close();
+        Shard shard = shards.remove(partition);
+        if (shard != null) {
+            shard.close();
         }
     }
 
     /** Returns whether any partition is still being loaded. */
     public boolean loading() {
-        return shards.values().stream().anyMatch(owned -> !owned.shard().loaded());
+        return shards.values().stream().anyMatch(shard -> !shard.loaded());
     }
 
     /** Loads partitions and expires timeouts. Call it every few milliseconds. */
     public void tick() {
-        List.copyOf(shards.values()).forEach(owned -> owned.shard().tick());
+        List.copyOf(shards.values()).forEach(Shard::tick);
     }
 
     /** Returns NONE if this broker can serve the group, or else NOT_COORDINATOR or COORDINATOR_LOAD_IN_PROGRESS. */
     public Errors availability(String groupId, int partitions) {
-        OwnedShard owned = partitions > 0 ? shards.get(CoordinatorLog.partitionOf(groupId, partitions)) : null;
-        if (owned == null) {
+        Shard shard = partitions > 0 ? shards.get(CoordinatorLog.partitionOf(groupId, partitions)) : null;
+        if (shard == null) {
             return Errors.NOT_COORDINATOR;
         }
-        return owned.shard().loaded() ? Errors.NONE : Errors.COORDINATOR_LOAD_IN_PROGRESS;
+        return shard.loaded() ? Errors.NONE : Errors.COORDINATOR_LOAD_IN_PROGRESS;
     }
 
     private Shard shard(String groupId, int partitions) {
-        return shards.get(CoordinatorLog.partitionOf(groupId, partitions)).shard();
+        return shards.get(CoordinatorLog.partitionOf(groupId, partitions));
+    }
+
+    private Optional<Group> group(String groupId, int partitions) {
+        return shard(groupId, partitions).group(groupId);
     }
 
     /** Handles JoinGroup. */
@@ -132,14 +133,14 @@ public final class GroupCoordinator {
         }
         if (error == Errors.NONE
                 && !call.memberId().isEmpty()
-                && shard(call.groupId(), partitions).group(call.groupId()).isEmpty()) {
+                && group(call.groupId(), partitions).isEmpty()) {
             error = Errors.UNKNOWN_MEMBER_ID;
         }
         if (error != Errors.NONE) {
             return CompletableFuture.completedFuture(Responses.join(call.memberId(), error));
         }
         Shard shard = shard(call.groupId(), partitions);
-        return shard.membership().join(shard.getOrCreate(call.groupId()), call);
+        return shard.membership.join(shard.getOrCreate(call.groupId()), call);
     }
 
     /** Handles SyncGroup. */
@@ -150,7 +151,7 @@ public final class GroupCoordinator {
         }
         Shard shard = shard(call.groupId(), partitions);
         return shard.group(call.groupId())
-                .map(group -> shard.membership().sync(group, call))
+                .map(group -> shard.membership.sync(group, call))
                 .orElseGet(() -> CompletableFuture.completedFuture(Responses.sync(Errors.UNKNOWN_MEMBER_ID)));
     }
 
@@ -162,7 +163,7 @@ public final class GroupCoordinator {
         }
         Shard shard = shard(call.groupId(), partitions);
         return shard.group(call.groupId())
-                .map(group -> shard.membership().heartbeat(group, call))
+                .map(group -> shard.membership.heartbeat(group, call))
                 .orElse(Errors.UNKNOWN_MEMBER_ID);
     }
 
@@ -189,30 +190,21 @@ public final class GroupCoordinator {
     /** Describes a group; empty unless it uses the consumer protocol. Check {@link #availability} first. */
     public Optional<ConsumerGroupDescribeResponseData.DescribedGroup> describeConsumers(
             String groupId, Function<Uuid, String> topicNames, int partitions) {
-        return shard(groupId, partitions)
-                .group(groupId)
-                .flatMap(Group::consumers)
-                .map(group -> group.describe(topicNames));
+        return group(groupId, partitions).flatMap(Group::consumers).map(group -> group.describe(topicNames));
     }
 
-    /**
-     * Writes a transaction marker, which commits or discards the transaction's offsets. Fails with a Kafka API
-     * exception.
-     */
+    /** Writes a marker, which commits or discards a transaction's offsets. Fails with a Kafka API exception. */
     public CompletionStage<Void> endTransaction(int partition, MemoryRecords marker) {
-        OwnedShard owned = shards.get(partition);
-        return owned != null && owned.shard().loaded()
-                ? owned.shard().endTransaction(marker)
+        Shard shard = shards.get(partition);
+        return shard != null && shard.loaded()
+                ? shard.endTransaction(marker)
                 : CompletableFuture.failedFuture(Errors.NOT_LEADER_OR_FOLLOWER.exception());
     }
 
-    /**
-     * Returns the partitions for which the group has offsets in open transactions. Check {@link #availability} first.
-     */
+    /** Returns the partitions with offsets in open transactions. Check {@link #availability} first. */
     public Set<TopicPartition> pendingTransactionalPartitions(String groupId, int partitions) {
-        return shard(groupId, partitions)
-                .group(groupId)
-                .map(group -> group.transactionalOffsets().partitions())
+        return group(groupId, partitions)
+                .map(group -> group.transactionalOffsets.partitions())
                 .orElse(Set.of());
     }
 
@@ -220,7 +212,7 @@ public final class GroupCoordinator {
     public Errors leave(String groupId, MemberIdentity identity, int partitions) {
         Shard shard = shard(groupId, partitions);
         return shard.group(groupId)
-                .map(group -> shard.membership().leave(group, identity))
+                .map(group -> shard.membership.leave(group, identity))
                 .orElse(Errors.UNKNOWN_MEMBER_ID);
     }
 
@@ -229,7 +221,7 @@ public final class GroupCoordinator {
         Errors error = availability(call.groupId(), partitions);
         if (error == Errors.NONE
                 && call.generation() >= 0
-                && shard(call.groupId(), partitions).group(call.groupId()).isEmpty()) {
+                && group(call.groupId(), partitions).isEmpty()) {
             error = Errors.ILLEGAL_GENERATION;
         }
         if (error != Errors.NONE) {
@@ -240,14 +232,13 @@ public final class GroupCoordinator {
             return CompletableFuture.completedFuture(results);
         }
         Shard shard = shard(call.groupId(), partitions);
-        return shard.offsets().commit(shard.getOrCreate(call.groupId()), call);
+        return shard.offsets.commit(shard.getOrCreate(call.groupId()), call);
     }
 
     /** Returns the group's committed offsets. Check {@link #availability} first. */
     public Map<TopicPartition, CommittedOffset> offsets(String groupId, int partitions) {
-        return shard(groupId, partitions)
-                .group(groupId)
-                .map(group -> Map.copyOf(group.offsets()))
+        return group(groupId, partitions)
+                .map(group -> Map.copyOf(group.offsets))
                 .orElse(Map.of());
     }
 
@@ -261,50 +252,46 @@ public final class GroupCoordinator {
 
     /** Deletes the committed offsets of deleted topics. */
     public void onTopicsDeleted(Set<String> topics) {
-        shards.values().stream()
-                .map(OwnedShard::shard)
-                .filter(Shard::loaded)
-                .forEach(shard -> shard.deleteTopicOffsets(topics));
+        shards.values().stream().filter(Shard::loaded).forEach(shard -> shard.deleteTopicOffsets(topics));
     }
 
     /** Handles ListGroups: returns the groups of all partitions that this broker leads. */
     public List<ListedGroup> list() {
-        List<ListedGroup> listed = new ArrayList<>();
-        shards.values()
-                .forEach(owned -> owned.shard()
-                        .groups()
-                        .forEach(group -> listed.add(new ListedGroup()
-                                .setGroupId(group.id())
-                                .setProtocolType(group.consumers()
-                                        .map(any -> "consumer")
-                                        .or(group::protocolType)
-                                        .orElse(""))
-                                .setGroupState(group.consumers()
-                                        .map(ConsumerGroup::state)
-                                        .orElse(group.state().displayName()))
-                                .setGroupType(group.consumers().isPresent() ? "consumer" : "classic"))));
-        return listed;
+        return shards.values().stream()
+                .flatMap(shard -> shard.groups().stream())
+                .map(GroupCoordinator::listed)
+                .toList();
+    }
+
+    private static ListedGroup listed(Group group) {
+        ListedGroup listed = new ListedGroup().setGroupId(group.id);
+        return group.consumers().isPresent()
+                ? listed.setGroupType("consumer")
+                        .setProtocolType("consumer")
+                        .setGroupState(group.consumers().get().state())
+                : listed.setGroupType("classic")
+                        .setProtocolType(group.protocolType().orElse(""))
+                        .setGroupState(group.state().toString());
     }
 
     /** Describes a classic group; empty if there is none. Check {@link #availability} first. */
     public Optional<DescribedGroup> describe(String groupId, int partitions) {
-        return shard(groupId, partitions)
-                .group(groupId)
+        return group(groupId, partitions)
                 .filter(group -> group.consumers().isEmpty())
                 .map(group -> {
                     String protocol = group.protocolName().orElse("");
-                    boolean stable = group.is(GroupState.STABLE);
+                    boolean stable = group.is(ClassicGroupState.STABLE);
                     return new DescribedGroup()
                             .setGroupId(groupId)
-                            .setGroupState(group.state().displayName())
+                            .setGroupState(group.state().toString())
                             .setProtocolType(group.protocolType().orElse(""))
                             .setProtocolData(stable ? protocol : "")
                             .setMembers(group.members().stream()
                                     .map(m -> new DescribedGroupMember()
                                             .setMemberId(m.id())
-                                            .setGroupInstanceId(m.instanceId().orElse(null))
-                                            .setClientId(m.clientId())
-                                            .setClientHost(m.clientHost())
+                                            .setGroupInstanceId(m.instanceId.orElse(null))
+                                            .setClientId(m.clientId)
+                                            .setClientHost(m.clientHost)
                                             .setMemberMetadata(stable ? m.metadata(protocol) : Member.NO_ASSIGNMENT)
                                             .setMemberAssignment(stable ? m.assignment() : Member.NO_ASSIGNMENT))
                                     .toList());
@@ -314,13 +301,10 @@ public final class GroupCoordinator {
     /**
      * A JoinGroup request.
      *
-     * @param groupId the group id
      * @param memberId the member id; "" for a new member
      * @param instanceId the {@code group.instance.id} of a static member
      * @param requiresKnownId whether a new dynamic member must first obtain an id and rejoin with it (KIP-394)
      * @param canSkipAssignment whether the client, as leader, supports skipping the assignment (KIP-814)
-     * @param clientId the client id
-     * @param clientHost the client's address
      * @param rebalanceTimeoutMs the maximum time that a rebalance waits for the member
      * @param sessionTimeoutMs the maximum time between heartbeats
      * @param protocolType {@code consumer} for consumers
@@ -343,12 +327,7 @@ public final class GroupCoordinator {
             protocols = List.copyOf(protocols);
         }
 
-        /**
-         * An assignment protocol.
-         *
-         * @param name the assignor's name
-         * @param metadata the subscription, which is opaque to the coordinator
-         */
+        /** An assignment protocol: the assignor's name, and a subscription that is opaque to the coordinator. */
         public record Protocol(String name, ByteBuffer metadata) {
             /** Stores a read-only view of the metadata. */
             public Protocol {
@@ -367,11 +346,9 @@ public final class GroupCoordinator {
     /**
      * An offset commit request.
      *
-     * @param groupId the group id
      * @param memberId the member id; "" for a manually assigned consumer or an admin client
      * @param instanceId the {@code group.instance.id} of a static member
      * @param generation the member's generation; negative if it has none
-     * @param offsets the offsets to commit
      * @param producer the transactional producer, or {@link ProducerIdAndEpoch#NONE}
      */
     public record CommitCall(

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -31,7 +31,6 @@ import org.apache.kafka.coordinator.group.generated.ConsumerGroupMetadataValue;
 import org.apache.kafka.coordinator.group.generated.CoordinatorRecordType;
 import org.apache.kafka.coordinator.group.generated.GroupMetadataKey;
 import org.apache.kafka.coordinator.group.generated.GroupMetadataValue;
-import org.apache.kafka.coordinator.group.generated.GroupMetadataValue.MemberMetadata;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
 
@@ -39,13 +38,13 @@ import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
 record GroupLog(CoordinatorLog log, GroupClock clock) {
     /** Writes the group's current metadata with the given assignments. */
     CompletionStage<Errors> save(Group group, Function<Member, byte[]> assignment) {
-        return append(List.of(GroupRecords.group(group, assignment, clock.wallMs())), Errors.UNKNOWN_SERVER_ERROR);
+        return append(List.of(GroupRecords.group(group, assignment, clock.wallMs())));
     }
 
     CompletionStage<Errors> save(
             Group group, Map<TopicPartition, CommittedOffset> offsets, ProducerIdAndEpoch producer) {
         List<SimpleRecord> records = new ArrayList<>();
-        offsets.forEach((id, offset) -> records.add(GroupRecords.offset(group.id(), id, offset, clock.wallMs())));
+        offsets.forEach((id, offset) -> records.add(GroupRecords.offset(group.id, id, offset, clock.wallMs())));
         CompletionStage<Void> appended = producer.isValid()
                 ? log.append(MemoryRecords.withTransactionalRecords(
                         Compression.NONE, producer.producerId, producer.epoch, 0, records.toArray(SimpleRecord[]::new)))
@@ -54,27 +53,27 @@ record GroupLog(CoordinatorLog log, GroupClock clock) {
     }
 
     CompletionStage<Errors> deleteOffsets(Group group, Collection<TopicPartition> offsets) {
-        return append(tombstones(group, offsets), Errors.UNKNOWN_SERVER_ERROR);
+        return append(tombstones(group, offsets));
     }
 
     /** Writes tombstones for the group and all its offsets, including pending ones, which precede them in the log. */
     CompletionStage<Errors> remove(Group group) {
         List<SimpleRecord> records = new ArrayList<>(tombstones(group, group.partitionsInLog()));
         records.addAll(group.consumers()
-                .orElseGet(() -> new ConsumerGroup(group.id()))
+                .orElseGet(() -> new ConsumerGroup(group.id))
                 .records(Optional.empty(), clock.wallMs()));
-        records.add(GroupRecords.groupTombstone(group.id(), clock.wallMs()));
-        return append(records, Errors.UNKNOWN_SERVER_ERROR);
+        records.add(GroupRecords.groupTombstone(group.id, clock.wallMs()));
+        return append(records);
     }
 
     private List<SimpleRecord> tombstones(Group group, Collection<TopicPartition> offsets) {
         return offsets.stream()
-                .map(id -> GroupRecords.offsetTombstone(group.id(), id, clock.wallMs()))
+                .map(id -> GroupRecords.offsetTombstone(group.id, id, clock.wallMs()))
                 .toList();
     }
 
-    CompletionStage<Errors> append(List<SimpleRecord> records, Errors tooLarge) {
-        return outcome(log.append(records), tooLarge);
+    CompletionStage<Errors> append(List<SimpleRecord> records) {
+        return outcome(log.append(records), Errors.UNKNOWN_SERVER_ERROR);
     }
 
     private static CompletionStage<Errors> outcome(CompletionStage<Void> append, Errors tooLarge) {
@@ -117,18 +116,10 @@ record GroupLog(CoordinatorLog log, GroupClock clock) {
                     .setLeader(group.leaderId().orElse(null))
                     .setCurrentStateTimestamp(group.stateSinceMs())
                     .setMembers(group.members().stream()
-                            .map(m -> new MemberMetadata()
-                                    .setMemberId(m.id())
-                                    .setGroupInstanceId(m.instanceId().orElse(null))
-                                    .setClientId(m.clientId())
-                                    .setClientHost(m.clientHost())
-                                    .setRebalanceTimeout(m.rebalanceTimeoutMs())
-                                    .setSessionTimeout(m.sessionTimeoutMs())
-                                    .setSubscription(m.metadata(protocol))
-                                    .setAssignment(assignment.apply(m)))
+                            .map(member -> member.toStored(protocol).setAssignment(assignment.apply(member)))
                             .toList());
             return new SimpleRecord(
-                    wallMs, groupKey(group.id()), MessageUtil.toVersionPrefixedBytes(VALUE_VERSION, value));
+                    wallMs, groupKey(group.id), MessageUtil.toVersionPrefixedBytes(VALUE_VERSION, value));
         }
 
         static SimpleRecord groupTombstone(String group, long wallMs) {
@@ -158,7 +149,6 @@ record GroupLog(CoordinatorLog log, GroupClock clock) {
                     new OffsetCommitKey().setGroup(group).setTopic(id.topic()).setPartition(id.partition()));
         }
 
-        /** Reads a record. */
         static Entry read(Record record) {
             if (!record.hasKey()) {
                 return new Entry.Other();
@@ -205,17 +195,13 @@ record GroupLog(CoordinatorLog log, GroupClock clock) {
             return new Entry.Other();
         }
 
-        private static <V extends ApiMessage> Optional<V> value(Record record, Reader<V> reader) {
+        private static <V> Optional<V> value(Record record, BiFunction<ByteBufferAccessor, Short, V> reader) {
             if (!record.hasValue()) {
                 return Optional.empty();
             }
             ByteBuffer bytes = record.value();
             short version = bytes.getShort();
-            return Optional.of(reader.read(new ByteBufferAccessor(bytes), version));
-        }
-
-        private interface Reader<V> {
-            V read(ByteBufferAccessor bytes, short version);
+            return Optional.of(reader.apply(new ByteBufferAccessor(bytes), version));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.sunder.broker.group;
 
 import io.sunder.broker.group.GroupCoordinator.JoinCall;
 import io.sunder.broker.group.GroupCoordinator.JoinCall.Protocol;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -9,14 +10,15 @@ import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.coordinator.group.generated.GroupMetadataValue.MemberMetadata;
 
 /** A member of a classic group: its join metadata, its assignment and its pending responses. */
 final class Member {
     static final byte[] NO_ASSIGNMENT = {};
 
-    private final Optional<String> instanceId;
-    private final String clientId;
-    private final String clientHost;
+    final Optional<String> instanceId;
+    final String clientId;
+    final String clientHost;
     private String id;
     private int rebalanceTimeoutMs;
     private int sessionTimeoutMs;
@@ -27,25 +29,35 @@ final class Member {
     private Optional<CompletableFuture<SyncGroupResponseData>> sync = Optional.empty();
 
     Member(String id, JoinCall call) {
-        this(id, call.instanceId(), call.clientId(), call.clientHost(), call.protocols());
-        rebalanceTimeoutMs = call.rebalanceTimeoutMs();
-        sessionTimeoutMs = call.sessionTimeoutMs();
-    }
-
-    Member(String id, Optional<String> instanceId, String clientId, String clientHost, List<Protocol> protocols) {
         this.id = id;
-        this.instanceId = instanceId;
-        this.clientId = clientId;
-        this.clientHost = clientHost;
-        this.protocols = protocols;
+        instanceId = call.instanceId();
+        clientId = call.clientId();
+        clientHost = call.clientHost();
+        update(call);
     }
 
-    /** Restores the timeouts and the assignment from a group metadata record, and returns this member. */
-    Member restore(int rebalanceMs, int sessionMs, byte[] memberAssignment) {
-        rebalanceTimeoutMs = rebalanceMs;
-        sessionTimeoutMs = sessionMs;
-        assignment = memberAssignment;
-        return this;
+    /** Restores a member from a group metadata record, which holds only the group's selected protocol. */
+    Member(MemberMetadata stored, String protocol) {
+        id = stored.memberId();
+        instanceId = Optional.ofNullable(stored.groupInstanceId());
+        clientId = stored.clientId();
+        clientHost = stored.clientHost();
+        protocols = List.of(new Protocol(protocol, ByteBuffer.wrap(stored.subscription())));
+        rebalanceTimeoutMs = stored.rebalanceTimeout() < 0 ? stored.sessionTimeout() : stored.rebalanceTimeout();
+        sessionTimeoutMs = stored.sessionTimeout();
+        assignment = stored.assignment();
+    }
+
+    /** Returns the member's entry in a group metadata record, without an assignment. */
+    MemberMetadata toStored(String protocol) {
+        return new MemberMetadata()
+                .setMemberId(id)
+                .setGroupInstanceId(instanceId.orElse(null))
+                .setClientId(clientId)
+                .setClientHost(clientHost)
+                .setRebalanceTimeout(rebalanceTimeoutMs)
+                .setSessionTimeout(sessionTimeoutMs)
+                .setSubscription(metadata(protocol));
     }
 
     String id() {
@@ -56,24 +68,8 @@ final class Member {
         id = newId;
     }
 
-    Optional<String> instanceId() {
-        return instanceId;
-    }
-
-    String clientId() {
-        return clientId;
-    }
-
-    String clientHost() {
-        return clientHost;
-    }
-
     int rebalanceTimeoutMs() {
         return rebalanceTimeoutMs;
-    }
-
-    int sessionTimeoutMs() {
-        return sessionTimeoutMs;
     }
 
     byte[] assignment() {
@@ -84,8 +80,8 @@ final class Member {
         assignment = bytes;
     }
 
-    List<Protocol> protocols() {
-        return protocols;
+    List<String> protocolNames() {
+        return protocols.stream().map(Protocol::name).toList();
     }
 
     /** Applies the protocols and timeouts of a rejoin. */
@@ -121,10 +117,6 @@ final class Member {
     /** Returns whether the session has expired. A member that awaits a response cannot heartbeat, and never expires. */
     boolean expired(long nowMs) {
         return nowMs >= deadlineMs && join.isEmpty() && sync.isEmpty();
-    }
-
-    long deadlineMs() {
-        return deadlineMs;
     }
 
     boolean awaitsJoin() {
@@ -179,7 +171,7 @@ final class Member {
                 response.setMembers(group.members().stream()
                         .map(m -> new JoinGroupResponseMember()
                                 .setMemberId(m.id())
-                                .setGroupInstanceId(m.instanceId().orElse(null))
+                                .setGroupInstanceId(m.instanceId.orElse(null))
                                 .setMetadata(m.metadata(group.protocolName().orElse(""))))
                         .toList());
             }

@@ -1,6 +1,5 @@
 package io.sunder.broker.group;
 
-import io.sunder.broker.group.Group.GroupState;
 import io.sunder.broker.group.GroupCoordinator.GroupClock;
 import io.sunder.broker.group.GroupCoordinator.JoinCall;
 import io.sunder.broker.group.Member.Responses;
@@ -10,12 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.apache.kafka.common.ClassicGroupState;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Handles JoinGroup, SyncGroup, Heartbeat and LeaveGroup. Members receive an assignment only after it is committed. */
 record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids, Rebalance rebalance, GroupLog log) {
@@ -23,7 +24,7 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
     private static final long NEW_MEMBER_JOIN_TIMEOUT_MS = 300_000;
 
     CompletableFuture<JoinGroupResponseData> join(Group group, JoinCall call) {
-        if (group.is(GroupState.DEAD)) {
+        if (group.is(ClassicGroupState.DEAD)) {
             return joinError(call, Errors.COORDINATOR_NOT_AVAILABLE);
         }
         if (group.consumers().isPresent()) {
@@ -33,7 +34,7 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
             group.clearMembers();
         }
         if (full(group, call)) {
-            group.pendingMembers().remove(call.memberId());
+            group.pendingMembers.remove(call.memberId());
             group.member(call.memberId()).ifPresent(member -> rebalance.removeMember(group, member));
             return CompletableFuture.completedFuture(Responses.join("", Errors.GROUP_MAX_SIZE_REACHED));
         }
@@ -56,14 +57,14 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
             return replace(group, call.instanceId().get(), id, call);
         }
         if (call.instanceId().isEmpty() && call.requiresKnownId()) {
-            group.pendingMembers().put(id, clock.nowMs() + call.sessionTimeoutMs());
+            group.pendingMembers.put(id, clock.nowMs() + call.sessionTimeoutMs());
             return CompletableFuture.completedFuture(Responses.join(id, Errors.MEMBER_ID_REQUIRED));
         }
         return add(group, id, call);
     }
 
     private CompletableFuture<JoinGroupResponseData> joinExistingMember(Group group, JoinCall call) {
-        if (group.pendingMembers().containsKey(call.memberId())) {
+        if (group.pendingMembers.containsKey(call.memberId())) {
             return add(group, call.memberId(), call);
         }
         Errors memberError = group.check(call.memberId(), call.instanceId());
@@ -72,14 +73,14 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
         }
         Member member = group.member(call.memberId()).orElseThrow();
         boolean same = member.hasProtocols(call.protocols());
-        boolean stays = switch (group.state()) {
-            case PREPARING_REBALANCE, EMPTY, DEAD -> false;
+        boolean keepsGeneration = switch (group.state()) {
+            case PREPARING_REBALANCE, EMPTY, DEAD, UNKNOWN -> false;
             // The previous response was lost.
             case COMPLETING_REBALANCE -> same;
             // A leader rejoins to trigger a rebalance, for example after it has seen new partitions.
             case STABLE -> same && !group.isLeader(member.id());
         };
-        if (stays) {
+        if (keepsGeneration) {
             member.resetSession(clock.nowMs());
             return CompletableFuture.completedFuture(Responses.joined(group, member));
         }
@@ -89,8 +90,8 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
 
     private CompletableFuture<JoinGroupResponseData> add(Group group, String id, JoinCall call) {
         Member member = new Member(id, call);
-        if (group.is(GroupState.PREPARING_REBALANCE) && group.generation() == 0) {
-            group.timer().onNewMember();
+        if (group.is(ClassicGroupState.PREPARING_REBALANCE) && group.generation() == 0) {
+            group.timer.onNewMember();
         }
         member.setDeadline(clock.nowMs() + NEW_MEMBER_JOIN_TIMEOUT_MS);
         group.add(member, Optional.of(call.protocolType()));
@@ -111,23 +112,21 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
         Member member = group.replace(instance, newId);
         member.update(call);
         member.resetSession(clock.nowMs());
-        if (!group.is(GroupState.STABLE) || !group.selectProtocol().equals(group.protocolName())) {
+        if (!group.is(ClassicGroupState.STABLE) || !group.selectProtocol().equals(group.protocolName())) {
             return waitForGeneration(group, member);
         }
         int generation = group.generation();
-        CompletableFuture<JoinGroupResponseData> future = new CompletableFuture<>();
-        log.save(group, Member::assignment).thenAccept(error -> {
+        return log.save(group, Member::assignment).toCompletableFuture().thenApply(error -> {
             if (error != Errors.NONE) {
-                future.complete(Responses.join(newId, error));
-            } else if (!group.is(GroupState.STABLE)
-                    || group.generation() != generation
-                    || group.member(newId).isEmpty()) {
-                future.complete(Responses.join(newId, Errors.REBALANCE_IN_PROGRESS));
-            } else {
-                future.complete(unchanged(group, member, call, leaderBefore));
+                return Responses.join(newId, error);
             }
+            boolean stillStable = group.is(ClassicGroupState.STABLE)
+                    && group.generation() == generation
+                    && group.member(newId).isPresent();
+            return stillStable
+                    ? unchanged(group, member, call, leaderBefore)
+                    : Responses.join(newId, Errors.REBALANCE_IN_PROGRESS);
         });
-        return future;
     }
 
     private static JoinGroupResponseData unchanged(
@@ -149,9 +148,9 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
             return CompletableFuture.completedFuture(Responses.sync(syncError));
         }
         Member member = group.member(call.memberId()).orElseThrow();
-        group.unsynced().remove(member.id());
+        group.unsynced.remove(member.id());
         member.resetSession(clock.nowMs());
-        if (group.is(GroupState.STABLE)) {
+        if (group.is(ClassicGroupState.STABLE)) {
             return CompletableFuture.completedFuture(Responses.synced(group, member));
         }
         CompletableFuture<SyncGroupResponseData> future = new CompletableFuture<>();
@@ -163,7 +162,7 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
     }
 
     private static Errors validateSync(Group group, SyncGroupRequestData call) {
-        if (group.is(GroupState.DEAD)) {
+        if (group.is(ClassicGroupState.DEAD)) {
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }
         Errors memberError =
@@ -175,14 +174,14 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
             return Errors.INCONSISTENT_GROUP_PROTOCOL;
         }
         return switch (group.state()) {
-            case EMPTY, DEAD -> Errors.UNKNOWN_MEMBER_ID;
+            case EMPTY, DEAD, UNKNOWN -> Errors.UNKNOWN_MEMBER_ID;
             case PREPARING_REBALANCE -> Errors.REBALANCE_IN_PROGRESS;
             case COMPLETING_REBALANCE, STABLE -> Errors.NONE;
         };
     }
 
-    private static boolean differs(@org.jspecify.annotations.Nullable String requested, Optional<String> own) {
-        return requested != null && !own.equals(Optional.of(requested));
+    private static boolean differs(@Nullable String requested, Optional<String> actual) {
+        return requested != null && !actual.equals(Optional.of(requested));
     }
 
     private void storeAssignment(Group group, SyncGroupRequestData call) {
@@ -191,7 +190,7 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
         int generation = group.generation();
         log.save(group, member -> parts.getOrDefault(member.id(), Member.NO_ASSIGNMENT))
                 .thenAccept(error -> {
-                    if (!group.is(GroupState.COMPLETING_REBALANCE) || group.generation() != generation) {
+                    if (!group.is(ClassicGroupState.COMPLETING_REBALANCE) || group.generation() != generation) {
                         return;
                     }
                     if (error == Errors.NONE) {
@@ -204,7 +203,7 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
     }
 
     private void propagateAssignment(Group group, Map<String, byte[]> parts) {
-        group.transitionTo(GroupState.STABLE, clock.wallMs());
+        group.transitionTo(ClassicGroupState.STABLE, clock.wallMs());
         for (Member member : List.copyOf(group.members())) {
             member.assign(parts.getOrDefault(member.id(), Member.NO_ASSIGNMENT));
             member.resetSession(clock.nowMs());
@@ -213,7 +212,7 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
     }
 
     Errors heartbeat(Group group, HeartbeatRequestData call) {
-        if (group.is(GroupState.DEAD)) {
+        if (group.is(ClassicGroupState.DEAD)) {
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }
         Errors memberError =
@@ -222,11 +221,11 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
             return memberError;
         }
         group.member(call.memberId()).orElseThrow().resetSession(clock.nowMs());
-        return group.is(GroupState.PREPARING_REBALANCE) ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
+        return group.is(ClassicGroupState.PREPARING_REBALANCE) ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
     }
 
     Errors leave(Group group, MemberIdentity identity) {
-        if (group.is(GroupState.DEAD)) {
+        if (group.is(ClassicGroupState.DEAD)) {
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }
         Optional<String> instance = Optional.ofNullable(identity.groupInstanceId());
@@ -234,7 +233,7 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
         String id = identity.memberId().isEmpty()
                 ? instance.flatMap(group::memberOf).orElse("")
                 : identity.memberId();
-        if (group.pendingMembers().remove(id) != null) {
+        if (group.pendingMembers.remove(id) != null) {
             rebalance.maybeCompleteJoin(group);
             return Errors.NONE;
         }

@@ -1,6 +1,5 @@
 package io.sunder.broker.group;
 
-import io.sunder.broker.group.Group.GroupState;
 import io.sunder.broker.group.GroupCoordinator.CommitCall;
 import io.sunder.broker.group.GroupCoordinator.CommittedOffset;
 import io.sunder.broker.group.GroupCoordinator.GroupClock;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.ClassicGroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ConsumerProtocolSubscription;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -40,21 +40,21 @@ record Offsets(GroupSettings settings, GroupClock clock, GroupLog log) {
         }
 
         // Commits complete in log order, so an earlier one never overwrites a later one.
-        group.commitBegins(accepted.keySet());
-        long position = group.transactionalOffsets().position();
+        group.commitStarted(accepted.keySet());
+        long position = group.transactionalOffsets.position();
         boolean transactional = call.producer().isValid();
         CompletableFuture<Errors> saved =
                 log.save(group, accepted, call.producer()).toCompletableFuture();
         // Unless the append was rejected immediately, the offsets are in the log. Their marker commits them regardless
         // of the response that the producer receives.
         if (transactional && saved.getNow(Errors.NONE) == Errors.NONE) {
-            group.transactionalOffsets().add(call.producer().producerId, accepted);
+            group.transactionalOffsets.add(call.producer().producerId, accepted);
         }
         return saved.thenApply(error -> {
-            group.commitEnds(accepted.keySet());
+            group.commitCompleted(accepted.keySet());
             if (error == Errors.NONE && !transactional) {
-                group.offsets().putAll(accepted);
-                group.transactionalOffsets().supersede(accepted.keySet(), position);
+                group.offsets.putAll(accepted);
+                group.transactionalOffsets.supersede(accepted.keySet(), position);
             }
             accepted.keySet().forEach(id -> results.put(id, error));
             return results;
@@ -62,7 +62,7 @@ record Offsets(GroupSettings settings, GroupClock clock, GroupLog log) {
     }
 
     private static Errors validateCommit(Group group, CommitCall call) {
-        if (group.is(GroupState.DEAD)) {
+        if (group.is(ClassicGroupState.DEAD)) {
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }
         boolean transactional = call.producer().isValid();
@@ -78,7 +78,9 @@ record Offsets(GroupSettings settings, GroupClock clock, GroupLog log) {
         if (memberError != Errors.NONE) {
             return memberError;
         }
-        return group.is(GroupState.COMPLETING_REBALANCE) && !transactional ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
+        return group.is(ClassicGroupState.COMPLETING_REBALANCE) && !transactional
+                ? Errors.REBALANCE_IN_PROGRESS
+                : Errors.NONE;
     }
 
     /** Deletes the offsets of deleted topics. */
@@ -88,8 +90,8 @@ record Offsets(GroupSettings settings, GroupClock clock, GroupLog log) {
                 .collect(Collectors.toSet());
         if (!deleted.isEmpty()) {
             log.deleteOffsets(group, deleted);
-            group.offsets().keySet().removeAll(deleted);
-            group.transactionalOffsets().supersede(deleted, Long.MAX_VALUE);
+            group.offsets.keySet().removeAll(deleted);
+            group.transactionalOffsets.supersede(deleted, Long.MAX_VALUE);
         }
     }
 
@@ -98,11 +100,11 @@ record Offsets(GroupSettings settings, GroupClock clock, GroupLog log) {
         if (expired.isEmpty()) {
             return;
         }
-        group.writeBegins();
+        group.writeStarted();
         log.deleteOffsets(group, expired).thenAccept(error -> {
-            group.writeEnds();
+            group.writeCompleted();
             if (error == Errors.NONE) {
-                group.offsets().keySet().removeAll(expired);
+                group.offsets.keySet().removeAll(expired);
             }
         });
     }
@@ -119,7 +121,7 @@ record Offsets(GroupSettings settings, GroupClock clock, GroupLog log) {
         /** Returns the partitions whose offsets have expired at the given wall-clock time. */
         Set<TopicPartition> expired(Group group, long wallMs) {
             if (group.consumers().isPresent()) {
-                Set<String> used = group.offsets().keySet().stream()
+                Set<String> used = group.offsets.keySet().stream()
                         .map(TopicPartition::topic)
                         .filter(group.consumers().get()::subscribesTo)
                         .collect(Collectors.toSet());
@@ -140,13 +142,13 @@ record Offsets(GroupSettings settings, GroupClock clock, GroupLog log) {
                     subscribed(group)
                             .map(topics -> expired(group, topics, CommittedOffset::commitTimestampMs, wallMs))
                             .orElse(Set.of());
-                case PREPARING_REBALANCE, COMPLETING_REBALANCE, DEAD -> Set.of();
+                case PREPARING_REBALANCE, COMPLETING_REBALANCE, DEAD, UNKNOWN -> Set.of();
             };
         }
 
         private Set<TopicPartition> expired(
                 Group group, Set<String> used, ToLongFunction<CommittedOffset> unusedSinceMs, long wallMs) {
-            return group.offsets().entrySet().stream()
+            return group.offsets.entrySet().stream()
                     .filter(entry -> !used.contains(entry.getKey().topic())
                             && wallMs - unusedSinceMs.applyAsLong(entry.getValue()) >= retentionMs)
                     .map(Map.Entry::getKey)

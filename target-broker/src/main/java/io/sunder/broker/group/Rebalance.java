@@ -1,34 +1,33 @@
 package io.sunder.broker.group;
 
-import io.sunder.broker.group.Group.GroupState;
 import io.sunder.broker.group.GroupCoordinator.GroupClock;
 import io.sunder.broker.group.Member.Responses;
-import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.ClassicGroupState;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Moves a classic group from one generation to the next, and expires its members. */
 record Rebalance(GroupSettings settings, GroupClock clock, GroupLog log) {
     /** Starts a rebalance, or tries to complete the join phase if one is in progress. */
     void prepareIfNeeded(Group group) {
-        if (group.is(GroupState.PREPARING_REBALANCE)) {
+        if (group.is(ClassicGroupState.PREPARING_REBALANCE)) {
             maybeCompleteJoin(group);
-        } else if (!group.is(GroupState.DEAD)) {
+        } else if (!group.is(ClassicGroupState.DEAD)) {
             prepare(group);
         }
     }
 
     private void prepare(Group group) {
-        if (group.is(GroupState.COMPLETING_REBALANCE)) {
+        if (group.is(ClassicGroupState.COMPLETING_REBALANCE)) {
             dropAssignments(group, Errors.REBALANCE_IN_PROGRESS);
         }
-        if (group.is(GroupState.EMPTY)) {
-            group.timer().startInitial(clock.nowMs(), settings.initialRebalanceDelayMs(), group.rebalanceTimeoutMs());
+        if (group.is(ClassicGroupState.EMPTY)) {
+            group.timer.startInitial(clock.nowMs(), settings.initialRebalanceDelayMs(), group.rebalanceTimeoutMs());
         } else {
-            group.timer().start(clock.nowMs(), group.rebalanceTimeoutMs());
+            group.timer.start(clock.nowMs(), group.rebalanceTimeoutMs());
         }
-        group.unsynced().clear();
-        group.transitionTo(GroupState.PREPARING_REBALANCE, clock.wallMs());
+        group.unsynced.clear();
+        group.transitionTo(ClassicGroupState.PREPARING_REBALANCE, clock.wallMs());
         maybeCompleteJoin(group);
     }
 
@@ -42,48 +41,35 @@ record Rebalance(GroupSettings settings, GroupClock clock, GroupLog log) {
 
     /** Completes the join phase if all members have joined. */
     void maybeCompleteJoin(Group group) {
-        if (group.is(GroupState.PREPARING_REBALANCE) && group.timer().mayEndEarly() && group.hasAllMembersJoined()) {
+        if (group.is(ClassicGroupState.PREPARING_REBALANCE)
+                && group.timer.mayEndEarly()
+                && group.hasAllMembersJoined()) {
             completeJoin(group);
         }
     }
 
     private void completeJoin(Group group) {
         long now = clock.nowMs();
-        List<Member> notRejoined =
-                group.members().stream().filter(m -> !m.awaitsJoin()).toList();
-        notRejoined.stream().filter(m -> m.instanceId().isEmpty()).forEach(group::remove);
-        if (!group.members().isEmpty() && !electLeader(group)) {
-            group.timer().start(now, group.rebalanceTimeoutMs());
+        List.copyOf(group.members()).stream()
+                .filter(member -> !member.awaitsJoin() && member.instanceId.isEmpty())
+                .forEach(group::remove);
+        if (!group.members().isEmpty() && !group.electLeader()) {
+            group.timer.start(now, group.rebalanceTimeoutMs());
             return;
         }
         group.nextGeneration();
         if (group.members().isEmpty()) {
-            group.transitionTo(GroupState.EMPTY, clock.wallMs());
+            group.transitionTo(ClassicGroupState.EMPTY, clock.wallMs());
             log.save(group, member -> Member.NO_ASSIGNMENT);
             return;
         }
-        group.transitionTo(GroupState.COMPLETING_REBALANCE, clock.wallMs());
-        group.timer().syncUntil(now + group.rebalanceTimeoutMs());
-        group.members().forEach(member -> group.unsynced().add(member.id()));
+        group.transitionTo(ClassicGroupState.COMPLETING_REBALANCE, clock.wallMs());
+        group.timer.syncUntil(now + group.rebalanceTimeoutMs());
+        group.members().forEach(member -> group.unsynced.add(member.id()));
         for (Member member : List.copyOf(group.members())) {
             member.resetSession(now);
             member.completeJoin(Responses.joined(group, member));
         }
-    }
-
-    /** Elects a leader that has rejoined and can assign. Returns false if only static members remain and none has. */
-    private static boolean electLeader(Group group) {
-        if (group.leaderId().flatMap(group::member).filter(Member::awaitsJoin).isPresent()) {
-            return true;
-        }
-        return group.members().stream()
-                .filter(Member::awaitsJoin)
-                .findFirst()
-                .map(member -> {
-                    group.setLeader(member.id());
-                    return true;
-                })
-                .orElse(false);
     }
 
     /** Removes a member and rebalances the others. */
@@ -96,7 +82,7 @@ record Rebalance(GroupSettings settings, GroupClock clock, GroupLog log) {
     /** Expires the timeouts of one group. */
     void tick(Group group) {
         long now = clock.nowMs();
-        if (group.pendingMembers().values().removeIf(until -> now >= until)) {
+        if (group.pendingMembers.values().removeIf(until -> now >= until)) {
             maybeCompleteJoin(group);
         }
         for (Member member : List.copyOf(group.members())) {
@@ -104,15 +90,14 @@ record Rebalance(GroupSettings settings, GroupClock clock, GroupLog log) {
                 removeMember(group, member);
             }
         }
-        if (group.is(GroupState.PREPARING_REBALANCE)
-                && group.timer().joinExpired(now, settings.initialRebalanceDelayMs())) {
+        if (group.is(ClassicGroupState.PREPARING_REBALANCE)
+                && group.timer.joinExpired(now, settings.initialRebalanceDelayMs())) {
             completeJoin(group);
         }
-        if (group.is(GroupState.COMPLETING_REBALANCE)
-                && !group.unsynced().isEmpty()
-                && group.timer().syncExpired(now)) {
-            List<String> late = new ArrayList<>(group.unsynced());
-            late.forEach(id -> group.member(id).ifPresent(group::remove));
+        if (group.is(ClassicGroupState.COMPLETING_REBALANCE)
+                && !group.unsynced.isEmpty()
+                && group.timer.syncExpired(now)) {
+            List.copyOf(group.unsynced).forEach(id -> group.member(id).ifPresent(group::remove));
             prepareIfNeeded(group);
         }
     }

@@ -1,15 +1,12 @@
 package io.sunder.broker.group;
 
-import io.sunder.broker.group.Group.GroupState;
 import io.sunder.broker.group.GroupCoordinator.ConsumerCall;
 import io.sunder.broker.group.GroupCoordinator.GroupClock;
-import io.sunder.broker.group.GroupCoordinator.JoinCall.Protocol;
 import io.sunder.broker.group.GroupLog.GroupRecords;
 import io.sunder.broker.group.GroupLog.GroupRecords.Entry;
 import io.sunder.broker.group.Offsets.Retention;
 import io.sunder.broker.replica.CoordinatorLog;
 import io.sunder.broker.replica.MetadataImage;
-import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,31 +16,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.ClassicGroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.coordinator.group.generated.GroupMetadataValue;
 
 /** The groups of one {@code __consumer_offsets} partition during one leader epoch. */
 final class Shard {
+    final int leaderEpoch;
+    final Membership membership;
+    final Offsets offsets;
     private final CoordinatorLog log;
     private final GroupClock clock;
     private final GroupLog writer;
     private final Rebalance rebalance;
-    private final Membership membership;
-    private final Offsets offsets;
     private final Retention retention;
     private final GroupSettings settings;
     private final Map<String, Group> groups = new LinkedHashMap<>();
-    private final Loader loader;
     private long nextOffset;
     private boolean loaded;
     private long nextCheckMs;
 
-    Shard(GroupSettings settings, GroupClock clock, Supplier<String> ids, CoordinatorLog log) {
+    Shard(GroupSettings settings, GroupClock clock, Supplier<String> ids, CoordinatorLog log, int leaderEpoch) {
+        this.leaderEpoch = leaderEpoch;
         this.log = log;
         this.clock = clock;
         this.writer = new GroupLog(log, clock);
@@ -52,7 +50,6 @@ final class Shard {
         this.offsets = new Offsets(settings, clock, writer);
         this.retention = new Retention(settings.retentionMs());
         this.settings = settings;
-        this.loader = new Loader(groups, clock);
     }
 
     boolean loaded() {
@@ -71,23 +68,15 @@ final class Shard {
         return List.copyOf(groups.values());
     }
 
-    Membership membership() {
-        return membership;
-    }
-
-    Offsets offsets() {
-        return offsets;
-    }
-
     /** See {@link GroupCoordinator#consumerHeartbeat}. */
     CompletionStage<ConsumerGroupHeartbeatResponseData> heartbeat(ConsumerCall call, MetadataImage image) {
         Group group = getOrCreate(call.data().groupId());
-        if (group.is(GroupState.DEAD)) {
+        if (group.is(ClassicGroupState.DEAD)) {
             throw Errors.COORDINATOR_NOT_AVAILABLE.exception();
         }
-        if (!group.is(GroupState.EMPTY)) {
+        if (!group.is(ClassicGroupState.EMPTY)) {
             throw Errors.GROUP_ID_NOT_FOUND.exception(
-                    "Group " + group.id()
+                    "Group " + group.id
                             + " has members with group.protocol=classic; this broker changes the protocol of a group only while it is empty");
         }
         ConsumerGroup consumers = group.asConsumerGroup();
@@ -102,12 +91,11 @@ final class Shard {
     /** See {@link GroupCoordinator#endTransaction}. */
     CompletionStage<Void> endTransaction(MemoryRecords marker) {
         Map<Group, Long> positions = groups.values().stream()
-                .filter(group -> !group.transactionalOffsets().isEmpty())
-                .collect(Collectors.toMap(
-                        group -> group, group -> group.transactionalOffsets().position()));
+                .filter(group -> !group.transactionalOffsets.isEmpty())
+                .collect(Collectors.toMap(group -> group, group -> group.transactionalOffsets.position()));
         return log.append(marker)
                 .thenRun(() -> positions.forEach((group, position) ->
-                        group.offsets().putAll(group.transactionalOffsets().end(marker.firstBatch(), position))));
+                        group.offsets.putAll(group.transactionalOffsets.end(marker.firstBatch(), position))));
     }
 
     /** Continues loading, or expires the timeouts of the groups. */
@@ -121,13 +109,13 @@ final class Shard {
             group.consumers()
                     .filter(consumers -> consumers.expire(clock.nowMs(), settings.consumerSessionMs()))
                     .ifPresent(consumers -> consumers.save(writer, clock.wallMs()));
-            boolean removable = group.is(GroupState.EMPTY)
+            boolean removable = group.is(ClassicGroupState.EMPTY)
                     && group.generation() == 0
                     && group.consumers().isEmpty()
-                    && group.offsets().isEmpty()
-                    && group.pendingMembers().isEmpty();
+                    && group.offsets.isEmpty()
+                    && group.pendingMembers.isEmpty();
             if (removable && !group.hasPendingWrites()) {
-                groups.remove(group.id());
+                groups.remove(group.id);
             }
         }
         if (clock.nowMs() >= nextCheckMs) {
@@ -146,8 +134,8 @@ final class Shard {
                 continue;
             }
             Set<TopicPartition> expired = retention.expired(group, clock.wallMs());
-            boolean all = expired.containsAll(group.offsets().keySet());
-            if (all && group.isEmpty() && group.pendingMembers().isEmpty()) {
+            boolean all = expired.containsAll(group.offsets.keySet());
+            if (all && group.isEmpty() && group.pendingMembers.isEmpty()) {
                 CompletableFuture<Errors> unused = remove(group);
             } else {
                 offsets.expire(group, expired);
@@ -157,7 +145,7 @@ final class Shard {
 
     private void load() {
         CoordinatorLog.Chunk chunk = log.read(nextOffset);
-        chunk.batches().forEach(loader::replay);
+        chunk.batches().forEach(this::replay);
         nextOffset = chunk.nextOffset();
         loaded = chunk.complete();
         if (loaded) {
@@ -181,19 +169,17 @@ final class Shard {
 
     private CompletableFuture<Errors> remove(Group group) {
         long emptySinceMs = group.stateSinceMs();
-        group.transitionTo(GroupState.DEAD, clock.wallMs());
-        CompletableFuture<Errors> result = new CompletableFuture<>();
-        group.writeBegins();
-        writer.remove(group).thenAccept(error -> {
-            group.writeEnds();
+        group.transitionTo(ClassicGroupState.DEAD, clock.wallMs());
+        group.writeStarted();
+        return writer.remove(group).toCompletableFuture().thenApply(error -> {
+            group.writeCompleted();
             if (error == Errors.NONE) {
-                groups.remove(group.id());
+                groups.remove(group.id);
             } else {
-                group.transitionTo(GroupState.EMPTY, emptySinceMs);
+                group.transitionTo(ClassicGroupState.EMPTY, emptySinceMs);
             }
-            result.complete(error);
+            return error;
         });
-        return result;
     }
 
     void deleteTopicOffsets(Set<String> topics) {
@@ -203,78 +189,43 @@ final class Shard {
     /** Unloads the groups and fails pending requests with NOT_COORDINATOR. */
     void close() {
         for (Group group : groups()) {
-            group.transitionTo(GroupState.DEAD, clock.wallMs());
+            group.transitionTo(ClassicGroupState.DEAD, clock.wallMs());
             List.copyOf(group.members()).forEach(member -> member.failPendingRequests(Errors.NOT_COORDINATOR));
         }
         groups.clear();
     }
 
-    /** Rebuilds the groups of a partition from its records. */
-    record Loader(Map<String, Group> groups, GroupClock clock) {
-        void replay(RecordBatch batch) {
-            if (batch.isControlBatch()) {
-                groups.values().stream()
-                        .filter(group -> !group.transactionalOffsets().isEmpty())
-                        .forEach(group -> group.offsets()
-                                .putAll(group.transactionalOffsets().end(batch, Long.MAX_VALUE)));
-                return;
-            }
-            for (Record record : batch) {
-                Entry entry = GroupRecords.read(record);
-                if (entry instanceof Entry.OfGroup stored) {
-                    stored.value()
-                            .ifPresentOrElse(
-                                    value -> restore(group(stored.id()), value), () -> groups.remove(stored.id()));
-                } else if (entry instanceof Entry.OfOffset stored) {
-                    replay(stored, batch);
-                } else if (entry instanceof Entry.OfConsumers stored) {
-                    stored.change().accept(group(stored.id()).asConsumerGroup());
-                }
+    /** Applies a batch of the log while the groups are being loaded. */
+    private void replay(RecordBatch batch) {
+        if (batch.isControlBatch()) {
+            groups.values().stream()
+                    .filter(group -> !group.transactionalOffsets.isEmpty())
+                    .forEach(group -> group.offsets.putAll(group.transactionalOffsets.end(batch, Long.MAX_VALUE)));
+            return;
+        }
+        for (Record record : batch) {
+            Entry entry = GroupRecords.read(record);
+            if (entry instanceof Entry.OfGroup stored) {
+                stored.value()
+                        .ifPresentOrElse(
+                                value -> getOrCreate(stored.id()).restore(value), () -> groups.remove(stored.id()));
+            } else if (entry instanceof Entry.OfOffset stored) {
+                replay(stored, batch);
+            } else if (entry instanceof Entry.OfConsumers stored) {
+                stored.change().accept(getOrCreate(stored.id()).asConsumerGroup());
             }
         }
+    }
 
-        private Group group(String id) {
-            return groups.computeIfAbsent(id, any -> new Group(id, clock.wallMs()));
-        }
-
-        private void replay(Entry.OfOffset entry, RecordBatch batch) {
-            Group group = group(entry.group());
-            if (batch.isTransactional()) {
-                group.transactionalOffsets()
-                        .add(
-                                batch.producerId(),
-                                Map.of(entry.partition(), entry.value().orElseThrow()));
-            } else {
-                group.offsets()
-                        .compute(
-                                entry.partition(), (id, before) -> entry.value().orElse(null));
-                group.transactionalOffsets().supersede(Set.of(entry.partition()), Long.MAX_VALUE);
-            }
-        }
-
-        private static void restore(Group group, GroupMetadataValue value) {
-            group.clearMembers();
-            Optional<String> type = Optional.ofNullable(value.protocolType()).filter(name -> !name.isEmpty());
-            Optional<String> protocol = Optional.ofNullable(value.protocol());
-            for (GroupMetadataValue.MemberMetadata stored : value.members()) {
-                List<Protocol> protocols =
-                        List.of(new Protocol(protocol.orElse(""), ByteBuffer.wrap(stored.subscription())));
-                Member member = new Member(
-                        stored.memberId(),
-                        Optional.ofNullable(stored.groupInstanceId()),
-                        stored.clientId(),
-                        stored.clientHost(),
-                        protocols);
-                group.add(
-                        member.restore(
-                                stored.rebalanceTimeout() < 0 ? stored.sessionTimeout() : stored.rebalanceTimeout(),
-                                stored.sessionTimeout(),
-                                stored.assignment()),
-                        type);
-            }
-            group.restore(value.generation(), type, protocol, Optional.ofNullable(value.leader()));
-            group.transitionTo(
-                    value.members().isEmpty() ? GroupState.EMPTY : GroupState.STABLE, value.currentStateTimestamp());
+    private void replay(Entry.OfOffset entry, RecordBatch batch) {
+        Group group = getOrCreate(entry.group());
+        if (batch.isTransactional()) {
+            group.transactionalOffsets.add(
+                    batch.producerId(), Map.of(entry.partition(), entry.value().orElseThrow()));
+        } else {
+            group.offsets.compute(
+                    entry.partition(), (id, before) -> entry.value().orElse(null));
+            group.transactionalOffsets.supersede(Set.of(entry.partition()), Long.MAX_VALUE);
         }
     }
 }

@@ -23,12 +23,7 @@ public final class DiskLogs implements ReplicaLogs {
     private final Supplier<MetadataImage> image;
     private final Map<String, Map<String, String>> seenSettings = new HashMap<>();
 
-    /**
-     * Creates an instance for a log directory.
-     *
-     * @param defaults the default log settings
-     * @param image supplies the metadata; called on the core thread
-     */
+    /** Creates the logs of a directory. {@code image} supplies the metadata and is called on the core thread. */
     public DiskLogs(LogDirectory directory, LogConfig defaults, Supplier<MetadataImage> image) {
         this.directory = directory;
         this.defaults = defaults;
@@ -39,13 +34,9 @@ public final class DiskLogs implements ReplicaLogs {
     public ReplicaLog open(TopicPartition partition) {
         Uuid topicId = Optional.ofNullable(image.get().topics().get(partition.topic()))
                 .orElseThrow(() -> new UnknownTopicIdException("unknown topic id for topic " + partition.topic()));
-        Optional<PartitionLog> older =
-                directory.log(partition).filter(log -> !log.topicId().equals(topicId));
-        if (older.isPresent()) {
-            LOG.info(
-                    "Deleting the log of {}: it belongs to the previous topic id {}",
-                    partition,
-                    older.get().topicId());
+        Uuid storedId = directory.log(partition).map(PartitionLog::topicId).orElse(topicId);
+        if (!storedId.equals(topicId)) {
+            LOG.info("Deleting the log of {}: it belongs to the previous topic id {}", partition, storedId);
             directory.delete(partition);
         }
         LogConfig config = configOf(partition.topic());
@@ -82,10 +73,7 @@ public final class DiskLogs implements ReplicaLogs {
         });
     }
 
-    /**
-     * Returns the defaults with the topic's overrides. Invalid overrides, normally rejected by the controller, are
-     * ignored.
-     */
+    /** Applies the topic's overrides. Invalid ones, which the controller normally rejects, are ignored. */
     private LogConfig configOf(String topic) {
         try {
             return defaults.overriddenBy(image.get().settings("topic:" + topic));

@@ -13,7 +13,6 @@ import java.util.List;
 /**
  * The {@code leader-epoch-checkpoint} file, which stores the {@link LeaderEpochs} of a log.
  *
- * @param directory the log's directory
  * @param behaviour with the defect KAFKA-16541, changes are written only on a clean shutdown
  */
 record LeaderEpochFile(Path directory, Behaviour behaviour) {

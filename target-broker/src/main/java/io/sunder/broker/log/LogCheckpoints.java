@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * The checkpoint files of a log directory: recovery points, log start offsets and high watermarks, with one
@@ -92,7 +93,7 @@ final class LogCheckpoints {
     /** Durably deletes the marker. Call it before any write, so that a later crash triggers recovery. */
     void deleteCleanShutdownMarker() throws IOException {
         if (Files.deleteIfExists(directory.resolve(CLEAN_SHUTDOWN))) {
-            LogFiles.syncDirectory(directory);
+            Utils.flushDir(directory);
         }
     }
 }

@@ -1,10 +1,12 @@
 package io.sunder.broker.log;
 
 import io.sunder.broker.defect.Behaviour;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.record.TimestampType;
@@ -18,7 +20,6 @@ import org.apache.kafka.common.record.TimestampType;
  * @param indexIntervalBytes {@code index.interval.bytes}: the approximate number of bytes between index entries
  * @param retentionBytes {@code retention.bytes}; -1 for no limit
  * @param retentionMs {@code retention.ms}; -1 for no limit
- * @param cleanup the cleanup policy and compaction settings
  * @param maxMessageBytes {@code max.message.bytes}: the largest batch that a leader accepts
  * @param timestampType {@code message.timestamp.type}
  * @param timestampBeforeMaxMs {@code message.timestamp.before.max.ms}
@@ -28,6 +29,7 @@ import org.apache.kafka.common.record.TimestampType;
  * @param fileDeleteDelayMs {@code file.delete.delay.ms}: the time between renaming a file and deleting it
  * @param producerExpirationMs {@code producer.id.expiration.ms}: the inactivity after which producer state is removed
  * @param behaviour the planted defects; normally none
+ * @param settings all values in canonical form by topic-level name, as reported by {@code DescribeConfigs}
  */
 public record LogConfig(
         int segmentBytes,
@@ -45,68 +47,35 @@ public record LogConfig(
         long flushMs,
         long fileDeleteDelayMs,
         long producerExpirationMs,
-        Behaviour behaviour) {
+        Behaviour behaviour,
+        Map<String, String> settings) {
 
-    /** Maps each broker-level log setting to the topic setting for which it is the default. */
-    private static final Map<String, String> BROKER_NAMES = Map.ofEntries(
-            Map.entry("log.segment.bytes", "segment.bytes"),
-            Map.entry("log.roll.ms", "segment.ms"),
-            Map.entry("log.index.size.max.bytes", "segment.index.bytes"),
-            Map.entry("log.index.interval.bytes", "index.interval.bytes"),
-            Map.entry("log.retention.bytes", "retention.bytes"),
-            Map.entry("log.retention.ms", "retention.ms"),
-            Map.entry("log.cleanup.policy", "cleanup.policy"),
-            Map.entry("log.cleaner.min.cleanable.ratio", "min.cleanable.dirty.ratio"),
-            Map.entry("log.cleaner.min.compaction.lag.ms", "min.compaction.lag.ms"),
-            Map.entry("log.cleaner.max.compaction.lag.ms", "max.compaction.lag.ms"),
-            Map.entry("log.cleaner.delete.retention.ms", "delete.retention.ms"),
-            Map.entry("compression.type", "compression.type"),
-            Map.entry("message.max.bytes", "max.message.bytes"),
-            Map.entry("log.message.timestamp.type", "message.timestamp.type"),
-            Map.entry("log.message.timestamp.before.max.ms", "message.timestamp.before.max.ms"),
-            Map.entry("log.message.timestamp.after.max.ms", "message.timestamp.after.max.ms"),
-            Map.entry("log.flush.interval.messages", "flush.messages"),
-            Map.entry("log.flush.interval.ms", "flush.ms"),
-            Map.entry("log.segment.delete.delay.ms", "file.delete.delay.ms"),
-            Map.entry("producer.id.expiration.ms", "producer.id.expiration.ms"));
+    /** A topic-level setting, the broker-level setting that supplies its default, and Kafka's default. */
+    private record Setting(String name, String brokerName, Object defaultValue) {}
 
-    private static final LogConfig DEFAULTS = new LogConfig(
-            1 << 30,
-            7L * 24 * 3600 * 1000,
-            10 << 20,
-            4096,
-            -1,
-            7L * 24 * 3600 * 1000,
-            new Cleanup(true, false, 0.5, 0, Long.MAX_VALUE, 86_400_000),
-            1_048_588,
-            TimestampType.CREATE_TIME,
-            Long.MAX_VALUE,
-            3_600_000,
-            Long.MAX_VALUE,
-            Long.MAX_VALUE,
-            60_000,
-            86_400_000,
-            Behaviour.correct());
+    private static final List<Setting> SETTINGS = List.of(
+            new Setting("segment.bytes", "log.segment.bytes", 1 << 30),
+            new Setting("segment.ms", "log.roll.ms", TimeUnit.DAYS.toMillis(7)),
+            new Setting("segment.index.bytes", "log.index.size.max.bytes", 10 << 20),
+            new Setting("index.interval.bytes", "log.index.interval.bytes", 4096),
+            new Setting("retention.bytes", "log.retention.bytes", -1),
+            new Setting("retention.ms", "log.retention.ms", TimeUnit.DAYS.toMillis(7)),
+            new Setting("cleanup.policy", "log.cleanup.policy", "delete"),
+            new Setting("min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio", 0.5),
+            new Setting("min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms", 0),
+            new Setting("max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms", Long.MAX_VALUE),
+            new Setting("delete.retention.ms", "log.cleaner.delete.retention.ms", 86_400_000),
+            new Setting("compression.type", "compression.type", "producer"),
+            new Setting("max.message.bytes", "message.max.bytes", 1_048_588),
+            new Setting("message.timestamp.type", "log.message.timestamp.type", "CreateTime"),
+            new Setting("message.timestamp.before.max.ms", "log.message.timestamp.before.max.ms", Long.MAX_VALUE),
+            new Setting("message.timestamp.after.max.ms", "log.message.timestamp.after.max.ms", 3_600_000),
+            new Setting("flush.messages", "log.flush.interval.messages", Long.MAX_VALUE),
+            new Setting("flush.ms", "log.flush.interval.ms", Long.MAX_VALUE),
+            new Setting("file.delete.delay.ms", "log.segment.delete.delay.ms", 60_000),
+            new Setting("producer.id.expiration.ms", "producer.id.expiration.ms", 86_400_000));
 
-    /** Validates the ranges; a segment must hold at least one batch header and an index at least one entry. */
-    public LogConfig {
-        atLeast("segment.bytes", segmentBytes, 61);
-        atLeast("segment.ms", segmentMs, 1);
-        atLeast("segment.index.bytes", segmentIndexBytes, 12);
-        atLeast("index.interval.bytes", indexIntervalBytes, 0);
-        atLeast("retention.bytes", retentionBytes, -1);
-        atLeast("retention.ms", retentionMs, -1);
-        atLeast("max.message.bytes", maxMessageBytes, 0);
-        atLeast("message.timestamp.before.max.ms", timestampBeforeMaxMs, 0);
-        atLeast("message.timestamp.after.max.ms", timestampAfterMaxMs, 0);
-        atLeast("flush.messages", flushMessages, 1);
-        atLeast("flush.ms", flushMs, 0);
-        atLeast("file.delete.delay.ms", fileDeleteDelayMs, 0);
-        atLeast("producer.id.expiration.ms", producerExpirationMs, 1);
-        if (timestampType == TimestampType.NO_TIMESTAMP_TYPE) {
-            throw new ConfigException("message.timestamp.type", timestampType, "expected CreateTime or LogAppendTime");
-        }
-    }
+    private static final LogConfig DEFAULTS = new Parser(Map.of()).parse(Behaviour.correct());
 
     /** Returns Kafka's defaults, with no defects. */
     public static LogConfig defaults() {
@@ -124,32 +93,33 @@ public record LogConfig(
         inMs(brokerSettings, "log.roll.hours", TimeUnit.HOURS, "segment.ms", topicSettings);
         inMs(brokerSettings, "log.retention.hours", TimeUnit.HOURS, "retention.ms", topicSettings);
         inMs(brokerSettings, "log.retention.minutes", TimeUnit.MINUTES, "retention.ms", topicSettings);
-        brokerSettings.forEach((key, value) -> {
-            String topicName = BROKER_NAMES.getOrDefault(key, "");
-            if (!topicName.isEmpty()) {
-                topicSettings.put(topicName, value);
+        for (Setting setting : SETTINGS) {
+            if (brokerSettings.containsKey(setting.brokerName())) {
+                topicSettings.put(setting.name(), brokerSettings.get(setting.brokerName()));
             }
-        });
+        }
         return DEFAULTS.overriddenBy(topicSettings);
     }
 
     /** Returns whether {@link #ofBroker} reads the key. */
     public static boolean isBrokerLogSetting(String key) {
-        return BROKER_NAMES.containsKey(key)
-                || key.equals("log.roll.hours")
-                || key.equals("log.retention.hours")
-                || key.equals("log.retention.minutes");
+        return SETTINGS.stream().anyMatch(setting -> setting.brokerName().equals(key))
+                || List.of("log.roll.hours", "log.retention.hours", "log.retention.minutes")
+                        .contains(key);
     }
 
     private static void inMs(
             Map<String, String> from, String key, TimeUnit unit, String topicName, Map<String, String> to) {
         String text = from.getOrDefault(key, "").trim();
-        if (text.isEmpty()) {
-            return;
-        }
-        try {
-            long value = Long.parseLong(text);
+        if (!text.isEmpty()) {
+            long value = parseLong(key, text);
             to.put(topicName, Long.toString(value < 0 ? -1 : unit.toMillis(value)));
+        }
+    }
+
+    private static long parseLong(String key, String text) {
+        try {
+            return Long.parseLong(text.trim());
         } catch (NumberFormatException e) {
             throw new ConfigException(key, text, "expected an integer");
         }
@@ -157,7 +127,7 @@ public record LogConfig(
 
     /** Returns a copy with the given planted defects. */
     public LogConfig withBehaviour(Behaviour planted) {
-        return read(toMap(), planted);
+        return new Parser(settings).parse(planted);
     }
 
     /**
@@ -166,89 +136,96 @@ public record LogConfig(
      * @throws ConfigException if a value is malformed or out of range
      */
     public LogConfig overriddenBy(Map<String, String> topicSettings) {
-        Map<String, String> merged = new LinkedHashMap<>(toMap());
+        Map<String, String> merged = new LinkedHashMap<>(settings);
         merged.putAll(topicSettings);
-        return read(merged, behaviour);
+        return new Parser(merged).parse(behaviour);
     }
 
-    /** Returns the settings under their topic-level names, as reported by {@code DescribeConfigs}. */
-    public Map<String, String> toMap() {
-        Map<String, String> settings = new LinkedHashMap<>();
-        settings.put("segment.bytes", Integer.toString(segmentBytes));
-        settings.put("segment.ms", Long.toString(segmentMs));
-        settings.put("segment.index.bytes", Integer.toString(segmentIndexBytes));
-        settings.put("index.interval.bytes", Integer.toString(indexIntervalBytes));
-        settings.put("retention.bytes", Long.toString(retentionBytes));
-        settings.put("retention.ms", Long.toString(retentionMs));
-        cleanup.putInto(settings);
-        settings.put("compression.type", "producer");
-        settings.put("max.message.bytes", Integer.toString(maxMessageBytes));
-        settings.put("message.timestamp.type", timestampType.name);
-        settings.put("message.timestamp.before.max.ms", Long.toString(timestampBeforeMaxMs));
-        settings.put("message.timestamp.after.max.ms", Long.toString(timestampAfterMaxMs));
-        settings.put("flush.messages", Long.toString(flushMessages));
-        settings.put("flush.ms", Long.toString(flushMs));
-        settings.put("file.delete.delay.ms", Long.toString(fileDeleteDelayMs));
-        settings.put("producer.id.expiration.ms", Long.toString(producerExpirationMs));
-        return settings;
-    }
+    /** Validates topic-level settings, and rewrites each value in canonical form as it is parsed. */
+    private static final class Parser {
+        private final Map<String, String> values = new LinkedHashMap<>();
 
-    private static LogConfig read(Map<String, String> settings, Behaviour behaviour) {
-        if (!settings.get("compression.type").trim().equals("producer")) {
-            throw new ConfigException(
-                    "compression.type",
-                    settings.get("compression.type"),
-                    "this broker does not recompress batches; expected producer");
-        }
-        return new LogConfig(
-                integer(settings, "segment.bytes"),
-                number(settings, "segment.ms"),
-                integer(settings, "segment.index.bytes"),
-                integer(settings, "index.interval.bytes"),
-                number(settings, "retention.bytes"),
-                number(settings, "retention.ms"),
-                Cleanup.read(settings),
-                integer(settings, "max.message.bytes"),
-                timestampType(settings),
-                number(settings, "message.timestamp.before.max.ms"),
-                number(settings, "message.timestamp.after.max.ms"),
-                number(settings, "flush.messages"),
-                number(settings, "flush.ms"),
-                number(settings, "file.delete.delay.ms"),
-                number(settings, "producer.id.expiration.ms"),
-                behaviour);
-    }
-
-    private static TimestampType timestampType(Map<String, String> settings) {
-        String name = settings.get("message.timestamp.type");
-        for (TimestampType type : TimestampType.values()) {
-            if (type.name.equals(name)) {
-                return type;
+        Parser(Map<String, String> overrides) {
+            for (Setting setting : SETTINGS) {
+                String name = setting.name();
+                values.put(name, overrides.getOrDefault(name, String.valueOf(setting.defaultValue())));
             }
         }
-        throw new ConfigException("message.timestamp.type", name, "expected CreateTime or LogAppendTime");
-    }
 
-    private static int integer(Map<String, String> settings, String key) {
-        long value = number(settings, key);
-        if (value > Integer.MAX_VALUE || value < Integer.MIN_VALUE) {
-            throw new ConfigException(key, value, "expected at most " + Integer.MAX_VALUE);
+        LogConfig parse(Behaviour behaviour) {
+            String compression = values.put("compression.type", "producer");
+            if (!compression.trim().equals("producer")) {
+                throw new ConfigException(
+                        "compression.type", compression, "this broker does not recompress batches; expected producer");
+            }
+            return new LogConfig(
+                    integer("segment.bytes", 61), // one batch header
+                    number("segment.ms", 1),
+                    integer("segment.index.bytes", 12), // one index entry
+                    integer("index.interval.bytes", 0),
+                    number("retention.bytes", -1),
+                    number("retention.ms", -1),
+                    cleanup(),
+                    integer("max.message.bytes", 0),
+                    timestampType("message.timestamp.type"),
+                    number("message.timestamp.before.max.ms", 0),
+                    number("message.timestamp.after.max.ms", 0),
+                    number("flush.messages", 1),
+                    number("flush.ms", 0),
+                    number("file.delete.delay.ms", 0),
+                    number("producer.id.expiration.ms", 1),
+                    behaviour,
+                    Collections.unmodifiableMap(values));
         }
-        return (int) value;
-    }
 
-    private static long number(Map<String, String> settings, String key) {
-        String text = settings.get(key);
-        try {
-            return Long.parseLong(text.trim());
-        } catch (NumberFormatException e) {
-            throw new ConfigException(key, text, "expected an integer");
+        private Cleanup cleanup() {
+            List<String> policy = List.of(values.get("cleanup.policy").trim().split("\\s*,\\s*", -1));
+            if (!List.of("delete", "compact", "").containsAll(policy)) {
+                throw new ConfigException("cleanup.policy", policy, "expected delete, compact or both");
+            }
+            List<String> canonicalPolicy =
+                    Stream.of("compact", "delete").filter(policy::contains).toList();
+            values.put("cleanup.policy", String.join(",", canonicalPolicy));
+            long minLagMs = number("min.compaction.lag.ms", 0);
+            return new Cleanup(
+                    policy.contains("delete"),
+                    policy.contains("compact"),
+                    ratio("min.cleanable.dirty.ratio"),
+                    minLagMs,
+                    number("max.compaction.lag.ms", Math.max(1, minLagMs)),
+                    number("delete.retention.ms", 0));
         }
-    }
 
-    private static void atLeast(String key, long value, long minimum) {
-        if (value < minimum) {
-            throw new ConfigException(key, value, "expected at least " + minimum);
+        private TimestampType timestampType(String key) {
+            return Stream.of(TimestampType.CREATE_TIME, TimestampType.LOG_APPEND_TIME)
+                    .filter(type -> type.name.equals(values.get(key)))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new ConfigException(key, values.get(key), "expected CreateTime or LogAppendTime"));
+        }
+
+        private double ratio(String key) {
+            double value = (Double) ConfigDef.parseType(key, values.get(key), ConfigDef.Type.DOUBLE);
+            ConfigDef.Range.between(0, 1).ensureValid(key, value);
+            values.put(key, Double.toString(value));
+            return value;
+        }
+
+        private int integer(String key, int minimum) {
+            long value = number(key, minimum);
+            if (value > Integer.MAX_VALUE) {
+                throw new ConfigException(key, value, "expected at most " + Integer.MAX_VALUE);
+            }
+            return (int) value;
+        }
+
+        private long number(String key, long minimum) {
+            long value = parseLong(key, values.get(key));
+            if (value < minimum) {
+                throw new ConfigException(key, value, "expected at least " + minimum);
+            }
+            values.put(key, Long.toString(value));
+            return value;
         }
     }
 
@@ -268,38 +245,5 @@ public record LogConfig(
             double minDirtyRatio,
             long minLagMs,
             long maxLagMs,
-            long deleteRetentionMs) {
-        /** Validates the ranges. */
-        public Cleanup {
-            ConfigDef.Range.between(0, 1).ensureValid("min.cleanable.dirty.ratio", minDirtyRatio);
-            atLeast("min.compaction.lag.ms", minLagMs, 0);
-            atLeast("max.compaction.lag.ms", maxLagMs, Math.max(1, minLagMs));
-            atLeast("delete.retention.ms", deleteRetentionMs, 0);
-        }
-
-        private static Cleanup read(Map<String, String> settings) {
-            List<String> policy = List.of(settings.get("cleanup.policy").trim().split("\\s*,\\s*", -1));
-            if (!List.of("delete", "compact", "").containsAll(policy)) {
-                throw new ConfigException("cleanup.policy", policy, "expected delete, compact or both");
-            }
-            String ratio = "min.cleanable.dirty.ratio";
-            return new Cleanup(
-                    policy.contains("delete"),
-                    policy.contains("compact"),
-                    (Double) ConfigDef.parseType(ratio, settings.get(ratio), ConfigDef.Type.DOUBLE),
-                    number(settings, "min.compaction.lag.ms"),
-                    number(settings, "max.compaction.lag.ms"),
-                    number(settings, "delete.retention.ms"));
-        }
-
-        private void putInto(Map<String, String> settings) {
-            settings.put(
-                    "cleanup.policy",
-                    (compacts ? "compact" : "") + (compacts && deletes ? "," : "") + (deletes ? "delete" : ""));
-            settings.put("min.cleanable.dirty.ratio", Double.toString(minDirtyRatio));
-            settings.put("min.compaction.lag.ms", Long.toString(minLagMs));
-            settings.put("max.compaction.lag.ms", Long.toString(maxLagMs));
-            settings.put("delete.retention.ms", Long.toString(deleteRetentionMs));
-        }
-    }
+            long deleteRetentionMs) {}
 }

@@ -60,7 +60,6 @@ public final class LogDirectory {
     /**
      * Opens or creates a directory and loads its logs, recovering them after an unclean shutdown.
      *
-     * @param path the directory
      * @param expected the owner; written to a new directory, or else compared (except for the directory id)
      * @param configOf returns the log settings for a topic name
      * @param clock the time in milliseconds since the epoch
@@ -70,7 +69,7 @@ public final class LogDirectory {
             Path path, MetaProperties expected, Function<String, LogConfig> configOf, LongSupplier clock) {
         try {
             Files.createDirectories(path);
-            FileChannel lock = takeLock(path);
+            FileChannel lock = acquireLock(path);
             try {
                 LogDirectory directory = new LogDirectory(path, identify(path, expected), lock, clock);
                 directory.loadLogs(configOf);
@@ -85,7 +84,7 @@ public final class LogDirectory {
     }
 
     /** Locks the {@code .lock} file to exclude other processes. Closing the channel releases the lock. */
-    private static FileChannel takeLock(Path path) throws IOException {
+    private static FileChannel acquireLock(Path path) throws IOException {
         FileChannel channel =
                 FileChannel.open(path.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
@@ -279,11 +278,7 @@ public final class LogDirectory {
         checkpoints.write(logs.values());
     }
 
-    /**
-     * Shuts down cleanly: flushes all logs, so that the next startup needs no recovery.
-     *
-     * @param brokerEpoch the broker epoch, sent to the controller in the next registration
-     */
+    /** Flushes all logs, so that the next startup needs no recovery, and saves the broker epoch for that startup. */
     public synchronized void close(long brokerEpoch) {
         try {
             logs.values().forEach(PartitionLog::close);

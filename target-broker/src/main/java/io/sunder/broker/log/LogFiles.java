@@ -15,6 +15,7 @@ import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * Names, reads and writes the files of a log. A segment file is named by its 20-digit base offset and a suffix. Small
@@ -63,24 +64,11 @@ final class LogFiles {
         Path tempFile = path.resolveSibling(path.getFileName() + ".tmp");
         try (FileChannel channel = FileChannel.open(
                 tempFile, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = ByteBuffer.wrap(content);
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
+            Utils.writeFully(channel, ByteBuffer.wrap(content));
             channel.force(true);
         }
         Files.move(tempFile, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        Path parent = path.toAbsolutePath().getParent();
-        if (parent != null) {
-            syncDirectory(parent);
-        }
-    }
-
-    /** Fsyncs a directory, making file creations, renames and deletions durable. */
-    static void syncDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        Utils.flushDir(path.toAbsolutePath().getParent());
     }
 
     static void writeCheckpoint(Path path, List<String> entries) throws IOException {

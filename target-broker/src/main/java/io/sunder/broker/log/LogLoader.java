@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.FileLogInputStream.FileChannelRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,12 +23,9 @@ import org.slf4j.LoggerFactory;
  * crash, every segment with offsets above the recovery point is recovered, and the log is truncated at the first
  * invalid batch.
  *
- * @param directory the partition's directory
- * @param config the log's settings
  * @param startOffset the checkpointed log start offset, or 0 if there is none
  * @param recoveryPoint the offset below which all records are known to be on disk
  * @param clean whether the previous shutdown was clean
- * @param nowMs the current time
  */
 record LogLoader(Path directory, LogConfig config, long startOffset, long recoveryPoint, boolean clean, long nowMs) {
     private static final Logger LOG = LoggerFactory.getLogger(LogLoader.class);
@@ -59,7 +56,7 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
                 segment.delete();
             }
             found = List.of(Segment.create(directory, start, nowMs));
-            LogFiles.syncDirectory(directory);
+            Utils.flushDir(directory);
             end = start;
         }
         epochs.truncateFromEnd(end);
@@ -91,13 +88,11 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
     }
 
     private void removeLeftovers() throws IOException {
-        List<Path> leftovers;
         try (Stream<Path> files = Files.list(directory)) {
-            leftovers = files.filter(LogLoader::isLeftover).toList();
-        }
-        for (Path leftover : leftovers) {
-            LOG.info("Removing the stray file {}", leftover);
-            Files.delete(leftover);
+            for (Path leftover : files.filter(LogLoader::isLeftover).toList()) {
+                LOG.info("Removing the stray file {}", leftover);
+                Files.delete(leftover);
+            }
         }
     }
 
@@ -121,7 +116,7 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
             if (!indexesValid) {
                 Segment.deleteIndexes(directory, base);
             }
-            Segment segment = Segment.open(directory, base, nowMs);
+            Segment segment = new Segment(directory, base, nowMs);
             if (truncated) {
                 LOG.warn(
                         "Dropping {}: the log ends before it", segment.records().file());
@@ -129,12 +124,12 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
                 continue;
             }
             found.add(segment);
-            Optional<Long> next = Optional.ofNullable(bases.higher(base));
-            boolean flushed = next.filter(offset -> offset <= recoveryPoint).isPresent();
+            Long nextBase = bases.higher(base);
+            boolean flushed = nextBase != null && nextBase <= recoveryPoint;
             if (!indexesValid || (!clean && !flushed)) {
                 truncated = recover(segment, epochs);
             }
-            if (next.isPresent() && !truncated) {
+            if (nextBase != null && !truncated) {
                 segment.seal();
             }
         }

@@ -9,13 +9,7 @@ import java.util.Properties;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
 
-/**
- * The {@code meta.properties} file (version 1), which identifies the owner of a log directory.
- *
- * @param clusterId the cluster id
- * @param nodeId the node id
- * @param directoryId the directory's random id
- */
+/** The {@code meta.properties} file (version 1): the owner of a log directory, and the random id of the directory. */
 public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
 
     static final String FILE = "meta.properties";
@@ -41,11 +35,7 @@ public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
         }
     }
 
-    /**
-     * Reads the file of a directory, if it exists.
-     *
-     * @throws IOException if its version is not 1 or an id is missing
-     */
+    /** Reads the file of a directory, if it exists. Throws if its version is not 1 or an id is missing. */
     static Optional<MetaProperties> read(Path directory) throws IOException {
         Path path = directory.resolve(FILE);
         if (!Files.exists(path)) {

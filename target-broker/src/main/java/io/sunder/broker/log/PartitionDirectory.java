@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * The directory of one log, named {@code topic-partition}, or {@code topic-partition.id-delete} after deletion. Its
@@ -31,7 +32,7 @@ final class PartitionDirectory {
         Path directory = parent.resolve(partition.topic() + "-" + partition.partition());
         Files.createDirectories(directory);
         LogFiles.replace(directory.resolve(METADATA), "version: 0\n" + TOPIC_ID + topicId);
-        LogFiles.syncDirectory(parent);
+        Utils.flushDir(parent);
         return directory;
     }
 
@@ -70,7 +71,7 @@ final class PartitionDirectory {
                 .replace("-", "");
         Path renamed = directory.resolveSibling(directory.getFileName() + "." + id + "-delete");
         Files.move(directory, renamed);
-        LogFiles.syncDirectory(directory.toAbsolutePath().getParent());
+        Utils.flushDir(directory.toAbsolutePath().getParent());
         return renamed;
     }
 

@@ -22,6 +22,7 @@ import org.apache.kafka.common.record.internal.FileRecords.TimestampAndOffset;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * The on-disk log of one partition.
@@ -53,12 +54,7 @@ public final class PartitionLog implements ReplicaLog {
     private volatile long recoveryPoint;
     private volatile long lastFlushMs;
 
-    /**
-     * Loads the log.
-     *
-     * @param checkpoint writes the recovery points and start offsets of all logs in the directory; takes no log's
-     *     monitor
-     */
+    /** Loads the log. {@code checkpoint} writes the directory's checkpoints and must not lock any log. */
     PartitionLog(
             TopicPartition topicPartition,
             Uuid topicId,
@@ -231,9 +227,7 @@ public final class PartitionLog implements ReplicaLog {
      * Reads batches, starting with the one that contains the offset. The size limit can cut off the last batch.
      *
      * @param fromOffset an offset between the log start offset and the log end offset
-     * @param maxBytes the size limit
      * @param upperBound the exclusive upper bound: the high watermark for consumers, {@link #endOffset} for followers
-     * @param atLeastOneBatch whether to return the first batch even if it exceeds the size limit
      * @throws org.apache.kafka.common.errors.OffsetOutOfRangeException if the offset is outside the log
      */
     @Override
@@ -290,9 +284,7 @@ public final class PartitionLog implements ReplicaLog {
         });
     }
 
-    /**
-     * Checkpoints before truncating, because the records that will be appended at these offsets are not yet on disk.
-     */
+    /** Checkpoints before a truncation, because the records that will replace the removed ones are not yet on disk. */
     private void lowerRecoveryPoint(long offset, long newStartOffset) throws IOException {
         cleaner.truncatedTo(offset);
         synchronized (recoveryPointLock) {
@@ -325,7 +317,7 @@ public final class PartitionLog implements ReplicaLog {
         }
         epochs.clear();
         producers.clear();
-        LogFiles.syncDirectory(directory);
+        Utils.flushDir(directory);
     }
 
     /** Advances the log start offset, but not beyond the high watermark, and deletes the segments below it. */
@@ -388,9 +380,7 @@ public final class PartitionLog implements ReplicaLog {
         }
     }
 
-    /**
-     * Runs periodic maintenance: flushes after {@code flush.ms} or a roll, removes deleted files, expires producers.
-     */
+    /** Flushes after {@code flush.ms} or a roll, removes deleted files and expires producers. */
     void housekeep() {
         long nowMs = clock.getAsLong();
         boolean due = recoveryPoint < endOffset() && nowMs - lastFlushMs >= config.flushMs();

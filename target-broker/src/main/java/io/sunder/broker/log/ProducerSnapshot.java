@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
@@ -96,15 +97,10 @@ final class ProducerSnapshot {
         List<ProducerBatch> batches = new ArrayList<>(before.getOrDefault(producerId, ProducerState.unknown(producerId))
                 .batches());
         if (lastSequence != RecordBatch.NO_SEQUENCE) {
-            batches.add(new ProducerBatch(
-                    sequenceBefore(lastSequence, offsetDelta), lastSequence, lastOffset, offsetDelta, timestampMs));
+            int firstSequence = DefaultRecordBatch.decrementSequence(lastSequence, offsetDelta);
+            batches.add(new ProducerBatch(firstSequence, lastSequence, lastOffset, offsetDelta, timestampMs));
         }
         return new ProducerState(producerId, epoch, batches, coordinatorEpoch, timestampMs, transactionStart, -1);
-    }
-
-    private static int sequenceBefore(int lastSequence, int distance) {
-        long first = (long) lastSequence - distance;
-        return (int) (first >= 0 ? first : first + Integer.MAX_VALUE + 1L);
     }
 
     private static long checksum(byte[] content) {

@@ -48,10 +48,6 @@ public final class ProducerStates {
         return Map.copyOf(producers);
     }
 
-    private ProducerState stateOf(RecordBatch batch) {
-        return stateOf(batch.producerId());
-    }
-
     ProducerState stateOf(long producerId) {
         return producers.getOrDefault(producerId, ProducerState.unknown(producerId));
     }
@@ -59,7 +55,7 @@ public final class ProducerStates {
     /** Returns the original batch if the given one is a retry of one of the producer's retained batches. */
     Optional<ProducerBatch> duplicateOf(RecordBatch batch) {
         return batch.hasProducerId() && !behaviour.has(Defect.RP_3039)
-                ? stateOf(batch).duplicateOf(batch)
+                ? stateOf(batch.producerId()).duplicateOf(batch)
                 : Optional.empty();
     }
 
@@ -77,7 +73,7 @@ public final class ProducerStates {
         if (!batch.hasProducerId()) {
             return;
         }
-        ProducerState state = stateOf(batch);
+        ProducerState state = stateOf(batch.producerId());
         if (batch.producerEpoch() < state.epoch()) {
             throw new InvalidProducerEpochException("producer " + batch.producerId() + " with epoch "
                     + batch.producerEpoch() + ": the last seen epoch is " + state.epoch());
@@ -104,11 +100,11 @@ public final class ProducerStates {
         if (!batch.hasProducerId()) {
             return;
         }
-        ProducerState before = stateOf(batch);
+        ProducerState before = stateOf(batch.producerId());
         ProducerState after = before.after(batch);
         producers.put(batch.producerId(), after);
         if (after.inTransaction()) {
-            transactions.began(after.transactionStart());
+            transactions.started(after.transactionStart());
         } else if (before.inTransaction()) {
             transactions.ended(
                     batch.producerId(),
@@ -154,7 +150,7 @@ public final class ProducerStates {
         transactions.load(from);
         producers.values().stream()
                 .filter(ProducerState::inTransaction)
-                .forEach(p -> transactions.began(p.transactionStart()));
+                .forEach(p -> transactions.started(p.transactionStart()));
         if (from >= end) {
             return;
         }
@@ -169,26 +165,19 @@ public final class ProducerStates {
         NavigableSet<Long> candidates =
                 LogFiles.offsets(directory, LogFiles.SNAPSHOT).subSet(firstOffset, true, endOffset, true);
         for (long offset : candidates.descendingSet()) {
-            Optional<List<ProducerState>> read = read(LogFiles.file(directory, offset, LogFiles.SNAPSHOT));
-            if (read.isPresent()) {
-                read.get().stream()
+            try {
+                List<ProducerState> stored = ProducerSnapshot.read(LogFiles.file(directory, offset, LogFiles.SNAPSHOT));
+                stored.stream()
                         .filter(p -> p.inTransaction() || nowMs - p.lastTimestampMs() < expirationMs)
                         .forEach(p -> producers.put(p.producerId(), p));
-                stateMayBeLost |= producers.size() < read.get().size();
+                stateMayBeLost |= producers.size() < stored.size();
                 return offset;
+            } catch (IOException e) {
+                LOG.warn("Removing an unreadable snapshot: {}", e.getMessage());
+                delete(offset);
             }
-            delete(offset);
         }
         return firstOffset;
-    }
-
-    private static Optional<List<ProducerState>> read(Path path) {
-        try {
-            return Optional.of(ProducerSnapshot.read(path));
-        } catch (IOException e) {
-            LOG.warn("Removing an unreadable snapshot: {}", e.getMessage());
-            return Optional.empty();
-        }
     }
 
     void deleteSnapshotsAfter(long offset) throws IOException {
@@ -211,7 +200,6 @@ public final class ProducerStates {
     /**
      * The state of an idempotent producer in one log.
      *
-     * @param producerId the producer id
      * @param epoch the producer epoch; -1 if unknown
      * @param batches the most recent batches of this epoch, oldest first
      * @param coordinatorEpoch the coordinator epoch of the last transaction marker; -1 if there is none
@@ -279,9 +267,7 @@ public final class ProducerStates {
             return sequence == last + 1L || (sequence == 0 && last == Integer.MAX_VALUE);
         }
 
-        /**
-         * Returns the state after a batch. A new epoch clears the retained batches. Control batches have no sequence.
-         */
+        /** Returns the state after a batch. A new epoch clears the retained batches. Markers have no sequence. */
         ProducerState after(RecordBatch batch) {
             List<ProducerBatch> next = new ArrayList<>(batch.producerEpoch() == epoch ? batches : List.of());
             if (batch.isControlBatch()) {
@@ -312,9 +298,6 @@ public final class ProducerStates {
     /**
      * The retained metadata of an idempotent producer's batch.
      *
-     * @param firstSequence the sequence of the first record
-     * @param lastSequence the sequence of the last record
-     * @param lastOffset the offset of the last record
      * @param offsetDelta the last offset minus the first offset
      * @param timestampMs the largest timestamp in the batch
      */

@@ -9,6 +9,7 @@ import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.record.internal.FileRecords.TimestampAndOffset;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * A log segment: a file of records from a base offset, with an offset index and a time index. It supports one writer at
@@ -27,27 +28,23 @@ final class Segment {
 
     private volatile long firstTimestampMs;
 
-    private Segment(Path directory, long baseOffset, long createdMs) throws IOException {
+    /** Opens or creates the files. Missing indexes are created empty, and the caller must rebuild them. */
+    Segment(Path directory, long baseOffset, long createdMs) throws IOException {
         this.directory = directory;
         this.baseOffset = baseOffset;
         this.createdMs = createdMs;
         this.records = FileRecords.open(
                 LogFiles.file(directory, baseOffset, LogFiles.LOG).toFile(), true);
-        this.offsets = SegmentIndex.open(Kind.OFFSETS, directory, baseOffset);
-        this.times = SegmentIndex.open(Kind.TIMES, directory, baseOffset);
+        this.offsets = new SegmentIndex(Kind.OFFSETS, directory, baseOffset);
+        this.times = new SegmentIndex(Kind.TIMES, directory, baseOffset);
         this.largestTimestamp = times.last();
         this.firstTimestampMs = firstTimestampIn(records);
-    }
-
-    /** Opens or creates the files. Missing indexes are created empty, and the caller must rebuild them. */
-    static Segment open(Path directory, long baseOffset, long nowMs) throws IOException {
-        return new Segment(directory, baseOffset, nowMs);
     }
 
     /** Creates a segment, first deleting any index files with its name that a crash left behind. */
     static Segment create(Path directory, long baseOffset, long nowMs) throws IOException {
         deleteIndexes(directory, baseOffset);
-        return open(directory, baseOffset, nowMs);
+        return new Segment(directory, baseOffset, nowMs);
     }
 
     /** Returns whether both indexes exist and are consistent with the records. If not, delete them before opening. */
@@ -222,6 +219,6 @@ final class Segment {
         closeFiles();
         deleteIndexes(directory, baseOffset);
         Files.delete(records.file().toPath());
-        LogFiles.syncDirectory(directory);
+        Utils.flushDir(directory);
     }
 }

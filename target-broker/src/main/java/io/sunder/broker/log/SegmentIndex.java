@@ -20,7 +20,6 @@ import org.apache.kafka.common.record.internal.RecordBatch;
  * reads from the page cache. Supports one writer and concurrent readers.
  */
 final class SegmentIndex implements Closeable {
-    /** The index type. */
     enum Kind {
         OFFSETS(LogFiles.OFFSET_INDEX, 8),
         TIMES(LogFiles.TIME_INDEX, 12);
@@ -43,21 +42,15 @@ final class SegmentIndex implements Closeable {
     private volatile int entries;
     private volatile Entry last;
 
-    private SegmentIndex(Kind kind, long baseOffset, FileChannel channel) throws IOException {
+    /** Opens or creates the index of a segment. */
+    SegmentIndex(Kind kind, Path directory, long baseOffset) throws IOException {
         this.kind = kind;
         this.baseOffset = baseOffset;
-        this.channel = channel;
+        Path path = LogFiles.file(directory, baseOffset, kind.suffix);
+        this.channel =
+                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         this.entries = (int) (channel.size() / kind.entryBytes);
         this.last = entryBefore(entries);
-    }
-
-    /** Opens or creates the index of a segment. */
-    static SegmentIndex open(Kind kind, Path directory, long baseOffset) throws IOException {
-        Path path = LogFiles.file(directory, baseOffset, kind.suffix);
-        return new SegmentIndex(
-                kind,
-                baseOffset,
-                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
     }
 
     /** Returns whether the index exists and passes a sanity check. If not, it must be rebuilt. */
@@ -67,7 +60,7 @@ final class SegmentIndex implements Closeable {
             return false;
         }
         long segmentBytes = Files.size(LogFiles.file(directory, baseOffset, LogFiles.LOG));
-        try (SegmentIndex index = open(kind, directory, baseOffset)) {
+        try (SegmentIndex index = new SegmentIndex(kind, directory, baseOffset)) {
             return index.entries == 0
                     || (index.offsetOf(index.last) >= baseOffset
                             && index.last.key() >= index.entryBefore(1).key()
@@ -122,10 +115,7 @@ final class SegmentIndex implements Closeable {
         last = entryBefore(kept);
     }
 
-    /**
-     * Counts the leading entries that satisfy the condition, by binary search. The condition must hold for a prefix
-     * only.
-     */
+    /** Counts the entries that satisfy a condition, by binary search. It must hold for a prefix of the index only. */
     private int countWhile(Predicate<Entry> condition) throws IOException {
         int low = 0;
         int high = entries;

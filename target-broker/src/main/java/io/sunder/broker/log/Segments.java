@@ -17,6 +17,7 @@ import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.record.internal.FileLogInputStream.FileChannelRecordBatch;
 import org.apache.kafka.common.record.internal.FileRecords.TimestampAndOffset;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * The segments of a log by base offset, with the log start and end offsets. The caller must ensure a single writer.
@@ -153,7 +154,7 @@ final class Segments {
             add(Segment.create(directory, baseOffset, nowMs));
             endAt(end.offset());
         });
-        LogFiles.syncDirectory(directory);
+        Utils.flushDir(directory);
     }
 
     void add(Segment segment) {
@@ -173,15 +174,15 @@ final class Segments {
             return;
         }
         Segment.deleteIndexes(directory, base);
-        LogFiles.syncDirectory(directory);
+        Utils.flushDir(directory);
         Files.move(records, LogFiles.file(directory, base, LogFiles.LOG), StandardCopyOption.ATOMIC_MOVE);
-        Segment next = Segment.open(directory, base, nowMs);
+        Segment next = new Segment(directory, base, nowMs);
         for (FileChannelRecordBatch batch : next.records().batches()) {
             next.index(batch, batch.position(), config.indexIntervalBytes());
         }
         next.seal();
         next.flush();
-        LogFiles.syncDirectory(directory);
+        Utils.flushDir(directory);
         add(next);
         removed.add(new Removed(old, dueMs));
     }
@@ -202,8 +203,8 @@ final class Segments {
                 int limit = positionOf(bound, segment, seen);
                 int position = segment.positionOf(fromOffset);
                 if (position < limit) {
-                    int wanted = atLeastOneBatch ? Math.max(maxBytes, segment.batchSizeAt(position)) : maxBytes;
-                    int size = Math.min(limit - position, Math.max(0, wanted));
+                    int maxSize = atLeastOneBatch ? Math.max(maxBytes, segment.batchSizeAt(position)) : maxBytes;
+                    int size = Math.min(limit - position, Math.max(0, maxSize));
                     return size == 0
                             ? KafkaBatches.NONE
                             : new KafkaBatches(segment.records().slice(position, size));
@@ -213,9 +214,7 @@ final class Segments {
         });
     }
 
-    /**
-     * Returns the read limit within a segment. The file size cannot be used, because it grows before the end offset.
-     */
+    /** Returns the read limit within a segment. The file size is no limit, because it grows before the end offset. */
     private int positionOf(long bound, Segment segment, End seen) throws IOException {
         if (segment == seen.segment() && bound == seen.offset()) {
             return seen.position();
@@ -292,7 +291,7 @@ final class Segments {
             removed.add(new Removed(segment, dueMs));
         }
         if (!segments.isEmpty()) {
-            LogFiles.syncDirectory(directory);
+            Utils.flushDir(directory);
         }
     }
 
@@ -305,8 +304,7 @@ final class Segments {
             Segment segment = removed.remove().segment();
             segment.closeFiles();
             for (String suffix : SUFFIXES) {
-                // The file may not exist if a later segment with the same base offset was also removed and reused the
-                // name.
+                // The file is missing if a later segment with the same base offset was also removed.
                 Files.deleteIfExists(renamed(LogFiles.file(directory, segment.baseOffset(), suffix)));
             }
         }

@@ -42,7 +42,7 @@ public final class TransactionIndex {
         this.directory = directory;
     }
 
-    void began(long firstOffset) {
+    void started(long firstOffset) {
         open.add(firstOffset);
     }
 

@@ -20,15 +20,10 @@ public final class ApiTable {
 
     private final Map<String, Short> features;
 
-    /** Creates a table of the given handlers plus ApiVersions. */
-    public ApiTable(Map<ApiKeys, RequestHandler> offered) {
-        this(offered, Map.of());
-    }
-
-    /** Also advertises feature levels, such as {@code transaction.version}, which clients use to select a protocol. */
-    public ApiTable(Map<ApiKeys, RequestHandler> offered, Map<String, Short> features) {
+    /** Advertises the handlers plus ApiVersions, and the feature levels by which clients select a protocol. */
+    public ApiTable(Map<ApiKeys, RequestHandler> supported, Map<String, Short> features) {
         this.features = Map.copyOf(features);
-        handlers.putAll(offered);
+        handlers.putAll(supported);
         handlers.put(
                 ApiKeys.API_VERSIONS,
                 call -> CompletableFuture.completedFuture(

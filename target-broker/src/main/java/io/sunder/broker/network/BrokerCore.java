@@ -11,18 +11,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 
 /** The broker's state machine and the core thread that owns it. Use the returned objects only on that thread. */
 public final class BrokerCore {
     private final CoreThread thread;
     private final BrokerNode node;
-    private Map<Uuid, String> names = Map.of();
+    private final Map<Uuid, String> names = new HashMap<>();
     private long namesOffset = -1;
 
     /** Wraps a broker that is owned by the given thread. */
@@ -44,9 +45,16 @@ public final class BrokerCore {
         return future;
     }
 
-    /** Builds a response on the core thread. */
-    public CompletionStage<Optional<AbstractResponse>> respond(Supplier<AbstractResponse> response) {
-        return thread.submit(() -> Optional.of(response.get()));
+    /** Returns a handler that builds its response on the core thread. */
+    public <T extends AbstractRequest> RequestHandler handler(BiFunction<Call, T, AbstractResponse> response) {
+        return RequestHandler.<T>of((call, request) -> thread.submit(() -> Optional.of(response.apply(call, request))));
+    }
+
+    /** Returns a handler that starts on the core thread and may respond later. */
+    public <T extends AbstractRequest> RequestHandler asyncHandler(
+            BiFunction<Call, T, CompletionStage<? extends AbstractResponse>> response) {
+        return RequestHandler.<T>of((call, request) ->
+                thread.submit(() -> response.apply(call, request)).thenCompose(stage -> stage.thenApply(Optional::of)));
     }
 
     /** Returns the replicas hosted by this broker. */
@@ -90,9 +98,8 @@ public final class BrokerCore {
     /** Returns the name of the topic with the given id, or "" if there is none. */
     public String nameOf(Uuid id) {
         if (namesOffset != image().endOffset()) {
-            Map<Uuid, String> now = new HashMap<>();
-            image().topics().forEach((name, topic) -> now.put(topic, name));
-            names = now;
+            names.clear();
+            image().topics().forEach((name, topicId) -> names.put(topicId, name));
             namesOffset = image().endOffset();
         }
         return names.getOrDefault(id, "");

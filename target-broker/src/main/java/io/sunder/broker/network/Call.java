@@ -28,8 +28,7 @@ public record Call(RequestHeader header, AbstractRequest request, InetAddress ad
      */
     public static Call parse(ByteBuffer frame, InetAddress from, String listener) {
         RequestHeader header = RequestHeader.parse(frame);
-        RequestContext context = context(header, from, listener);
-        return new Call(header, context.parseRequest(frame).request, from, listener);
+        return new Call(header, context(header, from, listener).parseRequest(frame).request, from, listener);
     }
 
     /** Serializes a response to this request, with its header but without the size prefix. */

@@ -11,10 +11,8 @@ import java.nio.ByteBuffer;
  * classes parse without another copy and which the log may modify.
  */
 final class FrameDecoder extends ChannelInboundHandlerAdapter {
-    private static final int SIZE_BYTES = 4;
-
     private final int maxBytes;
-    private ByteBuffer size = ByteBuffer.allocate(SIZE_BYTES);
+    private final ByteBuffer size = ByteBuffer.allocate(Integer.BYTES);
     private ByteBuffer frame = ByteBuffer.allocate(0);
 
     /** Creates a decoder that throws on frames larger than {@code maxBytes}. */
@@ -36,9 +34,8 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
                 if (!size.hasRemaining()) {
                     fill(frame, bytes);
                     if (!frame.hasRemaining()) {
-                        ByteBuffer complete = frame.flip();
-                        size = ByteBuffer.allocate(SIZE_BYTES);
-                        context.fireChannelRead(complete);
+                        size.clear();
+                        context.fireChannelRead(frame.flip());
                     }
                 }
             }

@@ -3,8 +3,6 @@ package io.sunder.broker.network;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -12,7 +10,6 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.sunder.broker.replica.BrokerState.Endpoint;
@@ -29,7 +26,7 @@ public final class NetworkServer implements AutoCloseable {
     private final int maxRequestBytes;
     private final long maxIdleMs;
     private final List<Channel> listening = new ArrayList<>();
-    private volatile ApiTable table = new ApiTable(Map.of());
+    private volatile ApiTable table = new ApiTable(Map.of(), Map.of());
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
     /**
@@ -46,10 +43,8 @@ public final class NetworkServer implements AutoCloseable {
     }
 
     /**
-     * Binds a listener.
+     * Binds a listener and returns its port. Host "" means all interfaces, and port 0 means any free port.
      *
-     * @param listener the address; host "" means all interfaces and port 0 means any free port
-     * @return the bound port
      * @throws KafkaException if the address cannot be bound
      */
     public int bind(Endpoint listener) {
@@ -67,7 +62,6 @@ public final class NetworkServer implements AutoCloseable {
                         connections.add(channel);
                         channel.pipeline()
                                 .addLast(new IdleStateHandler(0, 0, maxIdleMs, TimeUnit.MILLISECONDS))
-                                .addLast(new IdleConnectionCloser())
                                 .addLast(new FrameDecoder(maxRequestBytes))
                                 .addLast(new ServerConnection(table, listener.listener()));
                     }
@@ -103,16 +97,5 @@ public final class NetworkServer implements AutoCloseable {
     /** Closes a channel asynchronously. */
     static void close(Channel channel) {
         ChannelFuture unused = channel.close();
-    }
-
-    private static final class IdleConnectionCloser extends ChannelInboundHandlerAdapter {
-        @Override
-        public void userEventTriggered(ChannelHandlerContext context, Object event) {
-            if (event instanceof IdleStateEvent) {
-                NetworkServer.close(context.channel());
-            } else {
-                context.fireUserEventTriggered(event);
-            }
-        }
     }
 }

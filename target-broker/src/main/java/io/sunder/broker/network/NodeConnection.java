@@ -11,7 +11,6 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -19,6 +18,7 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -33,16 +33,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 public final class NodeConnection implements AutoCloseable {
     private static final int MAX_RESPONSE_BYTES = 256 << 20;
 
-    private static final class InFlightRequest {
-        final RequestHeader header;
-        final CompletableFuture<AbstractResponse> future;
-        Optional<ScheduledFuture<?>> timer = Optional.empty();
-
-        InFlightRequest(RequestHeader header, CompletableFuture<AbstractResponse> future) {
-            this.header = header;
-            this.future = future;
-        }
-    }
+    private record InFlightRequest(RequestHeader header, CompletableFuture<AbstractResponse> future, Future<?> timer) {}
 
     private final EventLoop loop;
     private final String host;
@@ -53,12 +44,7 @@ public final class NodeConnection implements AutoCloseable {
     private int nextCorrelationId;
     private boolean closed;
 
-    /**
-     * Creates an instance without connecting.
-     *
-     * @param host the node's host name, resolved by the JVM on every connection attempt
-     * @param clientId the client id for request headers
-     */
+    /** Creates an instance without connecting. The client id is sent in every request header. */
     public NodeConnection(EventLoopGroup loops, String host, int port, String clientId) {
         this.loop = loops.next();
         this.host = host;
@@ -85,18 +71,17 @@ public final class NodeConnection implements AutoCloseable {
                 future.completeExceptionally(new DisconnectException("the connection to " + target() + " is closed"));
                 return;
             }
-            InFlightRequest pending = new InFlightRequest(
-                    new RequestHeader(request.apiKey(), request.version(), clientId, nextCorrelationId++), future);
-            pending.timer =
-                    Optional.of(loop.schedule(() -> timedOut(pending, timeoutMs), timeoutMs, TimeUnit.MILLISECONDS));
-            inFlight.add(pending);
+            RequestHeader header =
+                    new RequestHeader(request.apiKey(), request.version(), clientId, nextCorrelationId++);
+            Future<?> timer = loop.schedule(() -> timedOut(future, timeoutMs), timeoutMs, TimeUnit.MILLISECONDS);
+            inFlight.add(new InFlightRequest(header, future, timer));
             ChannelFuture connecting = connection.orElseGet(() -> connect(timeoutMs));
             if (connecting.isSuccess()) {
-                write(connecting.channel(), request, pending);
+                write(connecting.channel(), request, header);
             } else {
                 connecting.addListener(done -> {
                     if (done.isSuccess()) {
-                        write(connecting.channel(), request, pending);
+                        write(connecting.channel(), request, header);
                     } else {
                         disconnect(connecting.channel(), "cannot connect to " + target() + ": " + done.cause());
                     }
@@ -125,22 +110,21 @@ public final class NodeConnection implements AutoCloseable {
         return connecting;
     }
 
-    private void write(Channel channel, AbstractRequest request, InFlightRequest pending) {
+    private void write(Channel channel, AbstractRequest request, RequestHeader header) {
         try {
-            FrameCollector.write(request.toSend(pending.header), channel);
+            FrameCollector.write(request.toSend(header), channel);
             channel.flush();
         } catch (IOException | RuntimeException e) {
             disconnect(channel, "failed to send a request: " + e);
         }
     }
 
-    private void timedOut(InFlightRequest pending, int timeoutMs) {
-        if (pending.future.isDone()) {
-            return;
+    private void timedOut(CompletableFuture<AbstractResponse> future, int timeoutMs) {
+        if (!future.isDone()) {
+            future.completeExceptionally(
+                    new TimeoutException("no response from " + target() + " within " + timeoutMs + " ms"));
+            connection.ifPresent(c -> disconnect(c.channel(), "a request to " + target() + " timed out"));
         }
-        pending.future.completeExceptionally(
-                new TimeoutException("no response from " + target() + " within " + timeoutMs + " ms"));
-        connection.ifPresent(c -> disconnect(c.channel(), "a request to " + target() + " timed out"));
     }
 
     /** Closes a connection and fails its in-flight requests. The next request reconnects. */
@@ -152,8 +136,8 @@ public final class NodeConnection implements AutoCloseable {
         NetworkServer.close(channel);
         while (!inFlight.isEmpty()) {
             InFlightRequest pending = inFlight.poll();
-            pending.timer.ifPresent(timer -> timer.cancel(false));
-            pending.future.completeExceptionally(new DisconnectException(reason));
+            pending.timer().cancel(false);
+            pending.future().completeExceptionally(new DisconnectException(reason));
         }
     }
 
@@ -174,12 +158,13 @@ public final class NodeConnection implements AutoCloseable {
                 disconnect(context.channel(), "received a response with no request in flight");
                 return;
             }
-            pending.timer.ifPresent(timer -> timer.cancel(false));
+            pending.timer().cancel(false);
             try {
-                pending.future.complete(AbstractResponse.parseResponse(frame, pending.header));
+                pending.future().complete(AbstractResponse.parseResponse(frame, pending.header()));
             } catch (RuntimeException e) {
-                pending.future.completeExceptionally(
-                        new DisconnectException("failed to parse the response: " + e.getMessage()));
+                pending.future()
+                        .completeExceptionally(
+                                new DisconnectException("failed to parse the response: " + e.getMessage()));
                 throw e;
             }
         }

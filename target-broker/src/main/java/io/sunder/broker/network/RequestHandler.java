@@ -2,6 +2,8 @@ package io.sunder.broker.network;
 
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 
 /**
@@ -18,5 +20,12 @@ public interface RequestHandler {
     /** Returns the oldest supported version. By default all versions are supported. */
     default short oldestVersion() {
         return 0;
+    }
+
+    /** Returns a handler that receives the request as {@code T}, which must be the request class of its API. */
+    @SuppressWarnings("unchecked")
+    static <T extends AbstractRequest> RequestHandler of(
+            BiFunction<Call, T, CompletionStage<Optional<AbstractResponse>>> handler) {
+        return call -> handler.apply(call, (T) call.request());
     }
 }

@@ -3,6 +3,7 @@ package io.sunder.broker.network;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.timeout.IdleStateEvent;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -59,6 +60,13 @@ final class ServerConnection extends SimpleChannelInboundHandler<ByteBuffer> {
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         startWaitingRequests(context.channel());
         context.fireChannelWritabilityChanged();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof IdleStateEvent) {
+            NetworkServer.close(context.channel());
+        }
     }
 
     @Override

@@ -71,10 +71,10 @@ record BrokerRequests(String clusterId) {
             Optional<String> name = nameOf(context.image(), topic.topicId());
             var topicResponse = new AlterPartitionResponseData.TopicData().setTopicId(topic.topicId());
             for (AlterPartitionRequestData.PartitionData part : topic.partitions()) {
-                topicResponse
-                        .partitions()
-                        .add(name.map(n -> alter(context, request.data(), n, part))
-                                .orElseGet(() -> failed(part, Errors.UNKNOWN_TOPIC_ID)));
+                var result = name.isPresent()
+                        ? alter(context, request.data(), name.get(), part)
+                        : failed(part, Errors.UNKNOWN_TOPIC_ID);
+                topicResponse.partitions().add(result);
             }
             response.topics().add(topicResponse);
         }
@@ -126,11 +126,7 @@ record BrokerRequests(String clusterId) {
 
     AbstractResponse producerIds(EventContext context, AllocateProducerIdsRequest request) {
         var data = request.data();
-        boolean registered = context.image()
-                .broker(data.brokerId())
-                .filter(broker -> broker.epoch() == data.brokerEpoch())
-                .isPresent();
-        if (!registered) {
+        if (!context.controller().isRegistered(data.brokerId(), data.brokerEpoch())) {
             throw new StaleBrokerEpochException(
                     "broker " + data.brokerId() + " is not registered with epoch " + data.brokerEpoch());
         }

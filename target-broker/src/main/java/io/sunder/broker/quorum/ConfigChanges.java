@@ -38,13 +38,9 @@ final class ConfigChanges {
 
     private ConfigChanges() {}
 
-    /**
-     * Validates the settings of a topic.
-     *
-     * @throws InvalidConfigurationException if a setting is unknown or has an invalid value
-     */
+    /** Throws {@link InvalidConfigurationException} if a topic setting is unknown or has an invalid value. */
     static void requireTopicSettings(Map<String, String> settings) {
-        Set<String> logConfigs = LogConfig.defaults().toMap().keySet();
+        Set<String> logConfigs = LogConfig.defaults().settings().keySet();
         for (String key : settings.keySet()) {
             if (!logConfigs.contains(key) && !OTHER_TOPIC_CONFIGS.contains(key)) {
                 throw new InvalidConfigurationException("Unknown topic config name: " + key);

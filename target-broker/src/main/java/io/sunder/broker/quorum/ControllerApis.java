@@ -22,23 +22,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.AllocateProducerIdsRequest;
-import org.apache.kafka.common.requests.AlterPartitionReassignmentsRequest;
-import org.apache.kafka.common.requests.AlterPartitionRequest;
-import org.apache.kafka.common.requests.BrokerHeartbeatRequest;
-import org.apache.kafka.common.requests.BrokerRegistrationRequest;
-import org.apache.kafka.common.requests.CreatePartitionsRequest;
-import org.apache.kafka.common.requests.CreateTopicsRequest;
-import org.apache.kafka.common.requests.DeleteTopicsRequest;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import org.apache.kafka.common.requests.DescribeQuorumResponse;
-import org.apache.kafka.common.requests.ElectLeadersRequest;
 import org.apache.kafka.common.requests.EnvelopeRequest;
 import org.apache.kafka.common.requests.EnvelopeResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
-import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
-import org.apache.kafka.common.requests.ListPartitionReassignmentsRequest;
 
 /** The request handlers of the controller listener. */
 public final class ControllerApis {
@@ -58,38 +47,32 @@ public final class ControllerApis {
     public static Map<ApiKeys, RequestHandler> of(ControllerThread controller, int partitions, short replicas) {
         ControllerApis all = new ControllerApis(controller);
         TopicChanges topics = new TopicChanges(partitions, replicas);
-        all.add(ApiKeys.CREATE_TOPICS, CreateTopicsRequest.class, topics::create);
-        all.add(ApiKeys.DELETE_TOPICS, DeleteTopicsRequest.class, topics::delete);
-        all.add(ApiKeys.CREATE_PARTITIONS, CreatePartitionsRequest.class, topics::createPartitions);
-        all.add(ApiKeys.INCREMENTAL_ALTER_CONFIGS, IncrementalAlterConfigsRequest.class, ConfigChanges::alter);
-        all.add(ApiKeys.ELECT_LEADERS, ElectLeadersRequest.class, PartitionChanges::elect);
-        all.add(
-                ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
-                AlterPartitionReassignmentsRequest.class,
-                PartitionChanges::reassign);
-        all.add(
-                ApiKeys.LIST_PARTITION_REASSIGNMENTS,
-                ListPartitionReassignmentsRequest.class,
-                PartitionChanges::listReassignments);
+        all.add(ApiKeys.CREATE_TOPICS, topics::create);
+        all.add(ApiKeys.DELETE_TOPICS, topics::delete);
+        all.add(ApiKeys.CREATE_PARTITIONS, topics::createPartitions);
+        all.add(ApiKeys.INCREMENTAL_ALTER_CONFIGS, ConfigChanges::alter);
+        all.add(ApiKeys.ELECT_LEADERS, PartitionChanges::elect);
+        all.add(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, PartitionChanges::reassign);
+        all.add(ApiKeys.LIST_PARTITION_REASSIGNMENTS, PartitionChanges::listReassignments);
         QuorumDescription quorum = new QuorumDescription(controller.nodeId(), controller.epoch());
-        all.add(ApiKeys.DESCRIBE_QUORUM, DescribeQuorumRequest.class, quorum::describe);
+        all.add(ApiKeys.DESCRIBE_QUORUM, quorum::describe);
         Map<ApiKeys, RequestHandler> forwarded = Map.copyOf(all.handlers);
         BrokerRequests brokers = new BrokerRequests(controller.clusterId());
-        all.add(ApiKeys.BROKER_REGISTRATION, BrokerRegistrationRequest.class, brokers::register);
-        all.add(ApiKeys.BROKER_HEARTBEAT, BrokerHeartbeatRequest.class, brokers::heartbeat);
-        all.add(ApiKeys.ALTER_PARTITION, AlterPartitionRequest.class, brokers::alterPartition);
-        all.add(ApiKeys.ALLOCATE_PRODUCER_IDS, AllocateProducerIdsRequest.class, brokers::producerIds);
+        all.add(ApiKeys.BROKER_REGISTRATION, brokers::register);
+        all.add(ApiKeys.BROKER_HEARTBEAT, brokers::heartbeat);
+        all.add(ApiKeys.ALTER_PARTITION, brokers::alterPartition);
+        all.add(ApiKeys.ALLOCATE_PRODUCER_IDS, brokers::producerIds);
         all.handlers.put(ApiKeys.FETCH, new MetadataFetchHandler(controller));
         all.handlers.put(ApiKeys.ENVELOPE, new EnvelopeHandler(forwarded));
         return all.handlers;
     }
 
     /** Registers a handler that processes each request as one controller event. */
-    private <T extends AbstractRequest> void add(
-            ApiKeys api, Class<T> type, BiFunction<ControllerThread.EventContext, T, AbstractResponse> event) {
+    private <T extends AbstractRequest> void add(ApiKeys api, BiFunction<EventContext, T, AbstractResponse> event) {
         handlers.put(
                 api,
-                call -> controller.submit(context -> Optional.of(event.apply(context, type.cast(call.request())))));
+                RequestHandler.<T>of(
+                        (call, request) -> controller.submit(context -> Optional.of(event.apply(context, request)))));
     }
 
     /** Unwraps a client request that a broker forwarded in an Envelope, and wraps the response. */
@@ -105,11 +88,8 @@ public final class ControllerApis {
             }
             return handler.handle(forwarded)
                     .exceptionally(failure -> Optional.of(forwarded.request().getErrorResponse(failure)))
-                    .thenApply(response -> Optional.of(wrapped(forwarded, response.orElseThrow())));
-        }
-
-        private static AbstractResponse wrapped(Call forwarded, AbstractResponse response) {
-            return new EnvelopeResponse(forwarded.serialized(response), Errors.NONE);
+                    .thenApply(response -> Optional.of(
+                            new EnvelopeResponse(forwarded.serialized(response.orElseThrow()), Errors.NONE)));
         }
     }
 
@@ -150,14 +130,8 @@ public final class ControllerApis {
         }
     }
 
-    /**
-     * Describes the controller as a quorum with a single voter.
-     *
-     * @param nodeId the controller's node id
-     * @param epoch the controller epoch, incremented at each startup
-     */
+    /** Describes the controller as a quorum with a single voter. */
     private record QuorumDescription(int nodeId, int epoch) {
-
         AbstractResponse describe(EventContext context, DescribeQuorumRequest request) {
             long end = context.image().endOffset();
             PartitionData partition = new PartitionData()

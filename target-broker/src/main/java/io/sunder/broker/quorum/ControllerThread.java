@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.kafka.common.utils.Time;
 
 /**
  * The controller's event thread. The records of a batch of events are made durable together before any response is
@@ -40,7 +41,7 @@ public final class ControllerThread implements AutoCloseable {
 
         /** Returns the monotonic time in milliseconds. */
         public long nowMs() {
-            return monotonicMs();
+            return Time.SYSTEM.hiResClockMs();
         }
 
         /** Queues the records of a decision for the next flush, and returns its response. */
@@ -70,13 +71,9 @@ public final class ControllerThread implements AutoCloseable {
     public ControllerThread(
             ControllerSettings settings, Behaviour behaviour, MetadataLog log, Consumer<Throwable> onFatalError) {
         this.log = log;
-        this.controller = new Controller(settings, behaviour, log.readAll(), monotonicMs());
+        this.controller = new Controller(settings, behaviour, log.readAll(), Time.SYSTEM.hiResClockMs());
         this.changeLogger = new MetadataChangeLogger(controller.image());
         this.thread = new CoreThread("controller", new Machine(), onFatalError);
-    }
-
-    private static long monotonicMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     /** Starts the thread. */
@@ -99,11 +96,7 @@ public final class ControllerThread implements AutoCloseable {
         return log.meta().clusterId();
     }
 
-    /**
-     * Runs an event on the controller thread.
-     *
-     * @return the event's result, completed once its records are durable
-     */
+    /** Runs an event on the controller thread. The stage completes once the records of the event are durable. */
     public <T> CompletionStage<T> submit(Function<EventContext, T> event) {
         CompletableFuture<T> future = new CompletableFuture<>();
         thread.execute(() -> {
@@ -126,7 +119,7 @@ public final class ControllerThread implements AutoCloseable {
     public CompletionStage<KafkaBatches> read(long fromOffset, int maxBytes, long maxWaitMs) {
         CompletableFuture<KafkaBatches> future = new CompletableFuture<>();
         thread.execute(() -> {
-            DelayedRead pending = new DelayedRead(fromOffset, maxBytes, monotonicMs() + maxWaitMs, future);
+            DelayedRead pending = new DelayedRead(fromOffset, maxBytes, context.nowMs() + maxWaitMs, future);
             if (fromOffset == log.endOffset() && maxWaitMs > 0) {
                 fetches.add(pending);
             } else {
@@ -145,7 +138,7 @@ public final class ControllerThread implements AutoCloseable {
     }
 
     private void completeFetches(boolean all) {
-        long now = monotonicMs();
+        long now = Time.SYSTEM.hiResClockMs();
         Iterator<DelayedRead> iterator = fetches.iterator();
         while (iterator.hasNext()) {
             DelayedRead pending = iterator.next();
@@ -176,7 +169,7 @@ public final class ControllerThread implements AutoCloseable {
 
         @Override
         public void tick() {
-            context.stage(controller.tick(monotonicMs()));
+            context.stage(controller.tick(Time.SYSTEM.hiResClockMs()));
             completeFetches(false);
         }
 

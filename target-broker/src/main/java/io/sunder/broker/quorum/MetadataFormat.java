@@ -148,7 +148,7 @@ public final class MetadataFormat {
         String incarnation = in.readUTF();
         String rack = in.readUTF();
         List<Endpoint> endpoints = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
             endpoints.add(new Endpoint(in.readUTF(), in.readUTF(), in.readInt()));
         }
         return new BrokerState(id, epoch, incarnation, rack, endpoints, in.readBoolean(), in.readBoolean());
@@ -157,7 +157,7 @@ public final class MetadataFormat {
     private static MetadataRecord readSettings(DataInputStream in) throws IOException {
         String scope = in.readUTF();
         Map<String, String> values = new TreeMap<>();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
             values.put(in.readUTF(), in.readUTF());
         }
         return new MetadataRecord.Settings(scope, values);
@@ -184,7 +184,7 @@ public final class MetadataFormat {
 
     private static List<Integer> readIds(DataInputStream in) throws IOException {
         List<Integer> ids = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
             ids.add(in.readInt());
         }
         return ids;

@@ -84,7 +84,7 @@ public final class MetadataLog implements AutoCloseable {
      */
     public void append(List<MetadataRecord> records) {
         if (!records.isEmpty()) {
-            log.appendAsLeader(new KafkaBatches(MetadataBatches.encode(records, clock.getAsLong())), epoch);
+            log.appendAsLeader(new KafkaBatches(encode(records, clock.getAsLong())), epoch);
             log.flush();
             durableEnd = log.endOffset();
         }
@@ -103,8 +103,7 @@ public final class MetadataLog implements AutoCloseable {
     public List<MetadataRecord> readAll() {
         List<MetadataRecord> all = new ArrayList<>();
         while (all.size() < durableEnd) {
-            List<MetadataRecord> part =
-                    MetadataBatches.decode(read(all.size(), READ_BYTES).inMemory(), all.size());
+            List<MetadataRecord> part = decode(read(all.size(), READ_BYTES).inMemory(), all.size());
             if (part.isEmpty()) {
                 throw new CorruptRecordException("the metadata log has no record at offset " + all.size());
             }
@@ -129,39 +128,35 @@ public final class MetadataLog implements AutoCloseable {
         directory.abandon();
     }
 
-    /** Stores metadata records in Kafka record batches. Each is the value of one Kafka record and has its offset. */
-    public static final class MetadataBatches {
-        private MetadataBatches() {}
+    /** Stores each metadata record as the value of one Kafka record, so that both have the same offset. */
+    private static MemoryRecords encode(List<MetadataRecord> records, long nowMs) {
+        SimpleRecord[] values = records.stream()
+                .map(record -> new SimpleRecord(nowMs, MetadataFormat.encode(record)))
+                .toArray(SimpleRecord[]::new);
+        return MemoryRecords.withRecords(Compression.NONE, values);
+    }
 
-        static MemoryRecords encode(List<MetadataRecord> records, long nowMs) {
-            SimpleRecord[] values = records.stream()
-                    .map(record -> new SimpleRecord(nowMs, MetadataFormat.encode(record)))
-                    .toArray(SimpleRecord[]::new);
-            return MemoryRecords.withRecords(Compression.NONE, values);
-        }
-
-        /**
-         * Decodes the metadata records from an offset onwards, ignoring a partial last batch.
-         *
-         * @throws org.apache.kafka.common.errors.CorruptRecordException if a batch is corrupt or offsets are missing
-         */
-        public static List<MetadataRecord> decode(MemoryRecords batches, long fromOffset) {
-            List<MetadataRecord> found = new ArrayList<>();
-            long next = fromOffset;
-            for (RecordBatch batch : batches.batches()) {
-                batch.ensureValid();
-                for (Record record : batch) {
-                    if (record.offset() > next) {
-                        throw new org.apache.kafka.common.errors.CorruptRecordException(
-                                "metadata records from " + next + " to " + record.offset() + " are missing");
-                    }
-                    if (record.offset() == next) {
-                        found.add(MetadataFormat.decode(record.value()));
-                        next++;
-                    }
+    /**
+     * Decodes the metadata records from an offset onwards, ignoring a partial last batch.
+     *
+     * @throws CorruptRecordException if a batch is corrupt or offsets are missing
+     */
+    public static List<MetadataRecord> decode(MemoryRecords batches, long fromOffset) {
+        List<MetadataRecord> found = new ArrayList<>();
+        long next = fromOffset;
+        for (RecordBatch batch : batches.batches()) {
+            batch.ensureValid();
+            for (Record record : batch) {
+                if (record.offset() > next) {
+                    throw new CorruptRecordException(
+                            "metadata records from " + next + " to " + record.offset() + " are missing");
+                }
+                if (record.offset() == next) {
+                    found.add(MetadataFormat.decode(record.value()));
+                    next++;
                 }
             }
-            return found;
         }
+        return found;
     }
 }

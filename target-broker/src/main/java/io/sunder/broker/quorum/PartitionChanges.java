@@ -41,10 +41,9 @@ final class PartitionChanges {
         if (all) {
             context.image().partitions().stream().map(PartitionRegistration::id).forEach(requested::add);
         } else {
-            request.data()
-                    .topicPartitions()
-                    .forEach(topic ->
-                            topic.partitions().forEach(p -> requested.add(new TopicPartition(topic.topic(), p))));
+            for (var topic : request.data().topicPartitions()) {
+                topic.partitions().forEach(p -> requested.add(new TopicPartition(topic.topic(), p)));
+            }
         }
         Map<String, ReplicaElectionResult> results = new TreeMap<>();
         for (TopicPartition id : requested) {
@@ -92,10 +91,9 @@ final class PartitionChanges {
         Set<TopicPartition> requested = new HashSet<>();
         boolean all = request.data().topics() == null;
         if (!all) {
-            request.data()
-                    .topics()
-                    .forEach(topic ->
-                            topic.partitionIndexes().forEach(p -> requested.add(new TopicPartition(topic.name(), p))));
+            for (var topic : request.data().topics()) {
+                topic.partitionIndexes().forEach(p -> requested.add(new TopicPartition(topic.name(), p)));
+            }
         }
         Map<String, OngoingTopicReassignment> found = new TreeMap<>();
         for (PartitionRegistration state : context.image().partitions()) {

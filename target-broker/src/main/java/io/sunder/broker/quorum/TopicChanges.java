@@ -41,7 +41,6 @@ import org.apache.kafka.common.requests.DeleteTopicsResponse;
  * @param defaultReplicas {@code default.replication.factor}
  */
 record TopicChanges(int defaultPartitions, short defaultReplicas) {
-
     AbstractResponse create(EventContext context, CreateTopicsRequest request) {
         CreateTopicsResponseData response = new CreateTopicsResponseData();
         for (CreatableTopic topic : request.data().topics()) {
@@ -77,7 +76,8 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
                 : assigned(topic.assignments().stream().toList());
         Uuid id = Uuid.randomUuid();
         if (!validateOnly) {
-            require(context.stage(context.controller().createTopic(topic.name(), id, replicas, configs)));
+            context.stage(context.controller().createTopic(topic.name(), id, replicas, configs))
+                    .maybeThrow();
         }
         topicResult
                 .setTopicId(validateOnly ? Uuid.ZERO_UUID : id)
@@ -91,11 +91,11 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
         if (count < 1) {
             throw new InvalidPartitionsException("Number of partitions was set to an invalid non-positive value.");
         }
-        return ReplicaPlacement.of(image, count, factor);
+        return roundRobin(image, count, factor);
     }
 
-    private static List<List<Integer>> assigned(List<CreatableReplicaAssignment> given) {
-        List<CreatableReplicaAssignment> sorted = new ArrayList<>(given);
+    private static List<List<Integer>> assigned(List<CreatableReplicaAssignment> assignments) {
+        List<CreatableReplicaAssignment> sorted = new ArrayList<>(assignments);
         sorted.sort(Comparator.comparingInt(CreatableReplicaAssignment::partitionIndex));
         for (int i = 0; i < sorted.size(); i++) {
             if (sorted.get(i).partitionIndex() != i) {
@@ -103,12 +103,6 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
             }
         }
         return sorted.stream().map(CreatableReplicaAssignment::brokerIds).toList();
-    }
-
-    private static void require(Errors error) {
-        if (error != Errors.NONE) {
-            throw error.exception();
-        }
     }
 
     AbstractResponse delete(EventContext context, DeleteTopicsRequest request) {
@@ -125,7 +119,7 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
                         : BrokerRequests.nameOf(context.image(), topic.topicId())
                                 .orElseThrow(() -> new UnknownTopicIdException("unknown topic " + topic.topicId()));
                 result.setName(name).setTopicId(context.image().topics().getOrDefault(name, topic.topicId()));
-                require(context.stage(context.controller().deleteTopic(name)));
+                context.stage(context.controller().deleteTopic(name)).maybeThrow();
             } catch (ApiException e) {
                 result.setErrorCode(Errors.forException(e).code()).setErrorMessage(e.getMessage());
             }
@@ -164,41 +158,33 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
         }
         int replicas = existing.iterator().next().replicas().size();
         List<List<Integer>> placed = topic.assignments() == null
-                ? ReplicaPlacement.of(context.image(), additional, replicas)
+                ? roundRobin(context.image(), additional, replicas)
                 : topic.assignments().stream().map(a -> a.brokerIds()).toList();
         if (!validateOnly) {
-            require(context.stage(context.controller().createPartitions(topic.name(), placed)));
+            context.stage(context.controller().createPartitions(topic.name(), placed))
+                    .maybeThrow();
         }
     }
 
-    /** Assigns replicas round-robin to the active brokers, starting one broker further for each partition. */
-    static final class ReplicaPlacement {
-        private ReplicaPlacement() {}
-
-        /**
-         * Returns the replicas of each new partition.
-         *
-         * @throws InvalidReplicationFactorException if there are fewer active brokers than replicas
-         */
-        static List<List<Integer>> of(MetadataImage image, int partitions, int replicas) {
-            List<Integer> brokers = image.brokers().values().stream()
-                    .filter(BrokerState::isActive)
-                    .map(BrokerState::id)
-                    .toList();
-            if (replicas < 1 || replicas > brokers.size()) {
-                throw new InvalidReplicationFactorException(
-                        "Replication factor: " + replicas + ", but " + brokers.size() + " brokers are available");
-            }
-            int first = image.partitions().size();
-            List<List<Integer>> placed = new ArrayList<>();
-            for (int p = 0; p < partitions; p++) {
-                List<Integer> one = new ArrayList<>();
-                for (int r = 0; r < replicas; r++) {
-                    one.add(brokers.get((first + p + r) % brokers.size()));
-                }
-                placed.add(one);
-            }
-            return placed;
+    /** Assigns replicas to the active brokers, starting one broker further for each partition. */
+    private static List<List<Integer>> roundRobin(MetadataImage image, int partitions, int replicas) {
+        List<Integer> brokers = image.brokers().values().stream()
+                .filter(BrokerState::isActive)
+                .map(BrokerState::id)
+                .toList();
+        if (replicas < 1 || replicas > brokers.size()) {
+            throw new InvalidReplicationFactorException(
+                    "Replication factor: " + replicas + ", but " + brokers.size() + " brokers are available");
         }
+        int first = image.partitions().size();
+        List<List<Integer>> placed = new ArrayList<>();
+        for (int p = 0; p < partitions; p++) {
+            List<Integer> assignment = new ArrayList<>();
+            for (int r = 0; r < replicas; r++) {
+                assignment.add(brokers.get((first + p + r) % brokers.size()));
+            }
+            placed.add(assignment);
+        }
+        return placed;
     }
 }

@@ -31,12 +31,7 @@ public final class BrokerNode {
     private long nextHeartbeatMs;
     private long nextMetadataFetchMs;
 
-    /**
-     * Creates a broker that has not registered yet.
-     *
-     * @param registration the registration to send to the controller at startup
-     * @param heartbeatMs {@code broker.heartbeat.interval.ms}
-     */
+    /** Creates an unregistered broker. {@code heartbeatMs} is {@code broker.heartbeat.interval.ms}. */
     public BrokerNode(
             Registration registration,
             long heartbeatMs,
@@ -102,61 +97,44 @@ public final class BrokerNode {
     private void registerOrHeartbeat() {
         heartbeatInFlight = true;
         nextHeartbeatMs = clock.getAsLong() + heartbeatMs;
+        Runnable onFailure = () -> heartbeatInFlight = false;
         if (brokerEpoch < 0) {
-            link.register(registration, new Outcome<>() {
-                @Override
-                public void reply(Long epoch) {
-                    heartbeatInFlight = false;
-                    brokerEpoch = epoch;
-                    nextHeartbeatMs = 0;
-                    maybeStartReplicas();
-                }
-
-                @Override
-                public void onFailure() {
-                    heartbeatInFlight = false;
-                }
-            });
-            return;
+            link.register(registration, new Outcome<>(this::onRegistered, onFailure));
+        } else {
+            Heartbeat heartbeat = new Heartbeat(registration.brokerId(), brokerEpoch, image.endOffset(), stopping);
+            link.heartbeat(heartbeat, new Outcome<>(this::onHeartbeatResponse, onFailure));
         }
-        link.heartbeat(
-                new Heartbeat(registration.brokerId(), brokerEpoch, image.endOffset(), stopping), new Outcome<>() {
-                    @Override
-                    public void reply(Heartbeat.Reply reply) {
-                        heartbeatInFlight = false;
-                        fenced = reply.fenced() || reply.error() != Errors.NONE;
-                        shouldShutDown = stopping && reply.shouldShutDown();
-                    }
+    }
 
-                    @Override
-                    public void onFailure() {
-                        heartbeatInFlight = false;
-                    }
-                });
+    private void onRegistered(long epoch) {
+        heartbeatInFlight = false;
+        brokerEpoch = epoch;
+        nextHeartbeatMs = 0;
+        maybeStartReplicas();
+    }
+
+    private void onHeartbeatResponse(Heartbeat.Reply reply) {
+        heartbeatInFlight = false;
+        fenced = reply.fenced() || reply.error() != Errors.NONE;
+        shouldShutDown = stopping && reply.shouldShutDown();
     }
 
     private void fetchMetadata() {
         metadataFetchInFlight = true;
         long from = image.endOffset();
-        link.metadata(from, new Outcome<>() {
-            @Override
-            public void reply(List<MetadataRecord> records) {
-                metadataFetchInFlight = false;
-                nextMetadataFetchMs = clock.getAsLong() + (records.isEmpty() ? Math.max(1, heartbeatMs / 4) : 0);
-                if (from == image.endOffset()) {
-                    applyMetadata(records);
-                }
-            }
-
-            @Override
-            public void onFailure() {
-                metadataFetchInFlight = false;
-                nextMetadataFetchMs = clock.getAsLong() + heartbeatMs;
-            }
-        });
+        link.metadata(from, new Outcome<>(records -> onMetadata(from, records), () -> fetchMetadataIn(heartbeatMs)));
     }
 
-    private void applyMetadata(List<MetadataRecord> records) {
+    private void fetchMetadataIn(long delayMs) {
+        metadataFetchInFlight = false;
+        nextMetadataFetchMs = clock.getAsLong() + delayMs;
+    }
+
+    private void onMetadata(long fromOffset, List<MetadataRecord> records) {
+        fetchMetadataIn(records.isEmpty() ? Math.max(1, heartbeatMs / 4) : 0);
+        if (fromOffset != image.endOffset()) {
+            return;
+        }
         records.forEach(image::apply);
         if (started && !records.isEmpty()) {
             replicas.metadataChanged(image.drainChanged());

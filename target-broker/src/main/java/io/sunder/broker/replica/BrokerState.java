@@ -5,11 +5,9 @@ import java.util.List;
 /**
  * The controller's view of a broker.
  *
- * @param id the broker id
  * @param epoch the broker epoch, unique to each registration; it distinguishes incarnations (KIP-903)
  * @param incarnation the random id that the broker generated at startup
  * @param rack the broker's rack, or "" if none is configured
- * @param endpoints the advertised listeners
  * @param fenced true while the broker has no session; it then cannot be a leader or an ISR member
  * @param shuttingDown true during controlled shutdown; the broker must give up leadership and cannot join an ISR
  */
@@ -41,12 +39,6 @@ public record BrokerState(
         return new BrokerState(id, epoch, incarnation, rack, endpoints, fenced, true);
     }
 
-    /**
-     * An advertised listener.
-     *
-     * @param listener the listener name
-     * @param host the advertised host
-     * @param port the advertised port
-     */
+    /** An advertised listener: its name, host and port. */
     public record Endpoint(String listener, String host, int port) {}
 }

@@ -5,7 +5,7 @@ import io.sunder.broker.replica.Peers.Outcome;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Sends requests to the controller. Outcomes are delivered as for {@link io.sunder.broker.replica.Peers}. */
+/** Sends requests to the controller. Outcomes are delivered as for {@link Peers}. */
 public interface ControllerLink {
     /** Registers the broker. The response is its broker epoch. */
     void register(Registration registration, Outcome<Long> outcome);
@@ -19,11 +19,9 @@ public interface ControllerLink {
     /**
      * The registration that a broker sends at startup.
      *
-     * @param brokerId the broker id
      * @param incarnation the random id generated at startup; a retried request carries the same one
      * @param previousEpoch the broker epoch saved by the last clean shutdown; -1 after a crash or on an empty disk
      * @param rack the broker's rack, or ""
-     * @param endpoints the advertised listeners
      */
     public record Registration(
             int brokerId, String incarnation, long previousEpoch, String rack, List<Endpoint> endpoints) {
@@ -33,20 +31,12 @@ public interface ControllerLink {
         }
     }
 
-    /**
-     * A broker heartbeat.
-     *
-     * @param brokerId the broker id
-     * @param brokerEpoch the epoch of the broker's current incarnation
-     * @param metadataOffset the number of metadata records that the broker has applied
-     * @param wantsShutdown whether the broker requests a controlled shutdown
-     */
+    /** A broker heartbeat. {@code metadataOffset} is the number of metadata records that the broker has applied. */
     public record Heartbeat(int brokerId, long brokerEpoch, long metadataOffset, boolean wantsShutdown) {
         /**
          * A heartbeat response.
          *
          * @param error NONE, or STALE_BROKER_EPOCH if the broker must register again
-         * @param fenced whether the broker is fenced
          * @param shouldShutDown whether the broker has handed over leadership and can shut down
          */
         public record Reply(Errors error, boolean fenced, boolean shouldShutDown) {}

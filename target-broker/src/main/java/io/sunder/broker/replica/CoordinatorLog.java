@@ -26,11 +26,7 @@ public interface CoordinatorLog {
         return append(MemoryRecords.withRecords(Compression.NONE, records.toArray(SimpleRecord[]::new)));
     }
 
-    /**
-     * Reads about one megabyte of committed batches, in order.
-     *
-     * @param fromOffset the offset to continue from; 0 for the first call, regardless of the log start offset
-     */
+    /** Reads about one megabyte of committed batches. Start at offset 0, regardless of the log start offset. */
     Chunk read(long fromOffset);
 
     /** Returns the partition that a group id or transactional id maps to. */

@@ -37,13 +37,7 @@ final class Fetches {
         }
     }
 
-    /**
-     * The result of reading the logs for a fetch.
-     *
-     * @param reply the response as of now
-     * @param bytes the total size of its records
-     * @param urgent true if the response must not be delayed because it has an error or a diverging epoch
-     */
+    /** A response and the size of its records. An urgent one has an error or a diverging epoch and is not delayed. */
     private record ReadResult(FetchReply reply, long bytes, boolean urgent) {
         boolean satisfies(FetchCall call) {
             return urgent || bytes >= call.minBytes();
@@ -125,13 +119,7 @@ final class Fetches {
             Partition partition = partitions.get(requested.id());
             FetchReply.Part part = partition == null
                     ? FetchReply.Part.failed(requested.id(), Errors.UNKNOWN_TOPIC_OR_PARTITION)
-                    : read(
-                            partition,
-                            call,
-                            requested,
-                            (int) Math.max(0, call.maxBytes() - bytes),
-                            bytes == 0,
-                            firstAttempt);
+                    : read(partition, call, requested, bytes, firstAttempt);
             parts.add(part);
             bytes += part.records().sizeInBytes();
             urgent |= part.error() != Errors.NONE || part.diverging().isPresent();
@@ -140,17 +128,13 @@ final class Fetches {
     }
 
     private FetchReply.Part read(
-            Partition partition,
-            FetchCall call,
-            FetchCall.Part requested,
-            int remainingBytes,
-            boolean first,
-            boolean firstAttempt) {
+            Partition partition, FetchCall call, FetchCall.Part requested, long bytesRead, boolean firstAttempt) {
+        ReplicaLog log = partition.log();
         Errors error = validate(partition, call, requested);
         if (error != Errors.NONE) {
             return FetchReply.Part.failed(requested.id(), error);
         }
-        Optional<EpochEnd> diverging = divergence(partition.log(), requested);
+        Optional<EpochEnd> diverging = divergence(log, requested);
         if (firstAttempt && call.fromFollower() && (diverging.isEmpty() || context.has(Defect.KAFKA_13141))) {
             partition.leader().ifPresent(leader -> leader.updateFollowerFetchState(call, requested));
         }
@@ -160,21 +144,18 @@ final class Fetches {
         long bound = maxReadableOffset(partition, call);
         boolean rejectedAsUncommitted =
                 context.has(Defect.RP_16146) && !call.fromFollower() && requested.offset() > bound;
-        if (outOfRange(partition.log(), requested.offset()) || rejectedAsUncommitted) {
-            boolean ahead = requested.offset() > partition.log().endOffset();
+        boolean ahead = requested.offset() > log.endOffset();
+        if (ahead || requested.offset() < log.startOffset() || rejectedAsUncommitted) {
             boolean mayBecomeAvailable = partition.leader().isEmpty() && ahead;
-            return partitionResponse(
-                    partition,
-                    mayBecomeAvailable ? Errors.OFFSET_NOT_AVAILABLE : Errors.OFFSET_OUT_OF_RANGE,
-                    Optional.empty(),
-                    LogSlice.EMPTY);
+            Errors rangeError = mayBecomeAvailable ? Errors.OFFSET_NOT_AVAILABLE : Errors.OFFSET_OUT_OF_RANGE;
+            return partitionResponse(partition, rangeError, Optional.empty(), LogSlice.EMPTY);
         }
+        int remainingBytes = (int) Math.max(0, call.maxBytes() - bytesRead);
+        boolean first = bytesRead == 0;
         boolean skipRead = requested.offset() >= bound || throttled(partition, call) || (remainingBytes == 0 && !first);
         LogSlice records = skipRead
                 ? LogSlice.EMPTY
-                : partition
-                        .log()
-                        .read(requested.offset(), Math.min(remainingBytes, requested.maxBytes()), bound, first);
+                : log.read(requested.offset(), Math.min(remainingBytes, requested.maxBytes()), bound, first);
         return partitionResponse(partition, Errors.NONE, Optional.empty(), records);
     }
 
@@ -212,13 +193,7 @@ final class Fetches {
         return differs ? Optional.of(end) : Optional.empty();
     }
 
-    private static boolean outOfRange(ReplicaLog log, long offset) {
-        return offset < log.startOffset() || offset > log.endOffset();
-    }
-
-    /**
-     * Returns the read limit: the log end for followers, the locally known committed offset for consumers (KIP-392).
-     */
+    /** Returns the read limit: the log end for followers, the local high watermark or LSO for consumers (KIP-392). */
     private long maxReadableOffset(Partition partition, FetchCall call) {
         long end = partition.log().endOffset();
         if (call.fromFollower()) {
@@ -251,7 +226,6 @@ final class Fetches {
         for (FetchReply.Part part : reply.partitions()) {
             Partition partition = partitions.get(part.id());
             if (partition != null && call.fromFollower() && partition.isLeader()) {
-
                 context.throttles()
                         .leader()
                         .recordBytes(part.id(), part.records().sizeInBytes(), context.nowMs());

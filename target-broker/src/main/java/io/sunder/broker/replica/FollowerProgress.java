@@ -20,21 +20,20 @@ final class FollowerProgress {
      * the leader's log end offset at that time. The second rule is needed because, under continuous writes, a follower
      * that keeps up never reaches the current log end.
      */
-    void updateFetchState(long fromOffset, long epochOfBroker, long leaderEnd, long nowMs) {
-        if (fromOffset >= leaderEnd) {
+    void updateFetchState(Peers.FetchCall.Part request, long epochOfBroker, long leaderEnd, long nowMs) {
+        if (request.offset() >= leaderEnd) {
             lastCaughtUpMs = Math.max(lastCaughtUpMs, nowMs);
-        } else if (fromOffset >= leaderEndAtLastFetch && endOffset >= 0) {
+        } else if (request.offset() >= leaderEndAtLastFetch && endOffset >= 0) {
             lastCaughtUpMs = Math.max(lastCaughtUpMs, lastFetchMs);
         }
-        endOffset = fromOffset;
+        endOffset = request.offset();
+        startOffset = request.logStartOffset();
         brokerEpoch = epochOfBroker;
         lastFetchMs = nowMs;
         leaderEndAtLastFetch = leaderEnd;
     }
 
-    /**
-     * Returns whether the follower is behind the leader's log end and has not caught up within the maximum lag time.
-     */
+    /** Returns whether the follower is behind the leader and has not caught up within the maximum lag time. */
     boolean isOutOfSync(long leaderEnd, long nowMs, long lagTimeMaxMs) {
         return endOffset != leaderEnd && nowMs - lastCaughtUpMs > lagTimeMaxMs;
     }
@@ -56,9 +55,5 @@ final class FollowerProgress {
     /** Returns the follower's log start offset, or -1 before its first fetch in this leader epoch. */
     long startOffset() {
         return startOffset;
-    }
-
-    void updateStartOffset(long offset) {
-        startOffset = offset;
     }
 }

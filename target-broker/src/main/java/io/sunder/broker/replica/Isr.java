@@ -100,9 +100,7 @@ final class Isr {
                 .isPresent();
     }
 
-    /**
-     * Retries a change whose outcome is unknown, or else proposes to remove followers that have lagged for too long.
-     */
+    /** Retries a change whose outcome is unknown, or else proposes to remove followers that are out of sync. */
     void tick() {
         if (proposed.isPresent() && !inFlight) {
             send(proposed.get());
@@ -152,19 +150,12 @@ final class Isr {
     private void send(AlterIsr change) {
         proposed = Optional.of(change);
         inFlight = true;
-        context.peers().alterIsr(change, new Peers.Outcome<>() {
-            @Override
-            public void reply(AlterIsrReply reply) {
-                handleResponse(change, reply);
+        Runnable onFailure = () -> {
+            if (partition.isLeader(leader) && isPending(change)) {
+                inFlight = false;
             }
-
-            @Override
-            public void onFailure() {
-                if (partition.isLeader(leader) && isPending(change)) {
-                    inFlight = false;
-                }
-            }
-        });
+        };
+        context.peers().alterIsr(change, new Peers.Outcome<>(reply -> handleResponse(change, reply), onFailure));
     }
 
     private boolean isPending(AlterIsr change) {

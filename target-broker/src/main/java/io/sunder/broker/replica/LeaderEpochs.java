@@ -14,12 +14,7 @@ import java.util.function.Consumer;
  * durable before its first record is. Thread-safe.
  */
 public final class LeaderEpochs {
-    /**
-     * An epoch and its start offset.
-     *
-     * @param epoch the leader epoch, not negative
-     * @param startOffset the log end offset at the start of the epoch
-     */
+    /** An epoch and its start offset, which is the log end offset at the start of the epoch. */
     public record EpochEntry(int epoch, long startOffset) {
         /** Rejects negative numbers. */
         public EpochEntry {
@@ -30,12 +25,7 @@ public final class LeaderEpochs {
         }
     }
 
-    /**
-     * An epoch and its end offset.
-     *
-     * @param epoch the epoch, or -1 if unknown
-     * @param endOffset the offset after the epoch's last record, or -1 if unknown
-     */
+    /** An epoch and the offset after its last record. Each is -1 if unknown. */
     public record EpochEnd(int epoch, long endOffset) {
         /** The value for an unknown epoch and end offset. */
         public static final EpochEnd UNDEFINED = new EpochEnd(-1, -1);
@@ -102,9 +92,7 @@ public final class LeaderEpochs {
         }
     }
 
-    /**
-     * Removes the epochs that end before the new log start offset, and moves the first remaining epoch's start to it.
-     */
+    /** Removes the epochs that end before the new log start offset. The first remaining epoch then starts there. */
     public synchronized void truncateFromStart(long startOffset) {
         OptionalInt covering = epochForOffset(startOffset);
         if (covering.isEmpty()) {
@@ -165,21 +153,20 @@ public final class LeaderEpochs {
      * Computes a follower's truncation point from the leader's response.
      *
      * @param leaderEnd the leader's largest epoch up to the requested one, and its end offset
-     * @param logEndOffset the follower's log end offset
      * @param highWatermark the follower's high watermark, used if the leader's epoch is undefined
      */
     public synchronized Truncation truncation(EpochEnd leaderEnd, long logEndOffset, long highWatermark) {
         if (!leaderEnd.defined()) {
             return new Truncation(Math.min(highWatermark, logEndOffset), true);
         }
-        EpochEnd own = endOffsetFor(leaderEnd.epoch(), logEndOffset);
-        if (!own.defined()) {
+        EpochEnd local = endOffsetFor(leaderEnd.epoch(), logEndOffset);
+        if (!local.defined()) {
             // The latest local epoch is older than the one in the response, so only the leader's end offset applies.
             return new Truncation(Math.min(leaderEnd.endOffset(), logEndOffset), true);
         }
-        if (own.epoch() != leaderEnd.epoch()) {
-            return new Truncation(Math.min(own.endOffset(), logEndOffset), false);
+        if (local.epoch() != leaderEnd.epoch()) {
+            return new Truncation(Math.min(local.endOffset(), logEndOffset), false);
         }
-        return new Truncation(Math.min(own.endOffset(), Math.min(leaderEnd.endOffset(), logEndOffset)), true);
+        return new Truncation(Math.min(local.endOffset(), Math.min(leaderEnd.endOffset(), logEndOffset)), true);
     }
 }

@@ -5,6 +5,7 @@ import io.sunder.broker.replica.Peers.EpochCall;
 import io.sunder.broker.replica.Peers.EpochReply;
 import io.sunder.broker.replica.Peers.FetchCall;
 import io.sunder.broker.replica.Peers.FetchReply;
+import io.sunder.broker.replica.Peers.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +32,7 @@ final class LeaderFetcher {
     }
 
     void add(Partition partition) {
-        followed.put(partition.id(), partition);
+        followed.putIfAbsent(partition.id(), partition);
     }
 
     void remove(TopicPartition id) {
@@ -74,27 +75,22 @@ final class LeaderFetcher {
 
     private void fetchEpochEndOffsets(EpochCall call) {
         inFlight = true;
-        context.peers().fetchEpochEndOffsets(leader, call, new Peers.Outcome<>() {
-            @Override
-            public void reply(EpochReply reply) {
-                inFlight = false;
-                for (int i = 0; i < reply.partitions().size(); i++) {
-                    EpochCall.Part request = call.partitions().get(i);
-                    EpochReply.Part response = reply.partitions().get(i);
-                    currentFollower(request.id(), request.currentEpoch())
-                            .ifPresent(follower -> follower.processResponse(request, response));
-                }
-                maybeSendRequest();
-            }
+        Runnable onFailure = () -> {
+            inFlight = false;
+            call.partitions().forEach(part -> pause(part.id(), part.currentEpoch()));
+        };
+        context.peers().fetchEpochEndOffsets(leader, call, new Outcome<>(reply -> onResponse(call, reply), onFailure));
+    }
 
-            @Override
-            public void onFailure() {
-                inFlight = false;
-                call.partitions()
-                        .forEach(part ->
-                                currentFollower(part.id(), part.currentEpoch()).ifPresent(FollowerState::pause));
-            }
-        });
+    private void onResponse(EpochCall call, EpochReply reply) {
+        inFlight = false;
+        for (int i = 0; i < reply.partitions().size(); i++) {
+            EpochCall.Part request = call.partitions().get(i);
+            EpochReply.Part response = reply.partitions().get(i);
+            currentFollower(request.id(), request.currentEpoch())
+                    .ifPresent(follower -> follower.processResponse(request, response));
+        }
+        maybeSendRequest();
     }
 
     /** Sends a fetch. A follower that is catching up uses a wait time of 0; otherwise the leader may long-poll. */
@@ -108,29 +104,26 @@ final class LeaderFetcher {
                 settings.fetchResponseMaxBytes(),
                 parts);
         inFlight = true;
-        context.peers().fetch(leader, call, new Peers.Outcome<>() {
-            @Override
-            public void reply(FetchReply reply) {
-                inFlight = false;
-                for (int i = 0; i < reply.partitions().size(); i++) {
-                    processPartitionData(
-                            call.partitions().get(i), reply.partitions().get(i));
-                }
-                maybeSendRequest();
-            }
-
-            @Override
-            public void onFailure() {
-                inFlight = false;
-                parts.forEach(
-                        part -> currentFollower(part.id(), part.leaderEpoch()).ifPresent(FollowerState::pause));
-            }
-        });
+        Runnable onFailure = () -> {
+            inFlight = false;
+            parts.forEach(part -> pause(part.id(), part.leaderEpoch()));
+        };
+        context.peers().fetch(leader, call, new Outcome<>(reply -> onResponse(call, reply), onFailure));
     }
 
-    /**
-     * Returns the follower if it still follows this leader in the request's epoch. Responses can be late (KAFKA-13207).
-     */
+    private void onResponse(FetchCall call, FetchReply reply) {
+        inFlight = false;
+        for (int i = 0; i < reply.partitions().size(); i++) {
+            processPartitionData(call.partitions().get(i), reply.partitions().get(i));
+        }
+        maybeSendRequest();
+    }
+
+    private void pause(TopicPartition id, int requestEpoch) {
+        currentFollower(id, requestEpoch).ifPresent(FollowerState::pause);
+    }
+
+    /** Returns the follower unless its leader or epoch has changed, because responses can be late (KAFKA-13207). */
     private Optional<FollowerState> currentFollower(TopicPartition id, int requestEpoch) {
         return Optional.ofNullable(followed.get(id))
                 .flatMap(Partition::follower)

@@ -24,7 +24,7 @@ final class LeaderState {
     private final long startOffset;
     private final Isr isr;
     private final Map<Integer, FollowerProgress> followers = new TreeMap<>();
-    private List<DelayedOperation> writes = new ArrayList<>();
+    private final List<DelayedOperation> writes = new ArrayList<>();
     private final List<DelayedOperation> deletions = new ArrayList<>();
     private long lastAcksOneEndOffset;
 
@@ -107,36 +107,34 @@ final class LeaderState {
         return allowed;
     }
 
-    /**
-     * Nothing is committed below the minimum ISR, so a replica that leaves it then has all committed data (KIP-966).
-     */
+    /** Commits nothing below the minimum ISR size, so replicas that leave then have all committed data (KIP-966). */
     void maybeIncrementLeaderHW() {
         boolean under = underMinIsr();
         if (!under) {
             partition.raiseHighWatermark(allowedHighWatermark());
         }
-        completeWrites(
+        complete(
+                writes,
                 write -> write.requiredOffset() <= partition.highWatermark(),
                 under ? Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND : Errors.NONE);
     }
 
-    /** Removes the writes from the list before completing them, because a callback may append another write. */
-    private void completeWrites(Predicate<DelayedOperation> condition, Errors outcome) {
-        if (writes.isEmpty()) {
+    /** Removes the matching operations before completing them, because a callback may add another one. */
+    private static void complete(List<DelayedOperation> pending, Predicate<DelayedOperation> condition, Errors result) {
+        if (pending.isEmpty()) {
             return;
         }
-        Map<Boolean, List<DelayedOperation>> parts = writes.stream().collect(Collectors.partitioningBy(condition));
-        writes = new ArrayList<>(parts.get(false));
-        parts.get(true).forEach(write -> write.done().accept(outcome));
+        Map<Boolean, List<DelayedOperation>> parts = pending.stream().collect(Collectors.partitioningBy(condition));
+        pending.clear();
+        pending.addAll(parts.get(false));
+        parts.get(true).forEach(operation -> operation.done().accept(result));
     }
 
     /** Records a fetch from a follower whose log matches this one up to the fetch offset. */
     void updateFollowerFetchState(FetchCall call, FetchCall.Part part) {
         FollowerProgress progress = followers.get(call.replicaId());
         if (progress != null) {
-            progress.updateFetchState(
-                    part.offset(), call.replicaEpoch(), partition.log().endOffset(), context.nowMs());
-            progress.updateStartOffset(part.logStartOffset());
+            progress.updateFetchState(part, call.replicaEpoch(), partition.log().endOffset(), context.nowMs());
             isr.maybeExpandIsr(call.replicaId(), progress);
             maybeIncrementLeaderHW();
         }
@@ -144,10 +142,10 @@ final class LeaderState {
 
     /** Expires delayed writes (they may still be committed later), maintains the ISR and completes deletions. */
     void tick() {
-        completeWrites(write -> write.deadlineMs() <= context.nowMs(), Errors.REQUEST_TIMED_OUT);
+        complete(writes, write -> write.deadlineMs() <= context.nowMs(), Errors.REQUEST_TIMED_OUT);
         isr.tick();
-        completeDeletions(deletion -> deletion.requiredOffset() <= lowWatermark(), Errors.NONE);
-        completeDeletions(deletion -> deletion.deadlineMs() <= context.nowMs(), Errors.REQUEST_TIMED_OUT);
+        complete(deletions, deletion -> deletion.requiredOffset() <= lowWatermark(), Errors.NONE);
+        complete(deletions, deletion -> deletion.deadlineMs() <= context.nowMs(), Errors.REQUEST_TIMED_OUT);
     }
 
     /** See {@link Partition#deleteRecords}. */
@@ -165,15 +163,6 @@ final class LeaderState {
                         .isPresent())
                 .mapToLong(each -> each.getValue().startOffset())
                 .reduce(partition.log().startOffset(), Math::min);
-    }
-
-    private void completeDeletions(Predicate<DelayedOperation> condition, Errors outcome) {
-        for (DelayedOperation deletion : List.copyOf(deletions)) {
-            if (condition.test(deletion)) {
-                deletions.remove(deletion);
-                deletion.done().accept(outcome);
-            }
-        }
     }
 
     /** Returns the earliest deadline of a delayed write. */
@@ -218,7 +207,7 @@ final class LeaderState {
 
     /** Fails all delayed operations. This replica can no longer determine whether the writes will be committed. */
     void stepDown() {
-        completeDeletions(deletion -> true, Errors.NOT_LEADER_OR_FOLLOWER);
-        completeWrites(write -> true, context.has(Defect.RP_3003) ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER);
+        complete(deletions, deletion -> true, Errors.NOT_LEADER_OR_FOLLOWER);
+        complete(writes, write -> true, context.has(Defect.RP_3003) ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER);
     }
 }

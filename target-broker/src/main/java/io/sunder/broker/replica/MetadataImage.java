@@ -32,10 +32,8 @@ public final class MetadataImage {
         } else if (record instanceof MetadataRecord.TopicRemoved removed) {
             topics.remove(removed.name());
             settings.remove("topic:" + removed.name());
-            Map<Integer, PartitionRegistration> removedPartitions = partitions.remove(removed.name());
-            if (removedPartitions != null) {
-                removedPartitions.values().forEach(state -> changed.add(state.id()));
-            }
+            partitions(removed.name()).forEach(state -> changed.add(state.id()));
+            partitions.remove(removed.name());
         } else if (record instanceof MetadataRecord.Partition partition) {
             TopicPartition id = partition.state().id();
             partitions.computeIfAbsent(id.topic(), t -> new TreeMap<>()).put(id.partition(), partition.state());
@@ -77,8 +75,8 @@ public final class MetadataImage {
 
     /** Returns the partitions of a topic in order; empty if the topic does not exist. */
     public Collection<PartitionRegistration> partitions(String topic) {
-        Map<Integer, PartitionRegistration> found = partitions.get(topic);
-        return found == null ? List.of() : Collections.unmodifiableCollection(found.values());
+        return Collections.unmodifiableCollection(
+                partitions.getOrDefault(topic, Map.of()).values());
     }
 
     /** Returns all partitions of all topics. */
@@ -90,8 +88,7 @@ public final class MetadataImage {
 
     /** Returns a partition, if it exists. */
     public Optional<PartitionRegistration> partition(TopicPartition id) {
-        Map<Integer, PartitionRegistration> found = partitions.get(id.topic());
-        return found == null ? Optional.empty() : Optional.ofNullable(found.get(id.partition()));
+        return Optional.ofNullable(partitions.getOrDefault(id.topic(), Map.of()).get(id.partition()));
     }
 
     /** Returns the dynamic settings of a scope: {@code topic:NAME}, {@code broker:ID} or {@code broker:}. */
@@ -99,13 +96,11 @@ public final class MetadataImage {
         return settings.getOrDefault(scope, Map.of());
     }
 
-    /**
-     * Returns the effective {@code min.insync.replicas}: the topic's value or the default, capped at the replica count.
-     */
+    /** Returns the topic's {@code min.insync.replicas} or the default, capped at the replica count. */
     public int minInsync(PartitionRegistration state, int defaultValue) {
-        String set = settings("topic:" + state.id().topic()).get("min.insync.replicas");
+        String configured = settings("topic:" + state.id().topic()).get("min.insync.replicas");
         return Math.min(
-                set == null ? defaultValue : Integer.parseInt(set),
+                configured == null ? defaultValue : Integer.parseInt(configured),
                 state.replicas().size());
     }
 

@@ -8,12 +8,7 @@ public sealed interface MetadataRecord {
     /** The new state of a broker that registered, was fenced or unfenced, or requested a controlled shutdown. */
     record Broker(BrokerState state) implements MetadataRecord {}
 
-    /**
-     * The creation of a topic.
-     *
-     * @param name the topic name
-     * @param id distinguishes the topic from earlier topics with the same name
-     */
+    /** The creation of a topic. The id distinguishes it from earlier topics with the same name. */
     record Topic(String name, Uuid id) implements MetadataRecord {}
 
     /** The deletion of a topic and its partitions. */
@@ -22,12 +17,7 @@ public sealed interface MetadataRecord {
     /** The new state of a partition that was created or changed. */
     record Partition(PartitionRegistration state) implements MetadataRecord {}
 
-    /**
-     * The complete dynamic settings of a topic or broker.
-     *
-     * @param scope {@code topic:NAME}, {@code broker:ID}, or {@code broker:} for all brokers
-     * @param values the values by name
-     */
+    /** All dynamic settings of a scope: {@code topic:NAME}, {@code broker:ID}, or {@code broker:} for all brokers. */
     record Settings(String scope, Map<String, String> values) implements MetadataRecord {
         /** Copies the map. */
         public Settings {

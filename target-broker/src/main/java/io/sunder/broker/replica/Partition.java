@@ -271,12 +271,14 @@ public final class Partition {
         }
     }
 
+    private Errors checkLeadership(int requestEpoch) {
+        Errors error = checkCurrentLeaderEpoch(requestEpoch);
+        return error == Errors.NONE && leader.isEmpty() ? Errors.NOT_LEADER_OR_FOLLOWER : error;
+    }
+
     /** Handles an OffsetForLeaderEpoch request as the leader. */
     EpochReply.Part endOfEpoch(EpochCall.Part request) {
-        Errors error = checkCurrentLeaderEpoch(request.currentEpoch());
-        if (error == Errors.NONE && leader.isEmpty()) {
-            error = Errors.NOT_LEADER_OR_FOLLOWER;
-        }
+        Errors error = checkLeadership(request.currentEpoch());
         if (error != Errors.NONE) {
             return new EpochReply.Part(id(), error, EpochEnd.UNDEFINED);
         }
@@ -297,12 +299,9 @@ public final class Partition {
 
     /** Returns the latest offset for consumers: the high watermark, once it is known to be up to date (KIP-207). */
     public ListedOffset latestOffset(int requestEpoch) {
-        Errors error = checkCurrentLeaderEpoch(requestEpoch);
+        Errors error = checkLeadership(requestEpoch);
         if (error != Errors.NONE) {
             return new ListedOffset(error, -1, -1);
-        }
-        if (leader.isEmpty()) {
-            return new ListedOffset(Errors.NOT_LEADER_OR_FOLLOWER, -1, -1);
         }
         boolean lagging = highWatermark < leader.get().startOffset();
         if (lagging && !context.has(Defect.KIP_207)) {
@@ -311,11 +310,7 @@ public final class Partition {
         return new ListedOffset(Errors.NONE, highWatermark, state.leaderEpoch());
     }
 
-    /**
-     * Returns the lag of each follower if this replica is the leader, or its own lag if it is a follower.
-     *
-     * @return the lags, ordered by replica id
-     */
+    /** Returns the lag of each follower by replica id on a leader, or the local lag on a follower. */
     public List<Lag> lags() {
         long now = context.nowMs();
         List<Lag> lags = new ArrayList<>();
@@ -331,19 +326,12 @@ public final class Partition {
     /**
      * The lag of a replica.
      *
-     * @param replica the broker id
      * @param records the number of missing records: up to the leader's log end offset as seen by the leader, or up to
      *     the leader's high watermark as seen by the follower
      * @param ms the time since the replica was last caught up
      */
     public record Lag(int replica, long records, long ms) {}
 
-    /**
-     * The result of an offset lookup.
-     *
-     * @param error NONE, or the reason why there is no offset
-     * @param offset the offset; -1 on error
-     * @param leaderEpoch the epoch of the responding leader; -1 on error
-     */
+    /** The result of an offset lookup, with the responding leader's epoch. Both numbers are -1 on error. */
     public record ListedOffset(Errors error, long offset, int leaderEpoch) {}
 }

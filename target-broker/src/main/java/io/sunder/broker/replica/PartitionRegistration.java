@@ -6,7 +6,6 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * The controller's view of a partition.
  *
- * @param id the topic and partition number
  * @param leader the leader's broker id, or {@link #NO_LEADER}
  * @param leaderEpoch incremented on every leader change, including the re-election of the same broker
  * @param partitionEpoch incremented on every change to any field; an update names the epoch that it is based on
@@ -89,7 +88,6 @@ public record PartitionRegistration(
      * Returns a copy with an ongoing reassignment. If one is already ongoing, its original replicas are kept.
      *
      * @param all the old and new replicas
-     * @param newTarget the target replicas
      */
     public PartitionRegistration withReassignment(List<Integer> all, List<Integer> newTarget) {
         return withAssignment(all, newTarget, target.isEmpty() ? replicas : original);

@@ -4,6 +4,7 @@ import io.sunder.broker.replica.LeaderEpochs.EpochEnd;
 import io.sunder.broker.replica.ReplicaLog.LogSlice;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -22,17 +23,17 @@ public interface Peers {
     /** Requests an ISR change from the controller (AlterPartition). */
     void alterIsr(AlterIsr call, Outcome<AlterIsrReply> outcome);
 
-    /**
-     * The callback for a request.
-     *
-     * @param <T> the response type
-     */
-    interface Outcome<T> {
-        /** Called with the response. */
-        void reply(T reply);
+    /** The callbacks for a request with a response of type {@code T}. */
+    record Outcome<T>(Consumer<T> responseHandler, Runnable failureHandler) {
+        /** Delivers the response. */
+        public void reply(T reply) {
+            responseHandler.accept(reply);
+        }
 
-        /** Called if the request failed without a response. */
-        void onFailure();
+        /** Reports that the request failed without a response. */
+        public void onFailure() {
+            failureHandler.run();
+        }
     }
 
     /**
@@ -84,7 +85,6 @@ public interface Peers {
         /**
          * One partition of a fetch request.
          *
-         * @param id the partition
          * @param leaderEpoch the fetcher's current leader epoch, or {@link #NO_EPOCH}
          * @param offset the fetch offset; for a follower, its log end offset
          * @param lastFetchedEpoch the epoch of the fetcher's last record, or {@link #NO_EPOCH}
@@ -100,11 +100,7 @@ public interface Peers {
                 int maxBytes) {}
     }
 
-    /**
-     * A fetch response.
-     *
-     * @param partitions one entry for each requested partition, in request order
-     */
+    /** A fetch response, with one entry for each requested partition in request order. */
     public record FetchReply(List<FetchReply.Part> partitions) {
         /** Copies the list. */
         public FetchReply {
@@ -114,13 +110,10 @@ public interface Peers {
         /**
          * One partition of a fetch response.
          *
-         * @param id the partition
          * @param error NONE, or the reason why there are no records
          * @param highWatermark the responding replica's high watermark; -1 if unknown
          * @param logStartOffset the responding replica's log start offset; -1 if unknown
-         * @param diverging present if the fetcher's log has diverged: the end of the largest common epoch on this
-         *     replica
-         * @param records the batches
+         * @param diverging the local end of the largest common epoch, if the fetcher's log has diverged
          */
         public record Part(
                 TopicPartition id,
@@ -135,11 +128,7 @@ public interface Peers {
         }
     }
 
-    /**
-     * An OffsetForLeaderEpoch request.
-     *
-     * @param partitions the requested partitions
-     */
+    /** An OffsetForLeaderEpoch request. */
     public record EpochCall(List<EpochCall.Part> partitions) {
         /** Copies the list. */
         public EpochCall {
@@ -149,18 +138,13 @@ public interface Peers {
         /**
          * One partition of an OffsetForLeaderEpoch request.
          *
-         * @param id the partition
          * @param currentEpoch the sender's current leader epoch, or -1
          * @param epoch the epoch whose end offset is requested
          */
         public record Part(TopicPartition id, int currentEpoch, int epoch) {}
     }
 
-    /**
-     * An OffsetForLeaderEpoch response.
-     *
-     * @param partitions one entry for each requested partition
-     */
+    /** An OffsetForLeaderEpoch response, with one entry for each requested partition. */
     public record EpochReply(List<EpochReply.Part> partitions) {
         /** Copies the list. */
         public EpochReply {
@@ -170,7 +154,6 @@ public interface Peers {
         /**
          * One partition of an OffsetForLeaderEpoch response.
          *
-         * @param id the partition
          * @param error NONE, or the reason why there is no end offset
          * @param end the largest epoch up to the requested one, and its end offset
          */
@@ -180,10 +163,6 @@ public interface Peers {
     /**
      * A leader's request to change the ISR of a partition (Kafka's AlterPartition).
      *
-     * @param brokerId the leader's broker id
-     * @param brokerEpoch the leader's broker epoch
-     * @param partition the partition
-     * @param leaderEpoch the current leader epoch
      * @param partitionEpoch the partition epoch that the change is based on
      * @param isr the proposed ISR
      */
@@ -202,12 +181,7 @@ public interface Peers {
             isr = List.copyOf(isr);
         }
 
-        /**
-         * A member of the proposed ISR.
-         *
-         * @param brokerId the broker id
-         * @param brokerEpoch the broker epoch in which the replica caught up, or {@link #ANY_EPOCH}
-         */
+        /** A member of the proposed ISR, with the broker epoch in which it caught up or {@link #ANY_EPOCH}. */
         public record Member(int brokerId, long brokerEpoch) {}
     }
 

@@ -15,9 +15,7 @@ public interface ReplicaLog {
     /** Returns the log end offset (LEO): the offset of the next record. */
     long endOffset();
 
-    /**
-     * Returns the last stable offset (LSO): the start of the first undecided transaction, at most the high watermark.
-     */
+    /** Returns the last stable offset: the start of the first undecided transaction, at most the high watermark. */
     default long lastStableOffset(long highWatermark) {
         return highWatermark;
     }
@@ -35,7 +33,6 @@ public interface ReplicaLog {
      * Reads complete batches.
      *
      * @param fromOffset an offset in the first batch to read
-     * @param maxBytes the maximum number of bytes
      * @param upperBound only batches below this offset are read
      * @param atLeastOneBatch whether to return the first batch even if it exceeds {@code maxBytes}
      */
@@ -67,8 +64,6 @@ public interface ReplicaLog {
     /**
      * The result of a leader append.
      *
-     * @param baseOffset the offset of the batch's first record
-     * @param lastOffset the offset of the batch's last record
      * @param timeMs the log append time; -1 if the records keep the producer's timestamps
      * @param duplicate whether the batch is a retry by an idempotent producer. If so, nothing was appended and the
      *     offsets are those of the original batch
@@ -111,13 +106,7 @@ public interface ReplicaLog {
          */
         List<Span> spans();
 
-        /**
-         * The offset range and epoch of one batch.
-         *
-         * @param baseOffset the offset of the first record
-         * @param lastOffset the offset of the last record
-         * @param leaderEpoch the leader epoch in which the batch was written
-         */
+        /** The first and last offset of a batch, and the leader epoch in which it was written. */
         record Span(long baseOffset, long lastOffset, int leaderEpoch) {}
     }
 }

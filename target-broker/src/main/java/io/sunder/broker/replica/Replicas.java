@@ -104,11 +104,8 @@ public final class Replicas {
             }
         }
         if (partition != null && leader.isPresent()) {
-            LeaderFetcher fetcher =
-                    fetchers.computeIfAbsent(leader.getAsInt(), l -> new LeaderFetcher(context, l, partitions));
-            if (!fetcher.owns(id)) {
-                fetcher.add(partition);
-            }
+            fetchers.computeIfAbsent(leader.getAsInt(), l -> new LeaderFetcher(context, l, partitions))
+                    .add(partition);
         }
         fetches.checkAndComplete(id);
     }
@@ -117,7 +114,6 @@ public final class Replicas {
      * Appends a producer's batch to one partition. Kafka API exceptions from the log are propagated.
      *
      * @param acksAll whether to wait until the batch is committed; false for acks=1 and acks=0
-     * @param timeoutMs the maximum time to wait
      * @param done receives NONE, or the reason why the write failed or may have failed
      * @return the offsets, or empty if the batch was rejected
      */
@@ -138,9 +134,7 @@ public final class Replicas {
         return appended;
     }
 
-    /**
-     * Handles a follower or consumer fetch. {@code done} receives the response within the request's maximum wait time.
-     */
+    /** Handles a follower or consumer fetch. {@code done} receives the response within the maximum wait time. */
     public void fetch(FetchCall call, Consumer<FetchReply> done) {
         fetches.fetch(call, done);
         if (call.fromFollower()) {
@@ -205,9 +199,7 @@ public final class Replicas {
         return Collections.unmodifiableCollection(partitions.values());
     }
 
-    /**
-     * Returns the total time in milliseconds that this broker was throttled as {@code leader} and as {@code follower}.
-     */
+    /** Returns the total milliseconds for which this broker was throttled as {@code leader} and {@code follower}. */
     public Map<String, Long> throttledMs() {
         Throttles throttles = context.throttles();
         return Map.of(

@@ -58,10 +58,8 @@ final class Throttles {
 
         private void readRate() {
             String name = side + ".replication.throttled.rate";
-            Map<String, String> own = image.settings("broker:" + brokerId);
-            String rate = own.containsKey(name)
-                    ? own.get(name)
-                    : image.settings("broker:").get(name);
+            Map<String, String> overrides = image.settings("broker:" + brokerId);
+            String rate = overrides.getOrDefault(name, image.settings("broker:").get(name));
             bytesPerSecond = rate == null ? staticRates.getOrDefault(name, UNLIMITED) : Long.parseLong(rate);
             credit = bytesPerSecond == UNLIMITED ? 0 : Math.min(credit, (double) bytesPerSecond);
         }
@@ -84,7 +82,6 @@ final class Throttles {
             return bytesPerSecond != UNLIMITED && credit <= 0;
         }
 
-        /** Records transferred bytes. */
         void recordBytes(TopicPartition id, long bytes, long nowMs) {
             if (listed(id)) {
                 refill(nowMs);

@@ -15,11 +15,14 @@ import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.replica.BrokerNode;
 import io.sunder.broker.replica.BrokerState;
 import io.sunder.broker.replica.Partition;
+import io.sunder.broker.replica.PartitionRegistration;
+import io.sunder.broker.replica.ReplicaLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +30,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.ToLongFunction;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * A broker's metrics, served in Prometheus text format at {@code /metrics}: fetch counters, and gauges that are read on
@@ -42,7 +45,6 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
     private final Counter fetchedBytes = counter("fetched_bytes", "Bytes of records in fetch responses");
     private Optional<HTTPServer> server = Optional.empty();
 
-    /** Creates the metrics without starting the HTTP server. */
     BrokerMetrics(BrokerCore core) {
         this.core = core;
     }
@@ -55,13 +57,7 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
                 .build();
     }
 
-    /**
-     * Starts the HTTP server.
-     *
-     * @param port the port, or 0 for any free port
-     * @return the bound port
-     * @throws UncheckedIOException if the port cannot be bound
-     */
+    /** Starts the HTTP server and returns its port. Port 0 selects any free port. */
     int serve(InetAddress address, int port) {
         PrometheusRegistry registry = new PrometheusRegistry();
         registry.register(this);
@@ -85,7 +81,6 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
         return server.map(s -> OptionalInt.of(s.getPort())).orElse(OptionalInt.empty());
     }
 
-    /** Records a completed fetch. */
     void recordFetch(boolean follower, long sizeInBytes) {
         String from = follower ? "follower" : "consumer";
         fetches.labelValues(from).inc();
@@ -105,7 +100,9 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
         } catch (ExecutionException | TimeoutException e) {
             // The "up" gauge reports the failure.
         }
-        state.add(gauge("up", "Whether the broker's state machine is responsive", state.isEmpty() ? 0 : 1));
+        Gauges liveness = new Gauges();
+        liveness.add("up", "Whether the broker's state machine is responsive", state.isEmpty() ? 0 : 1);
+        state.addAll(liveness.snapshots());
         return MetricSnapshots.of(state.toArray(MetricSnapshot[]::new));
     }
 
@@ -116,69 +113,45 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
         long fencedBrokers = node.image().brokers().values().stream()
                 .filter(BrokerState::fenced)
                 .count();
-        long leads = replicas.stream().filter(Partition::isLeader).count();
-        long under = replicas.stream()
+        long leaders = replicas.stream().filter(Partition::isLeader).count();
+        long underReplicated = replicas.stream()
                 .filter(r -> r.isLeader()
                         && r.state().isr().size() < r.state().replicas().size())
                 .count();
-        return List.of(
-                gauge("fenced", "Whether the broker has no session with the controller", node.fenced() ? 1 : 0),
-                gauge(
-                        "metadata_records",
-                        "Metadata records applied by the broker",
-                        node.image().endOffset()),
-                gauge("fenced_brokers", "Registered brokers without a session", fencedBrokers),
-                gauge("leaders", "Partitions that the broker leads", leads),
-                gauge("under_replicated_partitions", "Partitions led by the broker that are under-replicated", under),
-                perReplica(
-                        replicas,
-                        "high_watermark",
-                        "Offset below which all records are committed",
-                        Partition::highWatermark),
-                perReplica(
-                        replicas,
-                        "log_end_offset",
-                        "Offset of the next record",
-                        r -> r.log().endOffset()),
-                perReplica(
-                        replicas,
-                        "log_start_offset",
-                        "Offset of the first record",
-                        r -> r.log().startOffset()),
-                perReplica(
-                        replicas,
-                        "leader_epoch",
-                        "Current leader epoch of the replica",
-                        r -> r.state().leaderEpoch()),
-                perReplica(
-                        replicas,
-                        "isr_size",
-                        "Replicas in the ISR",
-                        r -> r.state().isr().size()),
-                lags(replicas, "follower_lag_records", "Records by which a follower lags", Partition.Lag::records),
-                lags(
-                        replicas,
-                        "follower_lag_milliseconds",
-                        "Time since a follower was last caught up",
-                        Partition.Lag::ms),
-                throttled(node.replicas().throttledMs()));
+        Gauges gauges = new Gauges();
+        gauges.add("fenced", "Whether the broker has no session with the controller", node.fenced() ? 1 : 0);
+        gauges.add(
+                "metadata_records",
+                "Metadata records applied by the broker",
+                core.image().endOffset());
+        gauges.add("fenced_brokers", "Registered brokers without a session", fencedBrokers);
+        gauges.add("leaders", "Partitions that the broker leads", leaders);
+        gauges.add(
+                "under_replicated_partitions",
+                "Partitions led by the broker that are under-replicated",
+                underReplicated);
+        replicas.forEach(replica -> addReplica(gauges, replica));
+        List<MetricSnapshot> snapshots = new ArrayList<>(gauges.snapshots());
+        snapshots.add(throttled(node.replicas().throttledMs()));
+        return snapshots;
     }
 
-    private static GaugeSnapshot lags(
-            Collection<Partition> replicas, String name, String help, ToLongFunction<Partition.Lag> value) {
-        GaugeSnapshot.Builder gauge = named(name, help);
-        for (Partition replica : replicas) {
-            for (Partition.Lag lag : replica.lags()) {
-                Labels labels = labels(replica)
-                        .merge(Labels.of(
-                                "follower",
-                                Integer.toString(lag.replica()),
-                                "seen_by",
-                                replica.isLeader() ? "leader" : "follower"));
-                gauge.dataPoint(new GaugeDataPointSnapshot((double) value.applyAsLong(lag), labels, null));
-            }
+    private static void addReplica(Gauges gauges, Partition replica) {
+        TopicPartition id = replica.id();
+        ReplicaLog log = replica.log();
+        PartitionRegistration state = replica.state();
+        Labels labels = Labels.of("topic", id.topic(), "partition", Integer.toString(id.partition()));
+        gauges.add("high_watermark", "Offset below which all records are committed", labels, replica.highWatermark());
+        gauges.add("log_end_offset", "Offset of the next record", labels, log.endOffset());
+        gauges.add("log_start_offset", "Offset of the first record", labels, log.startOffset());
+        gauges.add("leader_epoch", "Current leader epoch of the replica", labels, state.leaderEpoch());
+        gauges.add("isr_size", "Replicas in the ISR", labels, state.isr().size());
+        String role = replica.isLeader() ? "leader" : "follower";
+        for (Partition.Lag lag : replica.lags()) {
+            Labels follower = labels.merge(Labels.of("follower", Integer.toString(lag.replica()), "seen_by", role));
+            gauges.add("follower_lag_records", "Records by which a follower lags", follower, lag.records());
+            gauges.add("follower_lag_milliseconds", "Time since a follower was last caught up", follower, lag.ms());
         }
-        return gauge.build();
     }
 
     private static CounterSnapshot throttled(Map<String, Long> throttledMs) {
@@ -190,34 +163,27 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
         return counter.build();
     }
 
-    private static GaugeSnapshot perReplica(
-            Collection<Partition> replicas, String name, String help, ToLongFunction<Partition> value) {
-        GaugeSnapshot.Builder gauge = named(name, help);
-        replicas.forEach(replica -> gauge.dataPoint(
-                new GaugeDataPointSnapshot((double) value.applyAsLong(replica), labels(replica), null)));
-        return gauge.build();
-    }
-
-    private static Labels labels(Partition replica) {
-        return Labels.of(
-                "topic",
-                replica.id().topic(),
-                "partition",
-                Integer.toString(replica.id().partition()));
-    }
-
-    private static GaugeSnapshot gauge(String name, String help, long value) {
-        return named(name, help)
-                .dataPoint(new GaugeDataPointSnapshot((double) value, Labels.EMPTY, null))
-                .build();
-    }
-
-    private static GaugeSnapshot.Builder named(String name, String help) {
-        return GaugeSnapshot.builder().name(PREFIX + name).help(help);
-    }
-
     @Override
     public void close() {
         server.ifPresent(HTTPServer::close);
+    }
+
+    /** Collects the data points of one scrape by gauge name. */
+    private static final class Gauges {
+        private final Map<String, GaugeSnapshot.Builder> byName = new HashMap<>();
+
+        void add(String name, String help, long value) {
+            add(name, help, Labels.EMPTY, value);
+        }
+
+        void add(String name, String help, Labels labels, long value) {
+            byName.computeIfAbsent(PREFIX + name, key -> GaugeSnapshot.builder().name(key))
+                    .help(help)
+                    .dataPoint(new GaugeDataPointSnapshot((double) value, labels, null));
+        }
+
+        List<GaugeSnapshot> snapshots() {
+            return byName.values().stream().map(GaugeSnapshot.Builder::build).toList();
+        }
     }
 }

@@ -1,8 +1,6 @@
 package io.sunder.broker.server;
 
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.sunder.broker.coordinator.CoordinatorApis;
 import io.sunder.broker.coordinator.LocalGroups;
 import io.sunder.broker.coordinator.LocalTransactions;
@@ -20,6 +18,7 @@ import io.sunder.broker.network.RequestHandler;
 import io.sunder.broker.replica.BrokerNode;
 import io.sunder.broker.replica.BrokerState.Endpoint;
 import io.sunder.broker.replica.ControllerLink.Registration;
+import io.sunder.broker.replica.MetadataImage;
 import io.sunder.broker.replica.Replicas;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -31,20 +30,24 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A running broker: its listeners, core thread, log directory and coordinators. */
-public final class BrokerServer implements AutoCloseable {
+final class BrokerServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerServer.class);
-    private static final int MAX_REQUEST_BYTES = 100 << 20;
+    private static final long TICK_MS = 10;
+
     /** The client APIs that are forwarded to the controller. */
     private static final List<ApiKeys> FORWARDED = List.of(
             ApiKeys.CREATE_TOPICS,
@@ -61,7 +64,7 @@ public final class BrokerServer implements AutoCloseable {
     private final EventLoopGroup serverLoops;
     private final EventLoopGroup peerLoops;
     private final NetworkServer network;
-    private final BrokerMachine machine;
+    private final DiskLogs logs;
     private final CoreThread thread;
     private final ControllerClient controller;
     private final LeaderClient leaders;
@@ -74,6 +77,7 @@ public final class BrokerServer implements AutoCloseable {
     private final List<Endpoint> advertisedEndpoints = new ArrayList<>();
     private final Map<String, Integer> ports = new HashMap<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final CountDownLatch shutdownAllowed = new CountDownLatch(1);
 
     private BrokerServer(
             ServerSettings settings, InetSocketAddress controllerAddress, Consumer<Throwable> onFatalError) {
@@ -81,31 +85,13 @@ public final class BrokerServer implements AutoCloseable {
         LogConfig defaults = settings.logDefaults();
         MetaProperties meta = MetaProperties.of(settings.logDirectory(), settings.clusterId(), settings.nodeId());
         this.directory = LogDirectory.open(settings.logDirectory(), meta, topic -> defaults, System::currentTimeMillis);
-        this.serverLoops = new MultiThreadIoEventLoopGroup(
-                settings.number("num.network.threads", 3), Threads.named("network"), NioIoHandler.newFactory());
-        this.peerLoops = new MultiThreadIoEventLoopGroup(1, Threads.named("peers"), NioIoHandler.newFactory());
-        this.network = new NetworkServer(
-                serverLoops,
-                settings.number("socket.request.max.bytes", MAX_REQUEST_BYTES),
-                settings.duration("connections.max.idle.ms", 600_000));
-        this.machine = new BrokerMachine(directory, this::serve, onFatalError);
-        this.thread = new CoreThread("broker-" + settings.nodeId(), machine, onFatalError);
-        this.controller = new ControllerClient(
-                settings.nodeId(),
-                meta.clusterId(),
-                controllerAddress,
-                settings.number("controller.socket.timeout.ms", 30_000),
-                peerLoops,
-                thread);
-        this.leaders = new LeaderClient(
-                settings.nodeId(),
-                settings.listeners().interBroker(),
-                settings.number("replica.socket.timeout.ms", 30_000),
-                peerLoops,
-                thread,
-                machine::image,
-                controller);
-        DiskLogs logs = new DiskLogs(directory, defaults, machine::image);
+        this.serverLoops = Threads.eventLoops("network", settings.number("num.network.threads", 3));
+        this.peerLoops = Threads.eventLoops("peers", 1);
+        this.network = settings.newNetworkServer(serverLoops);
+        this.thread = new CoreThread("broker-" + settings.nodeId(), new Machine(onFatalError), onFatalError);
+        this.controller = new ControllerClient(settings, meta.clusterId(), controllerAddress, peerLoops, thread);
+        this.leaders = new LeaderClient(settings, peerLoops, thread, this::image, controller);
+        this.logs = new DiskLogs(directory, defaults, this::image);
         this.node = new BrokerNode(
                 new Registration(
                         settings.nodeId(),
@@ -116,7 +102,7 @@ public final class BrokerServer implements AutoCloseable {
                 settings.duration("broker.heartbeat.interval.ms", 2000),
                 settings.replicas(),
                 settings.behaviour(),
-                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                Time.SYSTEM::hiResClockMs,
                 logs,
                 leaders,
                 controller,
@@ -132,8 +118,11 @@ public final class BrokerServer implements AutoCloseable {
                 settings.number("offsets.commit.timeout.ms", 5000));
         this.transactions = new LocalTransactions(
                 groups, settings.transactions(), leaders::sendRequest, new ProducerIds(core, controller)::next);
-        machine.attach(node, logs, List.of(groups::tick, transactions::tick));
         this.housekeeping = new Housekeeping(directory, core, settings, onFatalError);
+    }
+
+    private MetadataImage image() {
+        return node.image();
     }
 
     /** Binds the listeners and returns the endpoints to register with the controller. */
@@ -160,16 +149,7 @@ public final class BrokerServer implements AutoCloseable {
         return advertisedEndpoints;
     }
 
-    /**
-     * Starts a broker. It serves requests once the controller has unfenced it; see {@link #ready}.
-     *
-     * @param onFatalError called on a failure after which the process must exit
-     */
-    public static BrokerServer start(ServerSettings settings, Consumer<Throwable> onFatalError) {
-        return start(settings, settings.controllerAddress(), onFatalError);
-    }
-
-    /** Starts a broker with an explicit controller address, for a controller that is bound to an ephemeral port. */
+    /** Starts a broker; see {@link #ready}. After {@code onFatalError} is called, the process must exit. */
     static BrokerServer start(
             ServerSettings settings, InetSocketAddress controllerAddress, Consumer<Throwable> onFatalError) {
         BrokerServer server = new BrokerServer(settings, controllerAddress, onFatalError);
@@ -193,24 +173,19 @@ public final class BrokerServer implements AutoCloseable {
     }
 
     /** Returns the metrics port, if metrics are served. */
-    public OptionalInt metricsPort() {
+    OptionalInt metricsPort() {
         return metrics.port();
     }
 
-    /** Returns a future that completes when the broker serves requests. */
-    public CompletableFuture<Void> ready() {
+    /** Returns a future that completes when the controller has unfenced the broker and it serves requests. */
+    CompletableFuture<Void> ready() {
         return ready;
     }
 
     /** Returns the advertised address of the first listener as {@code HOST:PORT}. */
-    public String bootstrapServers() {
+    String bootstrapServers() {
         return Utils.formatAddress(
                 advertisedEndpoints.get(0).host(), advertisedEndpoints.get(0).port());
-    }
-
-    /** Returns the bound port of a listener. */
-    public int port(String listener) {
-        return ports.get(listener);
     }
 
     /** Starts serving requests. Called once the broker is unfenced and has caught up with the metadata. */
@@ -229,24 +204,22 @@ public final class BrokerServer implements AutoCloseable {
     private Map<ApiKeys, RequestHandler> handlers() {
         TopicCreation creation = new TopicCreation(settings.nodeId(), settings.internalTopics(), controller);
         OffsetQueries offsets = new OffsetQueries(core);
+        MetadataHandler metadata = new MetadataHandler(core, directory.meta(), settings.autoCreateTopics(), creation);
+        DescribeHandlers describe = new DescribeHandlers(core, directory, settings.all(), settings.logDefaults());
+        int maxFetchBytes = settings.number("fetch.max.bytes", 55 << 20);
         Map<ApiKeys, RequestHandler> handlers = new EnumMap<>(ApiKeys.class);
         handlers.put(ApiKeys.PRODUCE, new ProduceHandler(core, transactions, settings.behaviour()));
-        handlers.put(
-                ApiKeys.FETCH,
-                new FetchHandler(
-                        core, settings.number("fetch.max.bytes", 55 << 20), settings.rackAwareReads(), metrics));
-        handlers.put(ApiKeys.LIST_OFFSETS, offsets::list);
-        handlers.put(ApiKeys.OFFSET_FOR_LEADER_EPOCH, offsets::epochEnds);
-        handlers.put(
-                ApiKeys.METADATA,
-                new MetadataHandler(
-                        core, directory.meta().clusterId(), settings.nodeId(), settings.autoCreateTopics(), creation));
-        handlers.put(ApiKeys.FIND_COORDINATOR, new FindCoordinatorHandler(core, creation));
-        handlers.put(ApiKeys.DELETE_RECORDS, new LogRequests(core)::deleteRecords);
-        handlers.put(ApiKeys.DESCRIBE_PRODUCERS, new LogRequests(core)::describeProducers);
-        handlers.putAll(
-                new DescribeHandlers(core, directory, settings.nodeId(), settings.values(), settings.logDefaults())
-                        .handlers());
+        handlers.put(ApiKeys.FETCH, new FetchHandler(core, maxFetchBytes, settings.rackAwareReads(), metrics));
+        handlers.put(ApiKeys.LIST_OFFSETS, core.handler(offsets::list));
+        handlers.put(ApiKeys.OFFSET_FOR_LEADER_EPOCH, core.handler(offsets::epochEnds));
+        handlers.put(ApiKeys.METADATA, core.handler(metadata::handle));
+        handlers.put(ApiKeys.FIND_COORDINATOR, core.handler(new FindCoordinatorHandler(core, creation)::handle));
+        handlers.put(ApiKeys.DELETE_RECORDS, core.asyncHandler(new LogRequests(core)::deleteRecords));
+        handlers.put(ApiKeys.DESCRIBE_PRODUCERS, core.handler(new LogRequests(core)::describeProducers));
+        handlers.put(ApiKeys.DESCRIBE_CLUSTER, core.handler(describe::cluster));
+        handlers.put(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, core.handler(describe::topicPartitions));
+        handlers.put(ApiKeys.DESCRIBE_CONFIGS, core.handler(describe::configs));
+        handlers.put(ApiKeys.DESCRIBE_LOG_DIRS, core.handler(describe::logDirs));
         handlers.putAll(CoordinatorApis.of(
                 groups, transactions, call -> creation.createAsync(call, List.of(Topic.GROUP_METADATA_TOPIC_NAME))));
         FORWARDED.forEach(
@@ -258,7 +231,11 @@ public final class BrokerServer implements AutoCloseable {
     @Override
     public void close() {
         thread.execute(node::stop);
-        machine.awaitShutdownAllowed(settings.shutdownTimeoutMs());
+        try {
+            shutdownAllowed.await(settings.shutdownTimeoutMs(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         network.close();
         housekeeping.close();
         housekeeping.checkpoint();
@@ -269,7 +246,7 @@ public final class BrokerServer implements AutoCloseable {
     }
 
     /** Stops as in a crash, without flushing or notifying the controller. */
-    public void kill() {
+    void kill() {
         network.close();
         housekeeping.close();
         thread.close();
@@ -285,11 +262,56 @@ public final class BrokerServer implements AutoCloseable {
         Threads.shutdown(peerLoops);
     }
 
+    /** Drives the broker's state machine and its coordinators on the core thread. */
+    private final class Machine implements CoreThread.Machine {
+        private final Consumer<Throwable> onFatalError;
+        private boolean served;
+        private boolean failed;
+        private long settingsOffset;
+
+        Machine(Consumer<Throwable> onFatalError) {
+            this.onFatalError = onFatalError;
+        }
+
+        @Override
+        public void afterBatch() {
+            if (image().endOffset() != settingsOffset) {
+                settingsOffset = image().endOffset();
+                logs.settingsChanged();
+            }
+            if (!served && !node.fenced()) {
+                served = true;
+                serve();
+            }
+        }
+
+        @Override
+        public void tick() {
+            node.tick();
+            groups.tick();
+            transactions.tick();
+            if (node.shouldShutDown()) {
+                shutdownAllowed.countDown();
+            }
+            if (!failed && directory.failure().isPresent()) {
+                failed = true;
+                onFatalError.accept(
+                        new KafkaStorageException(directory.failure().get()));
+            }
+        }
+
+        @Override
+        public long nanosToNextTick() {
+            long nextMs = Math.min(TICK_MS, node.replicas().nextDeadlineMs() - Time.SYSTEM.hiResClockMs());
+            return TimeUnit.MILLISECONDS.toNanos(Math.max(1, nextMs));
+        }
+    }
+
     /** The system clocks, for the group coordinator. */
     private static final class SystemClock implements GroupClock {
         @Override
         public long nowMs() {
-            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+            return Time.SYSTEM.hiResClockMs();
         }
 
         @Override

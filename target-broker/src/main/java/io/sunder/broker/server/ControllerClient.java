@@ -3,7 +3,7 @@ package io.sunder.broker.server;
 import io.netty.channel.EventLoopGroup;
 import io.sunder.broker.network.Call;
 import io.sunder.broker.network.NodeConnection;
-import io.sunder.broker.quorum.MetadataLog.MetadataBatches;
+import io.sunder.broker.quorum.MetadataLog;
 import io.sunder.broker.replica.ControllerLink;
 import io.sunder.broker.replica.ControllerLink.Heartbeat;
 import io.sunder.broker.replica.ControllerLink.Registration;
@@ -40,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A broker's client for the controller. It uses one connection per purpose, so a slow response delays nothing else. */
-public final class ControllerClient implements ControllerLink, AutoCloseable {
+final class ControllerClient implements ControllerLink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerClient.class);
     private static final int LONG_POLL_MS = 500;
     private static final int RETRY_MS = 50;
@@ -55,23 +55,12 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
     private final NodeConnection changes;
     private final NodeConnection forwarding;
 
-    /**
-     * Creates the client without connecting.
-     *
-     * @param address the controller's unresolved address
-     * @param timeoutMs {@code controller.socket.timeout.ms}
-     * @param core the executor on which outcomes are delivered
-     */
-    public ControllerClient(
-            int brokerId,
-            String clusterId,
-            InetSocketAddress address,
-            int timeoutMs,
-            EventLoopGroup loops,
-            Executor core) {
-        this.brokerId = brokerId;
+    /** Does not connect or resolve the address yet. Outcomes are delivered on the {@code core} executor. */
+    ControllerClient(
+            ServerSettings settings, String clusterId, InetSocketAddress address, EventLoopGroup loops, Executor core) {
+        this.brokerId = settings.nodeId();
         this.clusterId = clusterId;
-        this.timeoutMs = timeoutMs;
+        this.timeoutMs = settings.number("controller.socket.timeout.ms", 30_000);
         this.core = core;
         this.loops = loops;
         String host = address.getHostString();
@@ -110,10 +99,7 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
 
     private static long epochOf(AbstractResponse response) {
         var data = ((BrokerRegistrationResponse) response).data();
-        Errors error = Errors.forCode(data.errorCode());
-        if (error != Errors.NONE) {
-            throw error.exception();
-        }
+        Errors.forCode(data.errorCode()).maybeThrow();
         return data.brokerEpoch();
     }
 
@@ -151,16 +137,14 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
     }
 
     private static List<MetadataRecord> records(FetchResponse response, long fromOffset) {
-        if (response.error() != Errors.NONE) {
-            throw response.error().exception();
-        }
+        response.error().maybeThrow();
         var partition = response.data().responses().get(0).partitions().get(0);
         Errors error = Errors.forCode(partition.errorCode());
         if (error != Errors.NONE) {
             LOG.error("The controller rejected the metadata fetch from offset {}: {}", fromOffset, error);
             throw error.exception();
         }
-        return MetadataBatches.decode((MemoryRecords) partition.records(), fromOffset);
+        return MetadataLog.decode((MemoryRecords) partition.records(), fromOffset);
     }
 
     void alterIsr(AlterIsr call, Map<String, Uuid> topicIds, Outcome<AlterIsrReply> outcome) {
@@ -176,18 +160,14 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
                 core);
     }
 
-    /** Allocates a block of producer ids. */
-    public CompletionStage<ProducerIdBlock> allocateProducerIds(long brokerEpoch) {
+    CompletionStage<ProducerIdBlock> allocateProducerIds(long brokerEpoch) {
         var request = new AllocateProducerIdsRequest.Builder(new AllocateProducerIdsRequestData()
                         .setBrokerId(brokerId)
                         .setBrokerEpoch(brokerEpoch))
                 .build(ApiKeys.ALLOCATE_PRODUCER_IDS.latestVersion());
         return changes.send(request, timeoutMs).thenApply(response -> {
             var data = ((AllocateProducerIdsResponse) response).data();
-            Errors error = Errors.forCode(data.errorCode());
-            if (error != Errors.NONE) {
-                throw error.exception();
-            }
+            Errors.forCode(data.errorCode()).maybeThrow();
             return new ProducerIdBlock(data.producerIdStart(), data.producerIdLen());
         });
     }
@@ -198,7 +178,7 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
      * @return the controller's response. If none arrives in time, the stage fails with a Kafka API exception
      *     ({@code NOT_CONTROLLER} or {@code REQUEST_TIMED_OUT}), and the request may or may not have taken effect
      */
-    public CompletionStage<AbstractResponse> forward(Call call) {
+    CompletionStage<AbstractResponse> forward(Call call) {
         ByteBuffer wrapped = call.request().serializeWithHeader(call.header());
         EnvelopeRequest envelope = new EnvelopeRequest.Builder(
                         wrapped, new byte[0], call.address().getAddress())
@@ -210,9 +190,7 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
                 })
                 .thenApply(response -> {
                     EnvelopeResponse envelopeResponse = (EnvelopeResponse) response;
-                    if (envelopeResponse.error() != Errors.NONE) {
-                        throw envelopeResponse.error().exception();
-                    }
+                    envelopeResponse.error().maybeThrow();
                     return AbstractResponse.parseResponse(envelopeResponse.responseData(), call.header());
                 });
     }
@@ -229,11 +207,5 @@ public final class ControllerClient implements ControllerLink, AutoCloseable {
         List.of(heartbeats, metadata, changes, forwarding).forEach(NodeConnection::close);
     }
 
-    /**
-     * A block of producer ids allocated to one broker.
-     *
-     * @param first the first id
-     * @param count the number of ids
-     */
-    public record ProducerIdBlock(long first, int count) {}
+    record ProducerIdBlock(long first, int count) {}
 }

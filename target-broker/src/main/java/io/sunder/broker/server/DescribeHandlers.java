@@ -4,10 +4,11 @@ import io.sunder.broker.log.LogConfig;
 import io.sunder.broker.log.LogDirectory;
 import io.sunder.broker.log.PartitionLog;
 import io.sunder.broker.network.BrokerCore;
-import io.sunder.broker.network.RequestHandler;
+import io.sunder.broker.network.Call;
 import io.sunder.broker.replica.BrokerState;
 import io.sunder.broker.replica.Partition;
 import io.sunder.broker.replica.PartitionRegistration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
@@ -35,8 +34,8 @@ import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.Cursor;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponsePartition;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponseTopic;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.apache.kafka.common.requests.DescribeConfigsRequest;
@@ -53,45 +52,22 @@ import org.apache.kafka.common.requests.DescribeTopicPartitionsResponse;
  * @param file the broker's {@code server.properties}
  * @param defaults the default log settings
  */
-record DescribeHandlers(
-        BrokerCore core, LogDirectory directory, int brokerId, Map<String, String> file, LogConfig defaults) {
+record DescribeHandlers(BrokerCore core, LogDirectory directory, Map<String, String> file, LogConfig defaults) {
     private static final byte BROKERS = 1;
 
-    /** Returns the handlers of the four APIs. */
-    Map<ApiKeys, RequestHandler> handlers() {
-        return Map.of(
-                ApiKeys.DESCRIBE_CLUSTER,
-                call -> core.respond(() -> new DescribeClusterResponse(
-                        cluster(((DescribeClusterRequest) call.request()).data(), call.listener()))),
-                ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
-                call -> core.respond(() -> new DescribeTopicPartitionsResponse(
-                        page(((DescribeTopicPartitionsRequest) call.request()).data(), call.listener()))),
-                ApiKeys.DESCRIBE_CONFIGS,
-                call -> core.respond(() -> new DescribeConfigsResponse(new DescribeConfigsResponseData()
-                        .setResults(((DescribeConfigsRequest) call.request())
-                                .data().resources().stream().map(this::settings).toList()))),
-                ApiKeys.DESCRIBE_LOG_DIRS,
-                call -> core.respond(
-                        () -> new DescribeLogDirsResponse(logDirs(((DescribeLogDirsRequest) call.request()).data()))));
-    }
-
-    /**
-     * Lists the brokers, including fenced ones on request. Reports this broker as the controller, which serves no
-     * clients.
-     */
-    private DescribeClusterResponseData cluster(DescribeClusterRequestData request, String listener) {
+    /** Lists the brokers. Reports this broker as the controller, because the real one serves no clients. */
+    AbstractResponse cluster(Call call, DescribeClusterRequest request) {
         DescribeClusterResponseData response = new DescribeClusterResponseData()
                 .setClusterId(directory.meta().clusterId())
-                .setControllerId(brokerId)
-                .setEndpointType(request.endpointType());
-        if (request.endpointType() != BROKERS) {
-            return response.setErrorCode(Errors.MISMATCHED_ENDPOINT_TYPE.code())
-                    .setErrorMessage("the request was sent to a broker endpoint");
+                .setControllerId(directory.meta().nodeId())
+                .setEndpointType(request.data().endpointType());
+        if (response.endpointType() != BROKERS) {
+            return new DescribeClusterResponse(response.setErrorCode(Errors.MISMATCHED_ENDPOINT_TYPE.code())
+                    .setErrorMessage("the request was sent to a broker endpoint"));
         }
-        MetadataView view = new MetadataView(core.image(), listener);
         for (BrokerState broker : core.image().brokers().values()) {
-            if (!broker.fenced() || request.includeFencedBrokers()) {
-                view.endpoint(broker)
+            if (!broker.fenced() || request.data().includeFencedBrokers()) {
+                Listeners.find(broker.endpoints(), call.listener())
                         .ifPresent(endpoint -> response.brokers()
                                 .add(new DescribeClusterBroker()
                                         .setBrokerId(broker.id())
@@ -101,7 +77,11 @@ record DescribeHandlers(
                                         .setIsFenced(broker.fenced())));
             }
         }
-        return response;
+        return new DescribeClusterResponse(response);
+    }
+
+    AbstractResponse topicPartitions(Call call, DescribeTopicPartitionsRequest request) {
+        return new DescribeTopicPartitionsResponse(page(request.data(), call.listener()));
     }
 
     /** Returns one page of partition states, including eligible leader replicas, ordered by topic name. */
@@ -157,9 +137,13 @@ record DescribeHandlers(
                 .setIsrNodes(state.isr())
                 .setEligibleLeaderReplicas(state.eligible())
                 .setLastKnownElr(List.of())
-                .setOfflineReplicas(state.replicas().stream()
-                        .filter(r -> !view.reachable(r))
-                        .toList());
+                .setOfflineReplicas(view.offlineReplicas(state));
+    }
+
+    AbstractResponse configs(Call call, DescribeConfigsRequest request) {
+        List<DescribeConfigsResult> results =
+                request.data().resources().stream().map(this::settings).toList();
+        return new DescribeConfigsResponse(new DescribeConfigsResponseData().setResults(results));
     }
 
     /** Returns the effective settings of a topic or broker, with their sources. */
@@ -167,79 +151,63 @@ record DescribeHandlers(
         DescribeConfigsResult response = new DescribeConfigsResult()
                 .setResourceType(request.resourceType())
                 .setResourceName(request.resourceName());
-        return switch (ConfigResource.Type.forId(request.resourceType())) {
+        String name = request.resourceName();
+        Map<String, DescribeConfigsResourceResult> settings = new TreeMap<>();
+        switch (ConfigResource.Type.forId(request.resourceType())) {
             case TOPIC -> {
-                boolean exists = core.image().topics().containsKey(request.resourceName());
-                yield exists
-                        ? response.setConfigs(topicSettings(request))
-                        : response.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+                if (!core.image().topics().containsKey(name)) {
+                    return response.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+                }
+                putAll(settings, topicDefaults(), ConfigSource.DEFAULT_CONFIG);
+                putAll(settings, core.image().settings("topic:" + name), ConfigSource.TOPIC_CONFIG);
             }
-            case BROKER -> response.setConfigs(brokerSettings(request));
-            default ->
-                response.setErrorCode(Errors.INVALID_REQUEST.code())
+            case BROKER -> {
+                putAll(settings, name.isEmpty() ? Map.of() : file, ConfigSource.STATIC_BROKER_CONFIG);
+                putAll(settings, core.image().settings("broker:" + name), ConfigSource.DYNAMIC_BROKER_CONFIG);
+            }
+            default -> {
+                return response.setErrorCode(Errors.INVALID_REQUEST.code())
                         .setErrorMessage("settings of this resource type are not supported");
-        };
-    }
-
-    private List<DescribeConfigsResourceResult> topicSettings(DescribeConfigsResource request) {
-        Map<String, String> own = core.image().settings("topic:" + request.resourceName());
-        Map<String, String> values = new TreeMap<>(defaults.toMap());
-        for (String key :
-                List.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG)) {
-            String defaultValue = key.equals(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG) ? "1" : "false";
-            values.put(key, file.getOrDefault(key, defaultValue));
+            }
         }
-        values.putAll(own);
-        return values.entrySet().stream()
-                .filter(entry -> isRequested(request, entry.getKey()))
-                .map(entry -> setting(
-                        entry,
-                        own.containsKey(entry.getKey()) ? ConfigSource.TOPIC_CONFIG : ConfigSource.DEFAULT_CONFIG))
-                .toList();
+        if (request.configurationKeys() != null) {
+            settings.keySet().retainAll(request.configurationKeys());
+        }
+        return response.setConfigs(List.copyOf(settings.values()));
     }
 
-    private List<DescribeConfigsResourceResult> brokerSettings(DescribeConfigsResource request) {
-        Map<String, String> dynamic = core.image().settings("broker:" + request.resourceName());
-        Map<String, String> values = new TreeMap<>(request.resourceName().isEmpty() ? Map.of() : file);
-        values.putAll(dynamic);
-        return values.entrySet().stream()
-                .filter(entry -> isRequested(request, entry.getKey()))
-                .map(entry -> setting(
-                        entry,
-                        dynamic.containsKey(entry.getKey())
-                                ? ConfigSource.DYNAMIC_BROKER_CONFIG
-                                : ConfigSource.STATIC_BROKER_CONFIG))
-                .toList();
+    private Map<String, String> topicDefaults() {
+        Map<String, String> values = new TreeMap<>(defaults.settings());
+        Map.of("min.insync.replicas", "1", "unclean.leader.election.enable", "false")
+                .forEach((key, defaultValue) -> values.put(key, file.getOrDefault(key, defaultValue)));
+        return values;
     }
 
-    private static boolean isRequested(DescribeConfigsResource request, String key) {
-        return request.configurationKeys() == null
-                || request.configurationKeys().contains(key);
-    }
-
-    private static DescribeConfigsResourceResult setting(Map.Entry<String, String> entry, ConfigSource source) {
-        return new DescribeConfigsResourceResult()
-                .setName(entry.getKey())
-                .setValue(entry.getValue())
-                .setConfigSource(source.id());
+    private static void putAll(
+            Map<String, DescribeConfigsResourceResult> settings, Map<String, String> values, ConfigSource source) {
+        values.forEach((key, value) -> settings.put(
+                key,
+                new DescribeConfigsResourceResult().setName(key).setValue(value).setConfigSource(source.id())));
     }
 
     /** Returns the sizes of the logs in the broker's single log directory. */
-    private DescribeLogDirsResponseData logDirs(DescribeLogDirsRequestData request) {
+    AbstractResponse logDirs(Call call, DescribeLogDirsRequest request) {
         LogDirectory.Disk disk = directory.disk();
         DescribeLogDirsResult response = new DescribeLogDirsResult()
                 .setLogDir(disk.path())
                 .setErrorCode((directory.failure().isPresent() ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE).code())
                 .setTotalBytes(disk.totalBytes())
                 .setUsableBytes(disk.usableBytes());
+        Map<String, DescribeLogDirsTopic> topics = new LinkedHashMap<>();
         for (PartitionLog log : directory.logs()) {
-            if (isRequested(request, log.topicPartition())) {
-                topic(response, log.topicPartition().topic()).partitions().add(partition(log));
+            if (isRequested(request.data(), log.topicPartition())) {
+                topics.computeIfAbsent(log.topicPartition().topic(), name -> new DescribeLogDirsTopic().setName(name))
+                        .partitions()
+                        .add(partition(log));
             }
         }
-        DescribeLogDirsResponseData data = new DescribeLogDirsResponseData();
-        data.results().add(response);
-        return data;
+        response.setTopics(List.copyOf(topics.values()));
+        return new DescribeLogDirsResponse(new DescribeLogDirsResponseData().setResults(List.of(response)));
     }
 
     private static boolean isRequested(DescribeLogDirsRequestData request, TopicPartition id) {
@@ -247,17 +215,6 @@ record DescribeHandlers(
                 || Optional.ofNullable(request.topics().find(id.topic()))
                         .filter(topic -> topic.partitions().contains(id.partition()))
                         .isPresent();
-    }
-
-    private static DescribeLogDirsTopic topic(DescribeLogDirsResult response, String name) {
-        for (DescribeLogDirsTopic topic : response.topics()) {
-            if (topic.name().equals(name)) {
-                return topic;
-            }
-        }
-        DescribeLogDirsTopic added = new DescribeLogDirsTopic().setName(name);
-        response.topics().add(added);
-        return added;
     }
 
     private DescribeLogDirsPartition partition(PartitionLog log) {

@@ -88,7 +88,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     private void open(ServerSettings settings, Consumer<Throwable> onFatalError) {
         InetSocketAddress controllerAddress = settings.controllerAddress();
-        if (settings.roles().contains("controller")) {
+        if (settings.listeners().roles().contains("controller")) {
             ControllerServer controller = ControllerServer.start(settings, onFatalError);
             closeLater(controller::close, controller::kill);
             if (settings.listeners().controller().get(0).port() == 0) {
@@ -96,7 +96,7 @@ public final class EmbeddedBroker implements AutoCloseable {
                         InetSocketAddress.createUnresolved(controllerAddress.getHostString(), controller.port());
             }
         }
-        if (settings.roles().contains("broker")) {
+        if (settings.listeners().roles().contains("broker")) {
             BrokerServer broker = BrokerServer.start(settings, controllerAddress, onFatalError);
             closeLater(broker::close, broker::kill);
             var unused = broker.ready().thenRun(() -> bootstrapServers.complete(broker.bootstrapServers()));
@@ -167,7 +167,7 @@ public final class EmbeddedBroker implements AutoCloseable {
             changed.computeIfPresent(
                     key, (any, text) -> text.replaceAll("(?i)((?:^|,)\\s*" + names + "://[^,]*):\\d+", "$1:" + port));
         }
-        changed.computeIfPresent("sunder.metrics.port", (any, given) -> port == 0 ? "0" : given);
+        changed.computeIfPresent("sunder.metrics.port", (any, old) -> port == 0 ? "0" : old);
         return changed;
     }
 

@@ -52,9 +52,9 @@ record FetchHandler(BrokerCore core, int maxBytes, boolean rackAware, BrokerMetr
 
     private void fetch(FetchRequest request, CompletableFuture<Optional<AbstractResponse>> future) {
         FetchResponseData data = new FetchResponseData();
-        List<FetchCall.Part> wanted = new ArrayList<>();
+        List<FetchCall.Part> parts = new ArrayList<>();
         List<PartitionData> slots = new ArrayList<>();
-        boolean urgent = false;
+        boolean respondNow = false;
         for (FetchTopic topic : request.data().topics()) {
             Optional<String> name = core.nameOf(topic.topic(), topic.topicId());
             FetchableTopicResponse topicResponse =
@@ -65,32 +65,34 @@ record FetchHandler(BrokerCore core, int maxBytes, boolean rackAware, BrokerMetr
                 topicResponse.partitions().add(slot);
                 if (name.isEmpty()) {
                     boolean byId = request.version() >= MIN_VERSION_WITH_TOPIC_IDS;
-                    fail(slot, byId ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION);
-                    urgent = true;
+                    slot.setErrorCode((byId ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION).code())
+                            .setHighWatermark(FetchResponse.INVALID_HIGH_WATERMARK)
+                            .setRecords(MemoryRecords.EMPTY);
+                    respondNow = true;
                     continue;
                 }
                 TopicPartition id = new TopicPartition(name.get(), requested.partition());
                 if (maybeRedirect(request, id, requested.fetchOffset(), slot)) {
-                    urgent = true;
-                    continue;
+                    respondNow = true;
+                } else {
+                    parts.add(part(id, requested));
+                    slots.add(slot);
                 }
-                wanted.add(part(id, requested));
-                slots.add(slot);
             }
         }
         FetchCall call = new FetchCall(
                 Math.max(request.replicaId(), FetchCall.CONSUMER),
                 request.replicaEpoch(),
-                urgent ? 0 : request.maxWait(),
+                respondNow ? 0 : request.maxWait(),
                 request.minBytes(),
                 Math.min(request.maxBytes(), maxBytes),
-                wanted,
+                parts,
                 !request.isFromFollower() && request.isolationLevel() == IsolationLevel.READ_COMMITTED);
         core.replicas().fetch(call, reply -> {
             try {
                 fill(slots, reply);
                 for (int i = 0; i < slots.size(); i++) {
-                    addTransactionState(call, wanted.get(i), slots.get(i));
+                    addTransactionState(call, parts.get(i), slots.get(i));
                 }
                 metrics.recordFetch(request.isFromFollower(), sizeOf(slots));
                 future.complete(Optional.of(FetchResponse.of(data)));
@@ -115,17 +117,16 @@ record FetchHandler(BrokerCore core, int maxBytes, boolean rackAware, BrokerMetr
         if (!rackAware || request.isFromFollower() || request.rackId().isEmpty()) {
             return false;
         }
-        OptionalInt preferred = core.replicas()
-                .partition(id)
-                .map(partition -> partition.preferredReplica(request.rackId(), offset))
-                .orElse(OptionalInt.empty());
-        preferred.ifPresent(broker -> core.replicas()
-                .partition(id)
-                .ifPresent(partition -> slot.setPreferredReadReplica(broker)
-                        .setHighWatermark(partition.highWatermark())
-                        .setLastStableOffset(partition.lastStableOffset())
-                        .setLogStartOffset(partition.log().startOffset())
-                        .setRecords(MemoryRecords.EMPTY)));
+        Partition partition = core.replicas().partition(id).orElse(null);
+        if (partition == null) {
+            return false;
+        }
+        OptionalInt preferred = partition.preferredReplica(request.rackId(), offset);
+        preferred.ifPresent(broker -> slot.setPreferredReadReplica(broker)
+                .setHighWatermark(partition.highWatermark())
+                .setLastStableOffset(partition.lastStableOffset())
+                .setLogStartOffset(partition.log().startOffset())
+                .setRecords(MemoryRecords.EMPTY));
         return preferred.isPresent();
     }
 
@@ -166,11 +167,5 @@ record FetchHandler(BrokerCore core, int maxBytes, boolean rackAware, BrokerMetr
 
     private static EpochEndOffset diverging(EpochEnd end) {
         return new EpochEndOffset().setEpoch(end.epoch()).setEndOffset(end.endOffset());
-    }
-
-    private static void fail(PartitionData slot, Errors error) {
-        slot.setErrorCode(error.code())
-                .setHighWatermark(FetchResponse.INVALID_HIGH_WATERMARK)
-                .setRecords(MemoryRecords.EMPTY);
     }
 }

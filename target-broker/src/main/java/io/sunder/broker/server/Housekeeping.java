@@ -3,7 +3,6 @@ package io.sunder.broker.server;
 import io.sunder.broker.log.LogDirectory;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.replica.Partition;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -12,7 +11,8 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.slf4j.Logger;
@@ -65,7 +65,6 @@ final class Housekeeping implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
-    /** Checkpoints the current high watermarks. */
     void checkpoint() {
         Map<TopicPartition, Long> highWatermarks = offsets(Partition::highWatermark);
         if (!highWatermarks.isEmpty()) {
@@ -73,16 +72,11 @@ final class Housekeeping implements AutoCloseable {
         }
     }
 
-    private Map<TopicPartition, Long> offsets(ToLongFunction<Partition> offsetOf) {
+    private Map<TopicPartition, Long> offsets(Function<Partition, Long> offsetOf) {
         try {
             return core.thread()
-                    .submit(() -> {
-                        Map<TopicPartition, Long> found = new HashMap<>();
-                        for (Partition partition : core.node().replicas().partitions()) {
-                            found.put(partition.id(), offsetOf.applyAsLong(partition));
-                        }
-                        return found;
-                    })
+                    .submit(() ->
+                            core.replicas().partitions().stream().collect(Collectors.toMap(Partition::id, offsetOf)))
                     .toCompletableFuture()
                     .get(5, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

@@ -2,7 +2,6 @@ package io.sunder.broker.server;
 
 import io.netty.channel.EventLoopGroup;
 import io.sunder.broker.network.NodeConnection;
-import io.sunder.broker.replica.BrokerState.Endpoint;
 import io.sunder.broker.replica.MetadataImage;
 import io.sunder.broker.replica.Peers;
 import io.sunder.broker.replica.Peers.AlterIsr;
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * A broker's client for other brokers, with one connection per broker for fetching and separate ones for transaction
  * requests. Call it only on the core thread.
  */
-public final class LeaderClient implements Peers, AutoCloseable {
+final class LeaderClient implements Peers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderClient.class);
 
     private final int brokerId;
@@ -51,25 +50,16 @@ public final class LeaderClient implements Peers, AutoCloseable {
 
     private record Route(int broker, String purpose) {}
 
-    /**
-     * Creates the client without connecting.
-     *
-     * @param listener the name of the inter-broker listener
-     * @param timeoutMs {@code replica.socket.timeout.ms}
-     * @param core the executor on which outcomes are delivered
-     * @param image supplies the metadata; called on the core thread
-     */
-    public LeaderClient(
-            int brokerId,
-            String listener,
-            int timeoutMs,
+    /** Does not connect yet. Outcomes are delivered, and {@code image} is called, on the {@code core} executor. */
+    LeaderClient(
+            ServerSettings settings,
             EventLoopGroup loops,
             Executor core,
             Supplier<MetadataImage> image,
             ControllerClient controller) {
-        this.brokerId = brokerId;
-        this.listener = listener;
-        this.timeoutMs = timeoutMs;
+        this.brokerId = settings.nodeId();
+        this.listener = settings.listeners().interBroker();
+        this.timeoutMs = settings.number("replica.socket.timeout.ms", 30_000);
         this.loops = loops;
         this.core = core;
         this.image = image;
@@ -107,14 +97,9 @@ public final class LeaderClient implements Peers, AutoCloseable {
             return;
         }
         try {
-            deliver(
-                    connection
-                            .get()
-                            .send(request.get(), timeoutMs)
-                            .thenApply(reply)
-                            .whenComplete((result, failure) -> logReachability(leader, failure)),
-                    outcome,
-                    core);
+            CompletionStage<T> stage =
+                    connection.get().send(request.get(), timeoutMs).thenApply(reply);
+            deliver(stage.whenComplete((result, failure) -> logReachability(leader, failure)), outcome, core);
         } catch (InvalidRequestException e) {
             LOG.debug("Not sending a request to broker {}: {}", leader, e.getMessage());
             core.execute(outcome::onFailure);
@@ -153,26 +138,23 @@ public final class LeaderClient implements Peers, AutoCloseable {
     }
 
     private Optional<NodeConnection> connectionTo(Route route) {
-        Optional<Endpoint> endpoint = image.get()
+        return image.get()
                 .broker(route.broker())
-                .flatMap(broker -> broker.endpoints().stream()
-                        .filter(e -> e.listener().equals(listener))
-                        .findFirst());
-        if (endpoint.isEmpty()) {
-            return Optional.empty();
+                .flatMap(broker -> Listeners.find(broker.endpoints(), listener))
+                .map(endpoint -> connectionTo(route, endpoint.host(), endpoint.port()));
+    }
+
+    /** Reuses the connection of a route unless the broker has a new address. */
+    private NodeConnection connectionTo(Route route, String host, int port) {
+        NodeConnection connection = connections.get(route);
+        if (connection == null || !connection.target().equals(host + ":" + port)) {
+            if (connection != null) {
+                connection.close();
+            }
+            connection = new NodeConnection(loops, host, port, "broker-" + brokerId + "-" + route.purpose());
+            connections.put(route, connection);
         }
-        NodeConnection existing = connections.get(route);
-        String target = endpoint.get().host() + ":" + endpoint.get().port();
-        if (existing != null && existing.target().equals(target)) {
-            return Optional.of(existing);
-        }
-        if (existing != null) {
-            existing.close();
-        }
-        NodeConnection created = new NodeConnection(
-                loops, endpoint.get().host(), endpoint.get().port(), "broker-" + brokerId + "-" + route.purpose());
-        connections.put(route, created);
-        return Optional.of(created);
+        return connection;
     }
 
     @Override

@@ -74,11 +74,7 @@ final class LeaderMessages {
         return new FetchRequest(data, ApiKeys.FETCH.latestVersion());
     }
 
-    /**
-     * Converts a Fetch response.
-     *
-     * @throws InvalidRequestException if the response has a top-level error or does not match the request
-     */
+    /** Throws {@link InvalidRequestException} if the response has a top-level error or does not match the request. */
     static FetchReply reply(FetchCall call, FetchResponse response) {
         if (response.error() != Errors.NONE) {
             throw new InvalidRequestException("the fetch failed: " + response.error());
@@ -137,17 +133,12 @@ final class LeaderMessages {
                 .build(ApiKeys.OFFSET_FOR_LEADER_EPOCH.latestVersion());
     }
 
-    /**
-     * Converts an OffsetForLeaderEpoch response.
-     *
-     * @throws InvalidRequestException if a requested partition is missing
-     */
+    /** Throws {@link InvalidRequestException} if the response lacks a requested partition. */
     static EpochReply reply(EpochCall call, OffsetsForLeaderEpochResponse response) {
         Map<TopicPartition, EpochEndOffset> received = new HashMap<>();
-        response.data()
-                .topics()
-                .forEach(topic -> topic.partitions()
-                        .forEach(end -> received.put(new TopicPartition(topic.topic(), end.partition()), end)));
+        for (var topic : response.data().topics()) {
+            topic.partitions().forEach(end -> received.put(new TopicPartition(topic.topic(), end.partition()), end));
+        }
         List<EpochReply.Part> parts = new ArrayList<>();
         for (EpochCall.Part requested : call.partitions()) {
             EpochEndOffset end = received.get(requested.id());

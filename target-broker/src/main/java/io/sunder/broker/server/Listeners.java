@@ -4,27 +4,25 @@ import io.sunder.broker.replica.BrokerState.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /** Parses a node's roles and listeners from its settings. */
 record Listeners(SettingValues values) {
-    /** Returns the names in {@code controller.listener.names}. */
     private List<String> controllerNames() {
         return values.list("controller.listener.names", "CONTROLLER").stream()
                 .map(name -> name.toUpperCase(Locale.ROOT))
                 .toList();
     }
 
-    /** Returns the broker listeners. */
     List<Endpoint> broker() {
         return all().stream()
                 .filter(e -> !controllerNames().contains(e.listener()))
                 .toList();
     }
 
-    /** Returns the controller listeners. */
     List<Endpoint> controller() {
         List<Endpoint> found = all().stream()
                 .filter(e -> controllerNames().contains(e.listener()))
@@ -37,9 +35,8 @@ record Listeners(SettingValues values) {
     }
 
     private List<Endpoint> all() {
-        List<Endpoint> all = parsed(
-                "listeners",
-                values.text("listeners", roles().contains("broker") ? "PLAINTEXT://:9092" : "CONTROLLER://:9093"));
+        List<Endpoint> all =
+                endpoints("listeners", roles().contains("broker") ? "PLAINTEXT://:9092" : "CONTROLLER://:9093");
         all.forEach(listener -> requirePlaintext(listener.listener()));
         controllerNames().forEach(this::requirePlaintext);
         return all;
@@ -60,27 +57,24 @@ record Listeners(SettingValues values) {
         }
     }
 
-    /**
-     * Returns the advertised broker listeners. A listener that is not in {@code advertised.listeners} is used as bound.
-     */
+    /** Returns the advertised address of each broker listener; by default, the address to which it is bound. */
     List<Endpoint> advertised() {
-        List<Endpoint> advertised = parsed("advertised.listeners", values.text("advertised.listeners", ""));
-        List<Endpoint> all = new ArrayList<>();
-        for (Endpoint bound : broker()) {
-            all.add(advertised.stream()
-                    .filter(e -> e.listener().equals(bound.listener()))
-                    .findFirst()
-                    .orElse(bound));
-        }
-        return all;
+        List<Endpoint> advertised = endpoints("advertised.listeners", "");
+        return broker().stream()
+                .map(bound -> find(advertised, bound.listener()).orElse(bound))
+                .toList();
     }
 
-    /** Returns the name of the inter-broker listener. */
+    /** Returns the endpoint with the given listener name. */
+    static Optional<Endpoint> find(List<Endpoint> endpoints, String name) {
+        return endpoints.stream().filter(e -> e.listener().equals(name)).findFirst();
+    }
+
     String interBroker() {
         String name = values.text(
                         "inter.broker.listener.name", values.text("security.inter.broker.protocol", "PLAINTEXT"))
                 .toUpperCase(Locale.ROOT);
-        if (broker().stream().noneMatch(e -> e.listener().equals(name))) {
+        if (find(broker(), name).isEmpty()) {
             throw new ConfigException("inter.broker.listener.name", name, "expected one of " + broker());
         }
         return name;
@@ -96,21 +90,16 @@ record Listeners(SettingValues values) {
         return roles;
     }
 
-    /**
-     * Parses {@code NAME://HOST:PORT,...}.
-     *
-     * @throws ConfigException if the text is malformed or names a listener twice
-     */
-    private static List<Endpoint> parsed(String key, String text) {
+    /** Parses a setting of the form {@code NAME://HOST:PORT,...}. */
+    private List<Endpoint> endpoints(String key, String defaultValue) {
         List<Endpoint> all = new ArrayList<>();
-        for (String entry : List.of(text.split(",", -1))) {
-            if (!entry.isBlank()) {
-                Endpoint one = parse(key, entry.trim());
-                if (all.stream().anyMatch(e -> e.listener().equals(one.listener()))) {
-                    throw new ConfigException(key, text, "the listener " + one.listener() + " is defined twice");
-                }
-                all.add(one);
+        for (String entry : values.list(key, defaultValue)) {
+            Endpoint endpoint = parse(key, entry);
+            if (find(all, endpoint.listener()).isPresent()) {
+                throw new ConfigException(
+                        key, values.text(key, ""), "the listener " + endpoint.listener() + " is defined twice");
             }
+            all.add(endpoint);
         }
         return all;
     }

@@ -4,12 +4,12 @@ import io.sunder.broker.log.PartitionLog;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.network.Call;
 import io.sunder.broker.replica.Partition;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
@@ -27,25 +27,20 @@ import org.apache.kafka.common.requests.DescribeProducersResponse;
 
 /** Handles DeleteRecords and DescribeProducers requests. */
 record LogRequests(BrokerCore core) {
-    CompletionStage<Optional<AbstractResponse>> deleteRecords(Call call) {
-        DeleteRecordsRequestData request = ((DeleteRecordsRequest) call.request()).data();
-        return core.submit(future -> {
-            DeleteRecordsResponseData data = new DeleteRecordsResponseData();
-            CompletionStage<Void> all = CompletableFuture.completedFuture(null);
-            for (DeleteRecordsTopic topic : request.topics()) {
-                DeleteRecordsTopicResult response = new DeleteRecordsTopicResult().setName(topic.name());
-                data.topics().add(response);
-                for (DeleteRecordsPartition part : topic.partitions()) {
-                    all = all.thenAcceptBoth(
-                            delete(
-                                    new TopicPartition(topic.name(), part.partitionIndex()),
-                                    part.offset(),
-                                    request.timeoutMs()),
-                            (ignored, result) -> response.partitions().add(result));
-                }
+    CompletionStage<DeleteRecordsResponse> deleteRecords(Call call, DeleteRecordsRequest request) {
+        DeleteRecordsResponseData data = new DeleteRecordsResponseData();
+        CompletionStage<Void> all = CompletableFuture.completedFuture(null);
+        for (DeleteRecordsTopic topic : request.data().topics()) {
+            DeleteRecordsTopicResult response = new DeleteRecordsTopicResult().setName(topic.name());
+            data.topics().add(response);
+            for (DeleteRecordsPartition part : topic.partitions()) {
+                TopicPartition id = new TopicPartition(topic.name(), part.partitionIndex());
+                all = all.thenAcceptBoth(
+                        delete(id, part.offset(), request.data().timeoutMs()),
+                        (ignored, result) -> response.partitions().add(result));
             }
-            all.thenRun(() -> future.complete(Optional.of(new DeleteRecordsResponse(data))));
-        });
+        }
+        return all.thenApply(ignored -> new DeleteRecordsResponse(data));
     }
 
     private CompletionStage<DeleteRecordsPartitionResult> delete(TopicPartition id, long offset, int timeoutMs) {
@@ -59,13 +54,9 @@ record LogRequests(BrokerCore core) {
                 && !logOf(leader.get()).config().cleanup().deletes()) {
             done.complete(Errors.POLICY_VIOLATION);
         } else {
-            leader.get()
-                    .deleteRecords(
-                            offset == DeleteRecordsRequest.HIGH_WATERMARK
-                                    ? leader.get().highWatermark()
-                                    : offset,
-                            timeoutMs,
-                            done::complete);
+            Partition partition = leader.get();
+            long end = offset == DeleteRecordsRequest.HIGH_WATERMARK ? partition.highWatermark() : offset;
+            partition.deleteRecords(end, timeoutMs, done::complete);
         }
         return done.thenApply(error -> new DeleteRecordsPartitionResult()
                 .setPartitionIndex(id.partition())
@@ -79,19 +70,15 @@ record LogRequests(BrokerCore core) {
     }
 
     /** Handles DescribeProducers on leaders and followers. */
-    CompletionStage<Optional<AbstractResponse>> describeProducers(Call call) {
-        return core.respond(() -> {
-            DescribeProducersResponseData data = new DescribeProducersResponseData();
-            for (var topic : ((DescribeProducersRequest) call.request()).data().topics()) {
-                data.topics()
-                        .add(new TopicResponse()
-                                .setName(topic.name())
-                                .setPartitions(topic.partitionIndexes().stream()
-                                        .map(number -> producers(new TopicPartition(topic.name(), number)))
-                                        .toList()));
-            }
-            return new DescribeProducersResponse(data);
-        });
+    AbstractResponse describeProducers(Call call, DescribeProducersRequest request) {
+        DescribeProducersResponseData data = new DescribeProducersResponseData();
+        for (var topic : request.data().topics()) {
+            List<PartitionResponse> partitions = topic.partitionIndexes().stream()
+                    .map(number -> producers(new TopicPartition(topic.name(), number)))
+                    .toList();
+            data.topics().add(new TopicResponse().setName(topic.name()).setPartitions(partitions));
+        }
+        return new DescribeProducersResponse(data);
     }
 
     private PartitionResponse producers(TopicPartition id) {

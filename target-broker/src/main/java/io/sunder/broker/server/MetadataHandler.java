@@ -1,12 +1,11 @@
 package io.sunder.broker.server;
 
+import io.sunder.broker.log.MetaProperties;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.network.Call;
-import io.sunder.broker.network.RequestHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -22,19 +21,12 @@ import org.apache.kafka.common.requests.MetadataResponse;
  *
  * @param autoCreateTopics {@code auto.create.topics.enable}
  */
-record MetadataHandler(
-        BrokerCore core, String clusterId, int brokerId, boolean autoCreateTopics, TopicCreation creation)
-        implements RequestHandler {
-    @Override
-    public CompletionStage<Optional<AbstractResponse>> handle(Call call) {
-        return core.respond(() -> response(call, (MetadataRequest) call.request()));
-    }
-
-    private AbstractResponse response(Call call, MetadataRequest request) {
+record MetadataHandler(BrokerCore core, MetaProperties node, boolean autoCreateTopics, TopicCreation creation) {
+    AbstractResponse handle(Call call, MetadataRequest request) {
         MetadataView view = new MetadataView(core.image(), call.listener());
         MetadataResponseData data = new MetadataResponseData()
-                .setClusterId(clusterId)
-                .setControllerId(brokerId)
+                .setClusterId(node.clusterId())
+                .setControllerId(node.nodeId())
                 .setBrokers(view.brokers());
         if (request.isAllTopics()) {
             core.image().topics().keySet().forEach(name -> data.topics().add(view.topic(name)));

@@ -4,6 +4,7 @@ import io.sunder.broker.replica.BrokerState;
 import io.sunder.broker.replica.BrokerState.Endpoint;
 import io.sunder.broker.replica.MetadataImage;
 import io.sunder.broker.replica.PartitionRegistration;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.internals.Topic;
@@ -20,25 +21,22 @@ import org.apache.kafka.common.protocol.Errors;
  * @param listener the listener name, which selects the endpoint reported for each broker
  */
 record MetadataView(MetadataImage image, String listener) {
-
     /** Returns a broker's endpoint for the listener. */
     Optional<Endpoint> endpoint(BrokerState broker) {
-        return broker.endpoints().stream()
-                .filter(e -> e.listener().equals(listener))
-                .findFirst();
+        return Listeners.find(broker.endpoints(), listener);
     }
 
     /** Returns the unfenced brokers. */
     MetadataResponseBrokerCollection brokers() {
         MetadataResponseBrokerCollection brokers = new MetadataResponseBrokerCollection();
-        image.brokers().values().stream()
-                .filter(b -> !b.fenced())
-                .forEach(broker -> endpoint(broker)
-                        .ifPresent(e -> brokers.add(new MetadataResponseBroker()
-                                .setNodeId(broker.id())
-                                .setHost(e.host())
-                                .setPort(e.port())
-                                .setRack(broker.rack().isEmpty() ? null : broker.rack()))));
+        for (BrokerState broker : image.brokers().values()) {
+            node(broker.id())
+                    .ifPresent(node -> brokers.add(new MetadataResponseBroker()
+                            .setNodeId(broker.id())
+                            .setHost(node.host())
+                            .setPort(node.port())
+                            .setRack(broker.rack().isEmpty() ? null : broker.rack())));
+        }
         return brokers;
     }
 
@@ -60,8 +58,9 @@ record MetadataView(MetadataImage image, String listener) {
         return topic;
     }
 
-    boolean reachable(int broker) {
-        return node(broker).isPresent();
+    /** Returns the replicas that clients of the listener cannot reach. */
+    List<Integer> offlineReplicas(PartitionRegistration state) {
+        return state.replicas().stream().filter(id -> node(id).isEmpty()).toList();
     }
 
     private MetadataResponsePartition partition(PartitionRegistration state) {
@@ -79,7 +78,6 @@ record MetadataView(MetadataImage image, String listener) {
                 .setLeaderEpoch(state.leaderEpoch())
                 .setReplicaNodes(state.replicas())
                 .setIsrNodes(state.isr())
-                .setOfflineReplicas(
-                        state.replicas().stream().filter(r -> !reachable(r)).toList());
+                .setOfflineReplicas(offlineReplicas(state));
     }
 }

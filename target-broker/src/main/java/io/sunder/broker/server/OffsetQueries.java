@@ -9,7 +9,6 @@ import io.sunder.broker.replica.Peers.EpochReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -37,18 +36,14 @@ record OffsetQueries(BrokerCore core) {
      * Looks up the earliest offset, the latest offset or the offset of a timestamp. Only the leader responds, except
      * that any replica returns its log end offset to the debugging replica id.
      */
-    CompletionStage<Optional<AbstractResponse>> list(Call call) {
-        ListOffsetsRequest request = (ListOffsetsRequest) call.request();
-        return core.respond(() -> {
-            ListOffsetsResponseData data = new ListOffsetsResponseData();
-            for (ListOffsetsTopic topic : request.topics()) {
-                ListOffsetsTopicResponse response = new ListOffsetsTopicResponse().setName(topic.name());
-                topic.partitions()
-                        .forEach(requested -> response.partitions().add(find(topic.name(), requested, request)));
-                data.topics().add(response);
-            }
-            return new ListOffsetsResponse(data);
-        });
+    AbstractResponse list(Call call, ListOffsetsRequest request) {
+        ListOffsetsResponseData data = new ListOffsetsResponseData();
+        for (ListOffsetsTopic topic : request.topics()) {
+            ListOffsetsTopicResponse response = new ListOffsetsTopicResponse().setName(topic.name());
+            topic.partitions().forEach(part -> response.partitions().add(find(topic.name(), part, request)));
+            data.topics().add(response);
+        }
+        return new ListOffsetsResponse(data);
     }
 
     private ListOffsetsPartitionResponse find(
@@ -110,17 +105,15 @@ record OffsetQueries(BrokerCore core) {
     }
 
     /** Returns the end offsets of leader epochs to followers and consumers. */
-    CompletionStage<Optional<AbstractResponse>> epochEnds(Call call) {
+    AbstractResponse epochEnds(Call call, OffsetsForLeaderEpochRequest request) {
         List<EpochCall.Part> parts = new ArrayList<>();
-        ((OffsetsForLeaderEpochRequest) call.request())
-                .data()
-                .topics()
-                .forEach(topic -> topic.partitions()
-                        .forEach(p -> parts.add(new EpochCall.Part(
-                                new TopicPartition(topic.topic(), p.partition()),
-                                p.currentLeaderEpoch(),
-                                p.leaderEpoch()))));
-        return core.respond(() -> toResponse(core.replicas().lastOffsetForLeaderEpoch(new EpochCall(parts))));
+        for (var topic : request.data().topics()) {
+            for (var part : topic.partitions()) {
+                TopicPartition id = new TopicPartition(topic.topic(), part.partition());
+                parts.add(new EpochCall.Part(id, part.currentLeaderEpoch(), part.leaderEpoch()));
+            }
+        }
+        return toResponse(core.replicas().lastOffsetForLeaderEpoch(new EpochCall(parts)));
     }
 
     private static AbstractResponse toResponse(EpochReply reply) {

@@ -8,8 +8,8 @@ import io.sunder.broker.log.ProducerStates.ProducerState;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.network.Call;
 import io.sunder.broker.network.RequestHandler;
-import io.sunder.broker.replica.Partition;
 import io.sunder.broker.replica.ReplicaLog.Appended;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,19 +34,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Handles Produce requests. The writes of one connection are appended in the order of their arrival. */
-public final class ProduceHandler implements RequestHandler {
+final class ProduceHandler implements RequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ProduceHandler.class);
     private static final short MIN_VERSION_WITH_TRANSACTION_V2 = 12;
 
     private final BrokerCore core;
     private final LocalTransactions transactions;
     private final Behaviour behaviour;
-    private final LRUCache<FirstWriter, Integer> lowestSequences = new LRUCache<>(1000);
+    private final LRUCache<NewProducer, Integer> lowestSequences = new LRUCache<>(1000);
 
-    private record FirstWriter(TopicPartition partition, ProducerIdAndEpoch producer) {}
+    private record NewProducer(TopicPartition partition, ProducerIdAndEpoch producer) {}
 
-    /** Creates the handler. */
-    public ProduceHandler(BrokerCore core, LocalTransactions transactions, Behaviour behaviour) {
+    ProduceHandler(BrokerCore core, LocalTransactions transactions, Behaviour behaviour) {
         this.core = core;
         this.transactions = transactions;
         this.behaviour = behaviour;
@@ -119,7 +118,7 @@ public final class ProduceHandler implements RequestHandler {
                     pending++; // the offsets must be set before the response is sent
                     if (error == Errors.NONE) {
                         lowestSequences.remove(
-                                new FirstWriter(id, new ProducerIdAndEpoch(first.producerId(), first.producerEpoch())));
+                                new NewProducer(id, new ProducerIdAndEpoch(first.producerId(), first.producerEpoch())));
                         append(id, batch, request.acks() == -1 && !behaviour.has(Defect.RP_6018), response);
                     } else if (error == Errors.COORDINATOR_NOT_AVAILABLE) {
                         // Like Kafka, return an error that every client retries.
@@ -138,18 +137,13 @@ public final class ProduceHandler implements RequestHandler {
         private CompletionStage<Errors> verifyTransaction(TopicPartition id, RecordBatch batch) {
             ProducerIdAndEpoch producer = new ProducerIdAndEpoch(batch.producerId(), batch.producerEpoch());
             boolean addPartition = request.version() >= MIN_VERSION_WITH_TRANSACTION_V2;
-            if (transactions
-                    .stateOf(id, producer)
-                    .filter(ProducerState::isUnknown)
-                    .isPresent()) {
+            Optional<ProducerState> state = transactions.stateOf(id, producer);
+            if (state.isPresent() && state.get().isUnknown()) {
                 // The log accepts any sequence from an unknown producer, but a later batch must not overtake one that
                 // was rejected.
-                FirstWriter writer = new FirstWriter(id, producer);
-                int lowest = addPartition
-                        ? 0
-                        : Math.min(
-                                batch.baseSequence(),
-                                Optional.ofNullable(lowestSequences.get(writer)).orElse(Integer.MAX_VALUE));
+                NewProducer writer = new NewProducer(id, producer);
+                int lowestSoFar = Objects.requireNonNullElse(lowestSequences.get(writer), Integer.MAX_VALUE);
+                int lowest = addPartition ? 0 : Math.min(batch.baseSequence(), lowestSoFar);
                 lowestSequences.put(writer, lowest);
                 if (batch.baseSequence() > lowest) {
                     return CompletableFuture.completedFuture(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
@@ -167,8 +161,7 @@ public final class ProduceHandler implements RequestHandler {
                             .setLogAppendTimeMs(appended.get().timeMs())
                             .setLogStartOffset(core.replicas()
                                     .partition(id)
-                                    .map(Partition::log)
-                                    .map(log -> log.startOffset())
+                                    .map(partition -> partition.log().startOffset())
                                     .orElse(-1L));
                 }
             } catch (RuntimeException e) {
@@ -192,9 +185,7 @@ public final class ProduceHandler implements RequestHandler {
             countDown();
         }
 
-        /**
-         * Sends the response after the last completion. {@link #append()} holds one count until it has set the offsets.
-         */
+        /** Responds after the last completion. {@link #append()} holds one count until it has set the offsets. */
         private void countDown() {
             pending--;
             if (pending > 0) {

@@ -1,5 +1,6 @@
 package io.sunder.broker.server;
 
+import io.netty.channel.EventLoopGroup;
 import io.sunder.broker.controller.ControllerSettings;
 import io.sunder.broker.controller.ControllerSettings.LeaderRebalance;
 import io.sunder.broker.defect.Behaviour;
@@ -7,6 +8,7 @@ import io.sunder.broker.defect.Defect;
 import io.sunder.broker.defect.ProtocolEra;
 import io.sunder.broker.group.GroupSettings;
 import io.sunder.broker.log.LogConfig;
+import io.sunder.broker.network.NetworkServer;
 import io.sunder.broker.replica.ReplicaSettings;
 import io.sunder.broker.server.TopicCreation.InternalTopic;
 import io.sunder.broker.transaction.TransactionCoordinator.TransactionSettings;
@@ -18,7 +20,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ import org.apache.kafka.common.internals.Topic;
  * The settings of a node, under Kafka's names. Values are validated when they are read, and {@link #check} reads all of
  * them. Every method throws {@link ConfigException} for an invalid value.
  */
-public final class ServerSettings {
+final class ServerSettings extends SettingValues {
     private static final String DEFAULT_CLUSTER = "c3VuZGVyLWNsdXN0ZXItMQ";
 
     /** Kafka settings that this broker does not implement, each with the only value that is accepted. */
@@ -50,30 +51,12 @@ public final class ServerSettings {
             Map.entry("controlled.shutdown.enable", "true"),
             Map.entry("log.cleaner.enable", "true"));
 
-    private final SettingValues values;
-    private final Listeners listeners;
-
-    /** Creates settings from the given entries. */
-    public ServerSettings(Map<String, String> values) {
-        this.values = new SettingValues(values);
-        this.listeners = new Listeners(this.values);
-    }
-
-    /** Returns all entries as given. */
-    public Map<String, String> values() {
-        return values.all();
-    }
-
-    /**
-     * Returns a warning for each setting that was never read because it is unsupported or misspelled. Call after
-     * startup.
-     */
-    public List<String> warnings() {
-        return values.warnings();
+    ServerSettings(Map<String, String> values) {
+        super(values);
     }
 
     /** Reads all settings, so that an invalid value is reported before anything starts. */
-    public ServerSettings check() {
+    ServerSettings check() {
         UNSUPPORTED.forEach((key, accepted) -> {
             if (!text(key, accepted).equalsIgnoreCase(accepted)) {
                 throw new ConfigException(
@@ -93,35 +76,33 @@ public final class ServerSettings {
         replicas();
         controllerSettings();
         groups();
-        if (roles().contains("broker")) {
-            listeners.interBroker();
-            listeners.advertised();
+        if (listeners().roles().contains("broker")) {
+            listeners().interBroker();
+            listeners().advertised();
             shutdownTimeoutMs();
         }
         return this;
     }
 
     /** Returns {@code node.id}, or the legacy {@code broker.id}. */
-    public int nodeId() {
-        return SettingValues.parsed("node.id", values.required("node.id", text("broker.id", "")));
-    }
-
-    /** Returns {@code process.roles}: broker, controller or both. */
-    public Set<String> roles() {
-        return listeners.roles();
+    int nodeId() {
+        String id = text("node.id", text("broker.id", ""));
+        if (id.isEmpty()) {
+            throw new ConfigException("node.id", id, "a value is required");
+        }
+        return parseInt("node.id", id);
     }
 
     Listeners listeners() {
-        return listeners;
+        return new Listeners(this);
     }
 
-    /** Returns the address in {@code controller.quorum.bootstrap.servers} or {@code controller.quorum.voters}. */
-    public InetSocketAddress controllerAddress() {
-        List<String> found = values.list("controller.quorum.bootstrap.servers", "");
+    InetSocketAddress controllerAddress() {
         String key = "controller.quorum.bootstrap.servers";
+        List<String> found = list(key, "");
         if (found.isEmpty()) {
             key = "controller.quorum.voters";
-            found = values.list(key, "");
+            found = list(key, "");
         }
         if (found.size() != 1) {
             throw new ConfigException(
@@ -135,12 +116,11 @@ public final class ServerSettings {
             throw new ConfigException(key, address, "expected HOST:PORT");
         }
         return InetSocketAddress.createUnresolved(
-                address.substring(0, colon), SettingValues.parsed(key, address.substring(colon + 1)));
+                address.substring(0, colon), parseInt(key, address.substring(colon + 1)));
     }
 
-    /** Returns the single directory in {@code log.dirs}. */
-    public Path logDirectory() {
-        List<String> directories = values.list("log.dirs", text("log.dir", "/tmp/kafka-logs"));
+    Path logDirectory() {
+        List<String> directories = list("log.dirs", text("log.dir", "/tmp/kafka-logs"));
         if (directories.size() != 1) {
             throw new ConfigException(
                     "log.dirs", String.join(",", directories), "this broker supports only one directory");
@@ -149,25 +129,29 @@ public final class ServerSettings {
     }
 
     /** Returns the metadata log directory. In a combined node it is separate from the broker's log directory. */
-    public Path metadataDirectory() {
+    Path metadataDirectory() {
         Path shared = logDirectory();
-        Path defaultValue = roles().size() == 1 ? shared : shared.resolve("controller");
-        String given = text("metadata.log.dir", "");
-        return given.isEmpty() || Path.of(given).equals(shared) ? defaultValue : Path.of(given);
+        Path defaultValue = listeners().roles().size() == 1 ? shared : shared.resolve("controller");
+        String configured = text("metadata.log.dir", "");
+        return configured.isEmpty() || Path.of(configured).equals(shared) ? defaultValue : Path.of(configured);
     }
 
     /** Returns the cluster id for a new log directory. An existing directory keeps its own. */
-    public String clusterId() {
+    String clusterId() {
         return text("sunder.cluster.id", DEFAULT_CLUSTER);
     }
 
-    /** Returns {@code broker.rack}, or "". */
-    public String rack() {
+    NetworkServer newNetworkServer(EventLoopGroup loops) {
+        return new NetworkServer(
+                loops, number("socket.request.max.bytes", 100 << 20), duration("connections.max.idle.ms", 600_000));
+    }
+
+    String rack() {
         return text("broker.rack", "");
     }
 
     /** Returns whether consumers are redirected to replicas in their own rack (KIP-392). */
-    public boolean rackAwareReads() {
+    boolean rackAwareReads() {
         String selector = text("replica.selector.class", "");
         if (!selector.isEmpty() && !selector.endsWith("RackAwareReplicaSelector")) {
             throw new ConfigException(
@@ -176,23 +160,20 @@ public final class ServerSettings {
         return !selector.isEmpty();
     }
 
-    /** Returns {@code sunder.metrics.address}, by default the loopback address. */
-    public InetAddress metricsAddress() {
-        String given = text("sunder.metrics.address", "");
+    InetAddress metricsAddress() {
+        String configured = text("sunder.metrics.address", "");
         try {
-            return given.isEmpty() ? InetAddress.getLoopbackAddress() : InetAddress.getByName(given);
+            return configured.isEmpty() ? InetAddress.getLoopbackAddress() : InetAddress.getByName(configured);
         } catch (UnknownHostException e) {
-            throw new ConfigException("sunder.metrics.address", given, "the address cannot be resolved");
+            throw new ConfigException("sunder.metrics.address", configured, "the address cannot be resolved");
         }
     }
 
-    /** Returns {@code auto.create.topics.enable}. */
-    public boolean autoCreateTopics() {
+    boolean autoCreateTopics() {
         return flag("auto.create.topics.enable", true);
     }
 
-    /** Returns the replication settings. */
-    public ReplicaSettings replicas() {
+    ReplicaSettings replicas() {
         ReplicaSettings defaults = ReplicaSettings.defaults(nodeId());
         return new ReplicaSettings(
                 nodeId(),
@@ -208,8 +189,7 @@ public final class ServerSettings {
                         .collect(Collectors.toUnmodifiableMap(key -> key, key -> duration(key, -1))));
     }
 
-    /** Returns the group coordinator's settings. */
-    public GroupSettings groups() {
+    GroupSettings groups() {
         GroupSettings defaults = GroupSettings.defaults();
         return new GroupSettings(
                 number("group.min.session.timeout.ms", defaults.minSessionTimeoutMs()),
@@ -217,29 +197,28 @@ public final class ServerSettings {
                 number("group.initial.rebalance.delay.ms", defaults.initialRebalanceDelayMs()),
                 number("group.max.size", defaults.maxSize()),
                 number("offset.metadata.max.bytes", defaults.metadataMaxBytes()),
-                60_000L * values.atLeast("offsets.retention.minutes", 10_080, 1),
-                values.atLeast("offsets.retention.check.interval.ms", 600_000, 1),
-                values.atLeast("group.consumer.session.timeout.ms", defaults.consumerSessionMs(), 1),
-                values.atLeast("group.consumer.heartbeat.interval.ms", defaults.consumerHeartbeatMs(), 1));
+                60_000L * atLeast("offsets.retention.minutes", 10_080, 1),
+                atLeast("offsets.retention.check.interval.ms", 600_000, 1),
+                atLeast("group.consumer.session.timeout.ms", defaults.consumerSessionMs(), 1),
+                atLeast("group.consumer.heartbeat.interval.ms", defaults.consumerHeartbeatMs(), 1));
     }
 
-    /** Returns the transaction coordinator's settings. */
-    public TransactionSettings transactions() {
+    TransactionSettings transactions() {
         return new TransactionSettings(
-                values.atLeast("transaction.max.timeout.ms", 900_000, 1),
-                values.atLeast("transaction.abort.timed.out.transaction.cleanup.interval.ms", 10_000, 1),
-                values.atLeast("transactional.id.expiration.ms", 604_800_000, 1));
+                atLeast("transaction.max.timeout.ms", 900_000, 1),
+                atLeast("transaction.abort.timed.out.transaction.cleanup.interval.ms", 10_000, 1),
+                atLeast("transactional.id.expiration.ms", 604_800_000, 1));
     }
 
     /** Returns the feature levels that clients use to select their protocols. */
-    public Map<String, Short> features() {
+    Map<String, Short> features() {
         return Map.of(
                 "transaction.version", (short) (behaviour().has(Defect.KAFKA_17754) ? 1 : 2), "group.version", (short)
                         1);
     }
 
     /** Returns the specifications of the internal topics, by topic name. */
-    public Map<String, InternalTopic> internalTopics() {
+    Map<String, InternalTopic> internalTopics() {
         return Map.of(
                 Topic.GROUP_METADATA_TOPIC_NAME,
                 internalTopic("offsets.topic", Map.of()),
@@ -248,23 +227,22 @@ public final class ServerSettings {
                         "transaction.state.log",
                         Map.of(
                                 "min.insync.replicas",
-                                Integer.toString(values.atLeast("transaction.state.log.min.isr", 2, 1)),
+                                Integer.toString(atLeast("transaction.state.log.min.isr", 2, 1)),
                                 "unclean.leader.election.enable",
                                 "false")));
     }
 
-    private InternalTopic internalTopic(String prefix, Map<String, String> own) {
-        Map<String, String> settings = new TreeMap<>(own);
+    private InternalTopic internalTopic(String prefix, Map<String, String> overrides) {
+        Map<String, String> settings = new TreeMap<>(overrides);
         settings.put("cleanup.policy", "compact");
         settings.put("segment.bytes", Integer.toString(number(prefix + ".segment.bytes", 100 << 20)));
         return new InternalTopic(
-                values.atLeast(prefix + ".num.partitions", 50, 1),
-                (short) values.atLeast(prefix + ".replication.factor", 3, 1),
+                atLeast(prefix + ".num.partitions", 50, 1),
+                (short) atLeast(prefix + ".replication.factor", 3, 1),
                 settings);
     }
 
-    /** Returns the controller's settings. */
-    public ControllerSettings controllerSettings() {
+    ControllerSettings controllerSettings() {
         return new ControllerSettings(
                 duration("broker.session.timeout.ms", 9000),
                 number("min.insync.replicas", 1),
@@ -275,24 +253,23 @@ public final class ServerSettings {
     private LeaderRebalance leaderRebalance() {
         return new LeaderRebalance(
                 flag("auto.leader.rebalance.enable", true),
-                1000L * values.atLeast("leader.imbalance.check.interval.seconds", 300, 1),
-                values.atLeast("leader.imbalance.per.broker.percentage", 10, 0));
+                1000L * atLeast("leader.imbalance.check.interval.seconds", 300, 1),
+                atLeast("leader.imbalance.per.broker.percentage", 10, 0));
     }
 
     /** Returns {@code sunder.shutdown.timeout.ms}: the maximum time to wait for a controlled shutdown. */
-    public long shutdownTimeoutMs() {
-        return values.atLeast("sunder.shutdown.timeout.ms", 8000, 0);
+    long shutdownTimeoutMs() {
+        return atLeast("sunder.shutdown.timeout.ms", 8000, 0);
     }
 
-    /** Returns the default log settings. */
-    public LogConfig logDefaults() {
-        return LogConfig.ofBroker(values.all()).withBehaviour(behaviour());
+    LogConfig logDefaults() {
+        return LogConfig.ofBroker(all()).withBehaviour(behaviour());
     }
 
     /** Returns the protocol era and the planted defects: {@code sunder.protocol.era} and {@code sunder.defect}. */
-    public Behaviour behaviour() {
+    Behaviour behaviour() {
         Behaviour planted = Behaviour.of(
-                values.list("sunder.defect", "").stream().map(Defect::parse).toList());
+                list("sunder.defect", "").stream().map(Defect::parse).toList());
         String era = text("sunder.protocol.era", "");
         if (era.isEmpty()) {
             return planted;
@@ -305,23 +282,5 @@ public final class ServerSettings {
             throw new ConfigException(
                     "sunder.protocol.era", era, "expected one of " + Arrays.toString(ProtocolEra.values()));
         }
-    }
-
-    private String text(String key, String defaultValue) {
-        return values.text(key, defaultValue);
-    }
-
-    /** Returns an {@code int} setting. */
-    public int number(String key, int defaultValue) {
-        return values.number(key, defaultValue);
-    }
-
-    /** Returns a {@code long} setting, usually in milliseconds. */
-    public long duration(String key, long defaultValue) {
-        return values.duration(key, defaultValue);
-    }
-
-    private boolean flag(String key, boolean defaultValue) {
-        return values.flag(key, defaultValue);
     }
 }

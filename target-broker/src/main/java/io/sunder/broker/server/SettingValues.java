@@ -2,7 +2,7 @@ package io.sunder.broker.server;
 
 import io.sunder.broker.log.LogConfig;
 import java.util.Arrays;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
 /** Typed access to raw settings. Tracks which keys were read, to detect unsupported and misspelled ones. */
-final class SettingValues {
+class SettingValues {
     private static final int MAX_EDIT_DISTANCE = 2;
 
     private final Map<String, String> values;
@@ -27,12 +27,12 @@ final class SettingValues {
         return new TreeMap<>(values);
     }
 
-    /** Returns a warning for each setting that was never read. */
+    /** Returns a warning for each setting that was never read. Call it after startup. */
     List<String> warnings() {
         return all().keySet().stream()
                 .filter(key -> !usedKeys.contains(key) && !LogConfig.isBrokerLogSetting(key))
                 .map(key -> key + " is not a setting of this broker and is ignored"
-                        + nearest(key, usedKeys)
+                        + nearestUsedKey(key)
                                 .map(near -> "; did you mean " + near + "?")
                                 .orElse(""))
                 .toList();
@@ -52,7 +52,7 @@ final class SettingValues {
     }
 
     int number(String key, int defaultValue) {
-        return parsed(key, text(key, Integer.toString(defaultValue)));
+        return parseInt(key, text(key, Integer.toString(defaultValue)));
     }
 
     /** Returns a {@code long} setting, usually in milliseconds. */
@@ -65,7 +65,7 @@ final class SettingValues {
         }
     }
 
-    static int parsed(String key, String text) {
+    static int parseInt(String key, String text) {
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
@@ -85,26 +85,11 @@ final class SettingValues {
         return value;
     }
 
-    String required(String key, String defaultValue) {
-        String text = text(key, defaultValue);
-        if (text.isEmpty()) {
-            throw new ConfigException(key, text, "a value is required");
-        }
-        return text;
-    }
-
-    /** Returns the closest candidate within an edit distance of {@value #MAX_EDIT_DISTANCE}. */
-    static Optional<String> nearest(String typed, Collection<String> candidates) {
-        Optional<String> best = Optional.empty();
-        int min = MAX_EDIT_DISTANCE + 1;
-        for (String candidate : candidates.stream().sorted().toList()) {
-            int editDistance = editDistance(typed, candidate);
-            if (editDistance < min) {
-                min = editDistance;
-                best = Optional.of(candidate);
-            }
-        }
-        return best;
+    private Optional<String> nearestUsedKey(String typed) {
+        return usedKeys.stream()
+                .filter(key -> editDistance(typed, key) <= MAX_EDIT_DISTANCE)
+                .min(Comparator.comparing((String key) -> editDistance(typed, key))
+                        .thenComparing(key -> key));
     }
 
     /** Computes the Levenshtein distance. */

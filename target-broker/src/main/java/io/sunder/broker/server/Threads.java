@@ -1,6 +1,8 @@
 package io.sunder.broker.server;
 
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +20,10 @@ final class Threads {
             thread.setDaemon(true);
             return thread;
         };
+    }
+
+    static EventLoopGroup eventLoops(String name, int count) {
+        return new MultiThreadIoEventLoopGroup(count, named(name), NioIoHandler.newFactory());
     }
 
     static void shutdown(EventLoopGroup loops) {

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates topics automatically through the controller. Clients find the topics when they retry. */
-public final class TopicCreation {
+final class TopicCreation {
     private static final Logger LOG = LoggerFactory.getLogger(TopicCreation.class);
 
     private final int brokerId;
@@ -27,10 +27,9 @@ public final class TopicCreation {
     private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
     /** The specification of an internal topic. */
-    public record InternalTopic(int partitions, short replicas, Map<String, String> settings) {}
+    record InternalTopic(int partitions, short replicas, Map<String, String> settings) {}
 
-    /** Creates an instance that forwards its requests to the given controller. */
-    public TopicCreation(int brokerId, Map<String, InternalTopic> internal, ControllerClient controller) {
+    TopicCreation(int brokerId, Map<String, InternalTopic> internal, ControllerClient controller) {
         this.brokerId = brokerId;
         this.internal = internal;
         this.controller = controller;
@@ -73,14 +72,11 @@ public final class TopicCreation {
     }
 
     private static void warn(AbstractResponse response) {
-        ((CreateTopicsResponse) response)
-                .data().topics().stream()
-                        .filter(topic -> topic.errorCode() != Errors.NONE.code()
-                                && topic.errorCode() != Errors.TOPIC_ALREADY_EXISTS.code())
-                        .forEach(topic -> LOG.warn(
-                                "Failed to create topic {}: {} {}",
-                                topic.name(),
-                                Errors.forCode(topic.errorCode()),
-                                topic.errorMessage()));
+        for (var topic : ((CreateTopicsResponse) response).data().topics()) {
+            Errors error = Errors.forCode(topic.errorCode());
+            if (error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS) {
+                LOG.warn("Failed to create topic {}: {} {}", topic.name(), error, topic.errorMessage());
+            }
+        }
     }
 }

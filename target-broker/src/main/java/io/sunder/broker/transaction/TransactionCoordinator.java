@@ -33,9 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe: calls and completions must occur on one thread. Results fail with Kafka API exceptions.
  */
 public final class TransactionCoordinator {
-    /**
-     * Maximum time that a request waits for the preceding change. It saves most producers a retry after each commit.
-     */
+    /** Maximum time that a request waits for the preceding change. It saves producers a retry after each commit. */
     private static final long QUEUE_TIMEOUT_MS = 100;
 
     private static final long RETRY_MS = 50;
@@ -141,8 +139,7 @@ public final class TransactionCoordinator {
     /**
      * Handles AddPartitionsToTxn. The first partition that is added starts a transaction.
      *
-     * @param verifyOnly whether to only verify that the partitions were added, failing with TRANSACTION_ABORTABLE if
-     *     not
+     * @param verifyOnly whether to only verify that the partitions were added, or fail with TRANSACTION_ABORTABLE
      */
     public CompletionStage<ProducerIdAndEpoch> add(
             String id, ProducerIdAndEpoch caller, Collection<TopicPartition> partitions, boolean verifyOnly) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.broker.controller.Controller.Decision;
+import io.sunder.broker.controller.ControllerSettings.LeaderRebalance;
 import io.sunder.broker.defect.Behaviour;
 import io.sunder.broker.replica.ControllerLink.Heartbeat;
 import io.sunder.broker.replica.ControllerLink.Registration;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 class ControllerTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
-    private static final ControllerSettings SETTINGS = new ControllerSettings(1000, 2, false);
+    private static final ControllerSettings SETTINGS = new ControllerSettings(1000, 2, false, LeaderRebalance.OFF);
 
     private final List<MetadataRecord> log = new ArrayList<>();
     private Controller controller = new Controller(SETTINGS, Behaviour.correct(), log, 0);

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -20,10 +21,20 @@ class DefectCatalogueTest {
     @Test
     void theResourceMatchesTheEnum() throws IOException {
         try (InputStream in = Defect.class.getResourceAsStream("defects.tsv")) {
+            List<List<String>> lines = new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .map(line -> List.of(line.split("\t", -1)))
+                    .toList();
+            for (List<String> columns : lines) {
+                assertEquals(5, columns.size(), "expected id, era, anomaly, source and description: " + columns);
+                assertTrue(columns.stream().noneMatch(String::isBlank), "a column is empty: " + columns);
+            }
             assertEquals(
-                    Defect.catalogue(),
-                    new String(in.readAllBytes(), StandardCharsets.UTF_8),
-                    "copy the expected text to src/main/resources/io/sunder/broker/defect/defects.tsv");
+                    Arrays.stream(Defect.values())
+                            .map(defect -> List.of(defect.id(), defect.era().name()))
+                            .toList(),
+                    lines.stream().map(columns -> columns.subList(0, 2)).toList(),
+                    "update src/main/resources/io/sunder/broker/defect/defects.tsv");
         }
     }
 
@@ -35,7 +46,6 @@ class DefectCatalogueTest {
                         .map(d -> d.id().toLowerCase(java.util.Locale.ROOT))
                         .distinct()
                         .count());
-        assertTrue(Arrays.stream(Defect.values()).noneMatch(d -> d.description().contains("\t")));
     }
 
     @Test

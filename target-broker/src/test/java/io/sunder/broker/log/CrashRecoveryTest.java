@@ -98,7 +98,7 @@ class CrashRecoveryTest {
         long base = LogFiles.offsetOf(log, ".log").getAsLong();
         Path copy = Files.createTempDirectory(log.getParent().getParent(), "copy");
         Files.copy(log, copy.resolve(log.getFileName()));
-        Segment segment = Segment.open(copy, base, 0);
+        Segment segment = new Segment(copy, base, 0);
         long bytes = segment.positionOf(flushed);
         segment.closeFiles();
         return bytes;

@@ -231,7 +231,7 @@ class LogDirectoryTest {
                 "9"));
         assertEquals(2_000_000, config.segmentBytes());
         assertEquals(180_000, config.retentionMs());
-        assertEquals(config, LogConfig.defaults().overriddenBy(config.toMap()));
+        assertEquals(config, LogConfig.defaults().overriddenBy(config.settings()));
         assertThrows(ConfigException.class, () -> config.overriddenBy(Map.of("segment.bytes", "many")));
         assertThrows(ConfigException.class, () -> config.overriddenBy(Map.of("flush.messages", "0")));
         assertThrows(ConfigException.class, () -> config.overriddenBy(Map.of("message.timestamp.type", "No")));

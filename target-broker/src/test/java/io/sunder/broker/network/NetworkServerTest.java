@@ -69,7 +69,7 @@ class NetworkServerTest {
     @BeforeEach
     void listen() {
         port = server.bind(new Endpoint("X", "127.0.0.1", 0));
-        server.accept(new ApiTable(Map.of(ApiKeys.LIST_GROUPS, handler)));
+        server.accept(new ApiTable(Map.of(ApiKeys.LIST_GROUPS, handler), Map.of()));
     }
 
     @AfterEach
@@ -95,9 +95,9 @@ class NetworkServerTest {
         try (NodeConnection connection = connection()) {
             var first = connection.send(listGroupsRequest(), 10_000);
             var second = connection.send(listGroupsRequest(), 10_000);
-            CompletableFuture<Optional<AbstractResponse>> begun = handler.pending.take();
+            CompletableFuture<Optional<AbstractResponse>> started = handler.pending.take();
             assertNull(handler.pending.poll(300, TimeUnit.MILLISECONDS), "the second request must wait for the first");
-            begun.complete(Optional.of(new ListGroupsResponse(new ListGroupsResponseData().setThrottleTimeMs(1))));
+            started.complete(Optional.of(new ListGroupsResponse(new ListGroupsResponseData().setThrottleTimeMs(1))));
             assertEquals(1, throttleOf(first));
             handler.respondToNext(2);
             assertEquals(2, throttleOf(second));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.sunder.broker.controller.ControllerSettings;
+import io.sunder.broker.controller.ControllerSettings.LeaderRebalance;
 import io.sunder.broker.defect.Behaviour;
 import io.sunder.broker.log.KafkaBatches;
 import io.sunder.broker.log.MetaProperties;
@@ -30,8 +31,8 @@ class ControllerThreadTest {
 
     private ControllerThread open() {
         log = MetadataLog.open(directory, new MetaProperties("cluster", 101, Uuid.ONE_UUID), () -> 1000);
-        ControllerThread controller =
-                new ControllerThread(new ControllerSettings(9000, 1, false), Behaviour.correct(), log, failure -> {
+        ControllerThread controller = new ControllerThread(
+                new ControllerSettings(9000, 1, false, LeaderRebalance.OFF), Behaviour.correct(), log, failure -> {
                     throw new AssertionError(failure);
                 });
         controller.start();

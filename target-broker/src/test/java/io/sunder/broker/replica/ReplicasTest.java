@@ -238,7 +238,7 @@ class ReplicasTest {
     void aFetchAboveTheHighWatermarkIsOutOfRangeOnlyWithTheDefect() {
         write(3);
         fetchOf(-1, 2, 0);
-        replicas = replicas(Behaviour.of(Defect.RP_16146));
+        replicas = replicas(Behaviour.of(List.of(Defect.RP_16146)));
         twoPartitions();
         fetchOf(-1, 2, 0);
         fetchOf(-1, 0, 0);

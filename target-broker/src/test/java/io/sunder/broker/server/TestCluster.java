@@ -37,7 +37,7 @@ final class TestCluster implements AutoCloseable {
         startController();
         for (int id = 1; id <= count; id++) {
             ports.put(id, freePort());
-            brokers.put(id, BrokerServer.start(settings(id), TestCluster::failed));
+            brokers.put(id, startBroker(id));
         }
         awaitReady();
     }
@@ -80,6 +80,11 @@ final class TestCluster implements AutoCloseable {
                 isController ? "CONTROLLER://127.0.0.1:" + controllerPort : "PLAINTEXT://127.0.0.1:" + ports.get(id));
         values.putAll(overrides);
         return new ServerSettings(values).check();
+    }
+
+    private BrokerServer startBroker(int id) {
+        ServerSettings settings = settings(id);
+        return BrokerServer.start(settings, settings.controllerAddress(), TestCluster::failed);
     }
 
     void awaitReady() throws Exception {
@@ -129,7 +134,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     void start(int id) throws Exception {
-        brokers.put(id, BrokerServer.start(settings(id), TestCluster::failed));
+        brokers.put(id, startBroker(id));
         awaitReady();
     }
 

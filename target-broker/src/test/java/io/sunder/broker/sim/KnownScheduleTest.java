@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.broker.defect.Behaviour;
 import io.sunder.broker.defect.Defect;
 import io.sunder.broker.defect.ProtocolEra;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -67,7 +68,7 @@ class KnownScheduleTest {
     })
     void aDefectIsShown(String id, KnownSchedule schedule, String kind) {
         Optional<Anomaly> anomaly =
-                play(schedule, Behaviour.of(Defect.parse(id))).oracle().anomaly();
+                play(schedule, Behaviour.of(List.of(Defect.parse(id)))).oracle().anomaly();
         assertEquals(Optional.of(kind), anomaly.map(Anomaly::kind), anomaly.toString());
     }
 

@@ -1,6 +1,7 @@
 package io.sunder.broker.sim;
 
 import io.sunder.broker.controller.ControllerSettings;
+import io.sunder.broker.controller.ControllerSettings.LeaderRebalance;
 import io.sunder.broker.defect.Behaviour;
 import io.sunder.broker.replica.MetadataImage;
 import io.sunder.broker.replica.MetadataRecord;
@@ -50,7 +51,9 @@ final class World {
         this.options = options;
         this.network = new SimNetwork(random, options.maxDelayMs());
         this.controller = new SimController(
-                new ControllerSettings(options.sessionMs(), options.minInsync(), false), behaviour, network::nowMs);
+                new ControllerSettings(options.sessionMs(), options.minInsync(), false, LeaderRebalance.OFF),
+                behaviour,
+                network::nowMs);
         for (int id = 1; id <= options.brokers(); id++) {
             brokers.put(id, new SimBroker(this, id));
         }
