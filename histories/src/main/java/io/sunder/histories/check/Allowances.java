@@ -181,8 +181,8 @@ final class Allowances {
      * Returns the clause that allows a position to move backwards between two events: committed data was truncated, or
      * a replica that truncated late had exposed a lost record between the two offsets.
      *
-     * @param from the position at the event {@code seen}, that is, the offset after the last record
-     * @param to the position at the event {@code shown}
+     * @param from the position at {@code observedEvent}, that is, the offset after the last record
+     * @param to the position at {@code detectedEvent}
      */
     Optional<String> positionRegression(long from, long observedEvent, long to, long detectedEvent) {
         return lossOfCommitted(observedEvent, detectedEvent)
@@ -306,7 +306,7 @@ final class Allowances {
     }
 
     /** Returns the clause that allows two concurrent in-flight sends to be reordered. */
-    Optional<String> orderOfSendsInFlight() {
+    Optional<String> inFlightReordering() {
         return retried("a retry may be written after later sends");
     }
 

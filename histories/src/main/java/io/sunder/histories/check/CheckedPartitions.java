@@ -16,10 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The results of checking some partitions, as plain data. A verdict can be built from them without the records.
+ * The results of checking some partitions, by ascending id. A verdict can be built from them without the records.
  *
  * @param crashes one message for each checker that threw an exception
- * @param partitions the partitions, by ascending id
  */
 public record CheckedPartitions(List<Findings> findings, List<String> crashes, List<PartitionSummary> partitions) {
     /**

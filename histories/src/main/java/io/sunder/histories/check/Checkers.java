@@ -50,21 +50,12 @@ final class Checkers {
         this.reportedRecords = reportedRecords;
     }
 
-    /**
-     * The results of all checkers.
-     *
-     * @param reportedRecords the reported records of each partition
-     * @param crashes one message for each checker that threw an exception
-     */
+    /** The results of all checkers, with the reported records by partition and a message for each crashed checker. */
     record Result(Report report, List<ReportedRecords> reportedRecords, List<String> crashes) {}
 
     private record PartitionResult(Report report, List<Missing> missing, List<String> crashes) {}
 
-    /**
-     * Runs all checkers on all partitions, in parallel.
-     *
-     * @param reports creates empty reports
-     */
+    /** Runs all checkers on all partitions, in parallel; {@code reports} creates empty reports. */
     static Result run(HistoryIndex history, Supplier<Report> reports) {
         return run(history, reports, partition -> true, true);
     }

@@ -75,9 +75,9 @@ final class ClusterContext {
     }
 
     /**
-     * Returns the election that explains why a new leader lacks the old leader's data. It is either observed after
-     * {@code from} and not long after {@code shown}, or before {@code from} if the old leader may have continued to
-     * serve.
+     * Returns the election that explains why a new leader lacks the old leader's data. It is observed either between
+     * {@code from} and shortly after {@code detectedEvent}, or before {@code from} if the old leader may have continued
+     * to serve.
      */
     Optional<Succession> succession(String partition, long from, long detectedEvent) {
         long latest = timeline.time(detectedEvent) + GRACE_NANOS;
@@ -88,7 +88,7 @@ final class ClusterContext {
             Optional<String> staleLeaderReason =
                     change.index() <= from ? staleLeaderReason(partition, change, from) : Optional.empty();
             if (staleLeaderReason.isPresent()) {
-                return staleLeaderReason.map(why -> new Succession(change, why));
+                return staleLeaderReason.map(reason -> new Succession(change, reason));
             }
         }
         return Optional.empty();
@@ -136,7 +136,7 @@ final class ClusterContext {
                     ? staleLeaderReason(partition, change, requestEvent)
                     : Optional.empty();
             if (staleLeaderReason.isPresent()) {
-                return staleLeaderReason.map(why -> new Succession(change, why));
+                return staleLeaderReason.map(reason -> new Succession(change, reason));
             }
         }
         return Optional.empty();
@@ -309,7 +309,7 @@ final class ClusterContext {
     }
 
     /**
-     * Returns a fault that destroyed the data of the leader that acknowledged a record, before the event {@code shown}.
+     * Returns a fault that destroyed the data of the leader that acknowledged a record, before the loss was detected.
      */
     Optional<RecordedFault> leaderLostDisk(String partition, long acked, long detectedEvent) {
         int leader = elections.leaderAt(partition, timeline.time(acked));

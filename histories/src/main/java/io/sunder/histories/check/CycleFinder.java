@@ -15,11 +15,7 @@ import java.util.Optional;
  * shortest cycle.
  */
 public final class CycleFinder {
-    /**
-     * One edge of a cycle, between two real nodes.
-     *
-     * @param label the label of the edge, or 0 if the step passes through waypoints
-     */
+    /** One edge of a cycle, between two real nodes. The label is 0 if the step passes through waypoints. */
     public record CycleStep(int from, int to, EdgeKind kind, int label) {}
 
     /** Number of edges to visit in one component before the shortest cycle found so far is accepted. */
@@ -35,12 +31,7 @@ public final class CycleFinder {
         this.search = new PathSearch(graph);
     }
 
-    /**
-     * Returns a short cycle.
-     *
-     * @param component nodes that are strongly connected by edges of {@code kinds}
-     * @param kinds the edge kinds to follow ({@link EdgeKind#set})
-     */
+    /** Returns a short cycle in a component that is strongly connected by the given {@linkplain EdgeKind#set kinds}. */
     public List<CycleStep> shortest(int[] component, int kinds) {
         search.restrictTo(component);
         long visitedAtStart = search.visitedEdges();
@@ -61,11 +52,8 @@ public final class CycleFinder {
     }
 
     /**
-     * Returns a short cycle with exactly one edge of a given kind. In a large component, an empty result may only mean
-     * that the budget ran out.
-     *
-     * @param once the kind of that edge
-     * @param otherKinds the kinds of the other edges
+     * Returns a short cycle with exactly one edge of the kind {@code once}, and otherwise only {@code otherKinds}. In a
+     * large component, an empty result may only mean that the budget ran out.
      */
     public Optional<List<CycleStep>> shortestWithOne(EdgeKind once, int[] component, int otherKinds) {
         search.restrictTo(component);
@@ -141,10 +129,8 @@ public final class CycleFinder {
         }
 
         /**
-         * Returns the shortest path, or the shortest cycle if both ends are the same node.
+         * Returns the shortest path between two real nodes, or the shortest cycle if they are the same node.
          *
-         * @param start a real node
-         * @param goal a real node
          * @param fewerThan exclusive upper bound for the number of steps
          */
         Optional<List<CycleStep>> path(int start, int goal, int kinds, int fewerThan) {

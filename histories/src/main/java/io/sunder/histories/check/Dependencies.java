@@ -99,7 +99,7 @@ final class Dependencies {
                 row -> records.operation(row) != Records.NONE
                         && effective.get(records.operation(row))
                         && records.offset(row) != Event.UNKNOWN_OFFSET
-                        && !known.gone(row)
+                        && !known.missing(row)
                         && !records.conflicting(row)
                         && !records.duplicated(row)
                         && !known.misplaced(row)

@@ -122,7 +122,7 @@ final class DirtyReads {
         found.reportedRecords().addReadEarly(row);
         int writer = records.operation(row);
         long commit = partition.transactions().commitInvoked(writer);
-        String when = commit == Event.UNKNOWN_COMMIT
+        String timing = commit == Event.UNKNOWN_COMMIT
                 ? "before it committed (" + partition.at(detectedEvent) + ")"
                 : "before event " + commit + ", when the commit of its transaction was requested";
         found.addAnomaly(
@@ -131,7 +131,7 @@ final class DirtyReads {
                 () -> found.evidence(
                         records.offset(row),
                         row,
-                        describeRead(row) + " by " + readerDescription + ", " + when,
+                        describeRead(row) + " by " + readerDescription + ", " + timing,
                         records.invoked(row),
                         detectedEvent,
                         partition.transactions().completed(writer)));

@@ -67,7 +67,7 @@ final class EndOffsets {
         RowsByOffset reportedRecords = new RowsByOffset(
                 records,
                 row -> records.offset(row) != Event.UNKNOWN_OFFSET
-                        && (partition.reportedRecords().gone(row) || records.conflicting(row)));
+                        && (partition.reportedRecords().missing(row) || records.conflicting(row)));
         for (PartitionIndex.EndOffsetDrop drop : partition.index().endOffsetDrops()) {
             if (reportedRecords.firstAtOrBeyond(drop.endOffset()) == reportedRecords.firstAtOrBeyond(drop.previous())) {
                 found.addAnomaly(

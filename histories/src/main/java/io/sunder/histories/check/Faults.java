@@ -116,12 +116,7 @@ public final class Faults {
     private final List<String> neverReady = new ArrayList<>();
     private final List<HarnessPause> harnessPauses = new ArrayList<>();
 
-    /**
-     * A period in which the harness was paused. The cluster is not responsible for missing activity in it.
-     *
-     * @param from nanoseconds since start
-     * @param cause a description of the cause
-     */
+    /** A pause of the harness, in nanoseconds since start. The cluster is not responsible for inactivity during it. */
     public record HarnessPause(long from, long to, String cause) {}
 
     /** Processes a nemesis event, and returns whether it begins or ends a fault. */
@@ -179,7 +174,7 @@ public final class Faults {
         if (before != null) {
             ended.add(before); // keep it as a fault that was never healed
         }
-        RecordedFault begun = new RecordedFault(
+        RecordedFault started = new RecordedFault(
                 id,
                 event.f(),
                 strings(value.path("targets")),
@@ -192,30 +187,30 @@ public final class Faults {
                 OptionalLong.empty(),
                 FaultEffects.of(event.f(), strings(value.path("targets")), LegacyNames.HISTORY.field(value, "effects")),
                 optionalText(value.path("error")));
-        active.put(id, begun);
+        active.put(id, started);
     }
 
     private void end(String id, Event event, JsonNode value) {
-        RecordedFault begun = active.remove(id);
+        RecordedFault started = active.remove(id);
         Optional<String> error = optionalText(value.path("error"));
-        if (begun == null) {
+        if (started == null) {
             error.ifPresent(text ->
                     unmatchedEndErrors.add(id + " (" + event.f() + ") failed without having been injected: " + text));
             return;
         }
         ended.add(new RecordedFault(
                 id,
-                begun.kind(),
-                begun.targets().isEmpty() ? strings(value.path("targets")) : begun.targets(),
-                begun.beginIndex(),
-                begun.beginTime(),
+                started.kind(),
+                started.targets().isEmpty() ? strings(value.path("targets")) : started.targets(),
+                started.beginIndex(),
+                started.beginTime(),
                 OptionalLong.of(event.index()),
                 OptionalLong.of(event.time()),
-                begun.optional(),
-                optionalText(value.path("witness")).or(begun::witness),
-                begun.witnessTime(),
-                begun.effects(),
-                joinErrors(begun.problem(), error)));
+                started.optional(),
+                optionalText(value.path("witness")).or(started::witness),
+                started.witnessTime(),
+                started.effects(),
+                joinErrors(started.problem(), error)));
     }
 
     /** Joins the errors of a fault's begin and end events, without repeating identical text. */

@@ -5,7 +5,6 @@ import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -23,16 +22,10 @@ public final class FinalReads {
      * @param requestEvent index of the end offsets request
      * @param responseEvent index of the response
      * @param reached the highest offset read, plus one
-     * @param complete whether the read covers all offsets below {@code wanted}
+     * @param complete whether the read covers all offsets below {@code targetOffset}
      */
     public record PartitionFinalRead(
-            long process, long targetOffset, long requestEvent, long responseEvent, long reached, boolean complete) {
-
-        /** Returns the end offset if the read was complete. */
-        public OptionalLong completeUpTo() {
-            return complete ? OptionalLong.of(targetOffset) : OptionalLong.empty();
-        }
-    }
+            long process, long targetOffset, long requestEvent, long responseEvent, long reached, boolean complete) {}
 
     /** Maximum number of unread trailing offsets that can be assumed to be transaction markers. */
     private static final long MAX_TRAILING_MARKERS = 1_000;
@@ -56,7 +49,7 @@ public final class FinalReads {
         private final Int2ObjectOpenHashMap<EndOffsetResponse> responses = new Int2ObjectOpenHashMap<>();
     }
 
-    /** One attempt at a final read; {@code farthest} gives the highest offset read, by partition. */
+    /** One attempt at a final read; {@code highestOffset} gives the highest offset read, by partition. */
     private record Attempt(
             long process, Int2ObjectOpenHashMap<EndOffsetResponse> endOffsets, IntToLongFunction highestOffset) {
         Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions) {
@@ -112,12 +105,12 @@ public final class FinalReads {
     }
 
     void onSeekToBeginning(long byProcess, Reader byReader) {
-        Requester own = requesters.get(byProcess);
-        Int2ObjectOpenHashMap<EndOffsetResponse> responses = own == null ? latest : own.responses;
-        if (own == null && readerRequestedEndOffsets) {
+        Requester requester = requesters.get(byProcess);
+        Int2ObjectOpenHashMap<EndOffsetResponse> responses = requester == null ? latest : requester.responses;
+        if (requester == null && readerRequestedEndOffsets) {
             return;
         }
-        if (own != null && !readerRequestedEndOffsets) {
+        if (requester != null && !readerRequestedEndOffsets) {
             discardOtherAttempts();
         }
         if (attempts.size() == MAX_ATTEMPTS) {

@@ -85,11 +85,9 @@ public final class Graph {
     }
 
     /**
-     * Builds a graph without a temporary copy of its edges: they are generated once to count them, and again to store
-     * them.
+     * Builds a graph without a temporary copy of its edges, by generating them twice: to count and to store them.
      *
      * @param real number of real nodes
-     * @param waypoints number of waypoints
      * @param edges emits the same edges in the same order on each call
      * @throws IllegalStateException if there are more than 2^31 edges
      */
@@ -122,11 +120,6 @@ public final class Graph {
     /** Returns the number of nodes, including waypoints. */
     public int nodes() {
         return ends.length - 1;
-    }
-
-    /** Returns the number of edges, including those from and to waypoints. */
-    public int edges() {
-        return targets.length;
     }
 
     int first(int node) {

@@ -34,7 +34,7 @@ public final class GroupProgress {
      * @param fromEvent index of the event that revealed the previous position, or {@link Records#NONE}
      * @param to the offset at which the member continued
      * @param event index of the event that reveals the change
-     * @param movable whether the members' events leave room for a rebalance in between
+     * @param movable whether a rebalance may have occurred between the two events
      * @param again whether the member had already read the record
      * @param offsetFetchAfter index of the event after which the member fetched the committed offset
      * @param committed the offset that the group had certainly committed by then

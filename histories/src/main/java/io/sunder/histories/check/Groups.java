@@ -36,11 +36,7 @@ public final class Groups {
     private final Faults faults;
     private Assignment assignment = Assignment.ASSIGN;
 
-    /**
-     * Creates an empty tracker.
-     *
-     * @param partitions returns the index of a partition by its id
-     */
+    /** Creates an empty tracker; {@code partitions} returns the index of a partition by its id. */
     Groups(IntFunction<PartitionIndex> partitions, Faults faults) {
         this.partitions = partitions;
         this.faults = faults;
@@ -336,9 +332,8 @@ public final class Groups {
 
         /**
          * Returns whether this may be a share group, whose members consume one partition concurrently: it never
-         * committed an offset, and no partition assignment was recorded.
-         *
-         * @param process a process; the result is false if it was never a member
+         * committed an offset, and no partition assignment was recorded. Returns false if the process was never a
+         * member.
          */
         public boolean maybeShared(long process) {
             return hadSeveralMembers && allMembers.contains(process) && !commits && !rebalancesRecorded;

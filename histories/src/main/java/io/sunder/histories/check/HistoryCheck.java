@@ -38,8 +38,6 @@ public final class HistoryCheck {
     /**
      * The detailed result of a check.
      *
-     * @param verdict the verdict
-     * @param history the index of the history
      * @param matches the findings that match the filter, including those beyond the verdict's examples
      * @param locations the locations of all findings other than notes
      */

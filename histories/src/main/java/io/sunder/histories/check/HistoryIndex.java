@@ -66,11 +66,7 @@ public final class HistoryIndex implements HistoryVisitor {
         return of(index -> HistoryReader.read(source, index.partitionIds, index.values, index));
     }
 
-    /**
-     * Builds an index from another source of events.
-     *
-     * @param reading passes all events to the given index
-     */
+    /** Builds an index from another source of events; {@code reading} must pass all events to the given index. */
     static HistoryIndex of(Function<HistoryIndex, ReadSummary> reading) {
         HistoryIndex index = new HistoryIndex();
         index.summary = reading.apply(index);

@@ -203,7 +203,7 @@ final class LostWrites {
     }
 
     private void lost(AnomalyKind kind, int row, Optional<String> deletion, long detectedEvent, String detail) {
-        found.reportedRecords().addGone(row, deletion.isPresent());
+        found.reportedRecords().addMissing(row, deletion.isPresent());
         if (isInOtherPartition(records.value(row))) {
             return;
         }

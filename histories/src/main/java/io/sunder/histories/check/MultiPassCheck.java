@@ -193,11 +193,12 @@ public final class MultiPassCheck {
         Predicate<String> chosen =
                 partition -> loads.containsKey(partition) ? pass.partitions.contains(partition) : pass.first;
         HistoryIndex history = index(chosen, pass.unsentValues);
-        IntPredicate own = partition -> chosen.test(history.partition(partition).name());
-        Checkers.Result checked = Checkers.run(history, () -> new Report(maxExamples), own, pass.first);
+        IntPredicate inPass =
+                partition -> chosen.test(history.partition(partition).name());
+        Checkers.Result checked = Checkers.run(history, () -> new Report(maxExamples), inPass, pass.first);
         boolean anySent = loads.values().stream().anyMatch(load -> load.sent() > 0);
         return new PassResult(
-                CheckedPartitions.of(history, checked, own),
+                CheckedPartitions.of(history, checked, inPass),
                 anySent && pass.unsentValues.isEmpty() ? unsentValues(history) : Set.of());
     }
 

@@ -22,12 +22,7 @@ import tools.jackson.databind.JsonNode;
  * topic was deleted.
  */
 public final class ObservedLeaders {
-    /**
-     * A leader epoch for which the observer saw two leaders.
-     *
-     * @param leader the leader observed first, in {@code event}
-     * @param otherLeader the leader observed later, in {@code otherEvent}
-     */
+    /** A leader epoch with two leaders: {@code leader} was observed first, and {@code otherLeader} later. */
     public record EpochFork(int epoch, int leader, long event, int otherLeader, long otherEvent) {}
 
     /**

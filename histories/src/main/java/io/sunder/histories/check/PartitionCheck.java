@@ -38,12 +38,7 @@ final class PartitionCheck {
      */
     record Scope(HistoryIndex history, ClusterContext cluster, TornTransactions torn, Supplier<Report> reports) {}
 
-    /**
-     * Creates the view of one partition.
-     *
-     * @param number the partition's id
-     * @param reportedRecords the records that earlier checkers reported
-     */
+    /** Creates the view of the partition with the given id, with the records that earlier checkers reported. */
     PartitionCheck(Scope scope, int number, ReportedRecords reportedRecords) {
         this.scope = scope;
         this.number = number;
@@ -130,7 +125,7 @@ final class PartitionCheck {
 
     /** Returns whether the record was read and has no finding of its own. */
     boolean isConsistent(int row) {
-        return records().wasRead(row) && !records().failed(row) && !reportedRecords.gone(row) && !hasOwnAnomaly(row);
+        return records().wasRead(row) && !records().failed(row) && !reportedRecords.missing(row) && !hasOwnAnomaly(row);
     }
 
     /** Returns the acks setting of a record's send. Transactions require idempotence, and therefore acks=all. */
@@ -178,7 +173,7 @@ final class PartitionCheck {
                 && records.offset(row) != Event.UNKNOWN_OFFSET
                 && (records.ackedWithOffset(row) || acks(row) != Acks.NONE)
                 && !records.readTooEarly(row)
-                && !reportedRecords.gone(row)
+                && !reportedRecords.missing(row)
                 && !records.conflicting(row)
                 && !records.duplicated(row);
     }

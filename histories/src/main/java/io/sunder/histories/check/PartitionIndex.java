@@ -29,11 +29,7 @@ public final class PartitionIndex {
     private long highestUnassignedRead = -1;
     private long highestUnassignedReadEvent = Records.NONE;
 
-    /**
-     * A reader's position moved backwards.
-     *
-     * @param row the record read at {@code offset}
-     */
+    /** A reader's position moved backwards; {@code row} is the record read at {@code offset}. */
     public record PollRegression(
             long process,
             long previousOffset,

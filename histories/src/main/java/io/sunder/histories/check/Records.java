@@ -32,7 +32,7 @@ public final class Records {
     private static final int READ_TOO_EARLY = 32;
     private static final int DUPLICATED = 64;
     private static final int CONFLICTING = 128;
-    private static final int OWN_READ = 512;
+    private static final int READ_BY_WRITER = 512;
     private static final int STATED_ACKS_LEADER = 4096;
     private static final int STATED_ACKS_ALL = 8192;
     private static final int ACKED_WITH_OFFSET = 16_384;
@@ -74,11 +74,7 @@ public final class Records {
         claimed.defaultReturnValue(Event.UNKNOWN_OFFSET);
     }
 
-    /**
-     * Records the invocation of a send.
-     *
-     * @return the new row, or {@link #NONE} if the value was sent before
-     */
+    /** Records the invocation of a send. Returns the new row, or {@link #NONE} if the value was sent before. */
     int invoked(long value, long process, long event, boolean txn) {
         int row = byValue.find(value);
         if (row == NONE) {
@@ -153,11 +149,7 @@ public final class Records {
         }
     }
 
-    /**
-     * Returns the acks setting of a record's send.
-     *
-     * @param contract the default for sends whose events do not specify one
-     */
+    /** Returns the acks setting of a record's send, or {@code contract} if its event does not specify one. */
     public Acks acks(int row, Acks contract) {
         boolean leader = has(row, STATED_ACKS_LEADER);
         boolean all = has(row, STATED_ACKS_ALL);
@@ -186,7 +178,7 @@ public final class Records {
     }
 
     void markReadByItself(int row) {
-        set(row, OWN_READ);
+        set(row, READ_BY_WRITER);
     }
 
     private void markRead(int row, long event) {
@@ -381,7 +373,7 @@ public final class Records {
 
     /** Returns whether the record was read by the transaction that sent it. */
     public boolean readByItself(int row) {
-        return has(row, OWN_READ);
+        return has(row, READ_BY_WRITER);
     }
 
     /** Returns whether the record was read before its send was invoked. */

@@ -63,12 +63,7 @@ final class ReplicaAgreement {
         }
     }
 
-    /**
-     * The first difference between two logs.
-     *
-     * @param value the value at the offset in the first log that has one
-     * @param text a description of the difference
-     */
+    /** The first difference between two logs; {@code value} is from the first log that has one at the offset. */
     private record Difference(
             AnomalyKind kind, ObservedLog a, ObservedLog b, long offset, OptionalLong value, String text) {}
 
@@ -111,8 +106,8 @@ final class ReplicaAgreement {
     }
 
     private String describeContent(ObservedLog log, int position) {
-        String what = position == Records.NONE ? "nothing" : "value " + partition.text(log.value(position));
-        return what + " on replica " + log.replica() + " (" + partition.at(log.event()) + ")";
+        String content = position == Records.NONE ? "nothing" : "value " + partition.text(log.value(position));
+        return content + " on replica " + log.replica() + " (" + partition.at(log.event()) + ")";
     }
 
     /**

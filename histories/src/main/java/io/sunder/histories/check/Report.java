@@ -39,11 +39,7 @@ final class Report {
     private final boolean filtering;
     private final Predicate<Finding> filter;
 
-    /**
-     * Creates a report without a filter.
-     *
-     * @param maxExamples the maximum number of examples of each kind and class
-     */
+    /** Creates a report without a filter that keeps up to {@code maxExamples} examples of each kind and class. */
     Report(int maxExamples) {
         this.maxExamples = maxExamples;
         filtering = false;

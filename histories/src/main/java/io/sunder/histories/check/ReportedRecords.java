@@ -10,9 +10,9 @@ import java.util.Map;
  * in order of precedence, each marks the records that it reported, and later checkers skip them.
  *
  * <ol>
- * <li>A <em>gone</em> record (lost, vanished, or missing from a transaction) is not also reported as skipped, stale or
- *     out of order, and its replacement is not a conflict. A record <em>deleted</em> by the cleanup policy is also
- *     gone, but deletion never reuses an offset, so a conflict at its offset is still reported.
+ * <li>A <em>missing</em> record (lost, vanished, or in a torn transaction) is not also reported as skipped, stale
+ *     or out of order, and its replacement is not a conflict. A record <em>deleted</em> by the cleanup policy is also
+ *     missing, but deletion never reuses an offset, so a conflict at its offset is still reported.
  * <li>A <em>misplaced</em> record, whose offset contradicts the send order, is not also reported for the order of its
  *     producer or operation, and creates no dependency edge.
  * <li>A record that was <em>read early</em>, before its transaction requested the commit, creates no dependency edge
@@ -21,19 +21,19 @@ import java.util.Map;
  * </ol>
  */
 final class ReportedRecords {
-    private final BitSet gone = new BitSet(0);
+    private final BitSet missing = new BitSet(0);
     private final BitSet deleted = new BitSet(0);
     private final BitSet misplaced = new BitSet(0);
     private final BitSet readEarly = new BitSet(0);
     private final Map<GroupProgress, OffsetRanges> skipped = new HashMap<>(0);
 
-    boolean gone(int row) {
-        return gone.get(row);
+    boolean missing(int row) {
+        return missing.get(row);
     }
 
-    /** Returns whether the record is gone and the cleanup policy does not explain that. */
+    /** Returns whether the record is missing and the cleanup policy does not explain that. */
     boolean lost(int row) {
-        return gone.get(row) && !deleted.get(row);
+        return missing.get(row) && !deleted.get(row);
     }
 
     boolean misplaced(int row) {
@@ -48,8 +48,8 @@ final class ReportedRecords {
         return skipped.containsKey(group) && skipped.get(group).has(offset);
     }
 
-    void addGone(int row, boolean byPolicy) {
-        gone.set(row);
+    void addMissing(int row, boolean byPolicy) {
+        missing.set(row);
         if (byPolicy) {
             deleted.set(row);
         }
@@ -70,7 +70,7 @@ final class ReportedRecords {
 
     /** Adds the records that another checker reported. */
     void add(ReportedRecords more) {
-        gone.or(more.gone);
+        missing.or(more.missing);
         deleted.or(more.deleted);
         misplaced.or(more.misplaced);
         readEarly.or(more.readEarly);

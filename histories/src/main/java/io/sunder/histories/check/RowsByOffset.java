@@ -10,27 +10,19 @@ final class RowsByOffset {
     private final IntToLongFunction offset;
     private final int[] rows;
 
-    /**
-     * Selects records at their own offsets.
-     *
-     * @param wanted selects the rows, which must have known offsets
-     */
-    RowsByOffset(Records records, IntPredicate wanted) {
-        this(records, wanted, records::offset);
+    /** Selects the matching rows, which must have known offsets. */
+    RowsByOffset(Records records, IntPredicate filter) {
+        this(records, filter, records::offset);
     }
 
-    /**
-     * Selects records at the given offsets.
-     *
-     * @param offset returns the offset of a row
-     */
-    RowsByOffset(Records records, IntPredicate wanted, IntToLongFunction offset) {
+    /** Selects the matching rows, at the offsets that {@code offset} returns. */
+    RowsByOffset(Records records, IntPredicate filter, IntToLongFunction offset) {
         this.offset = offset;
         int[] found = new int[records.size()];
         int count = 0;
         boolean sorted = true;
         for (int row = 0; row < records.size(); row++) {
-            if (wanted.test(row)) {
+            if (filter.test(row)) {
                 sorted &= count == 0 || offset.applyAsLong(found[count - 1]) < offset.applyAsLong(row);
                 found[count++] = row;
             }
@@ -50,12 +42,12 @@ final class RowsByOffset {
     }
 
     /** Returns the position of the first row at or beyond an offset, or {@link #size} if there is none. */
-    int firstAtOrBeyond(long wanted) {
+    int firstAtOrBeyond(long target) {
         int low = 0;
         int high = rows.length;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (offset.applyAsLong(rows[middle]) < wanted) {
+            if (offset.applyAsLong(rows[middle]) < target) {
                 low = middle + 1;
             } else {
                 high = middle;

@@ -133,7 +133,7 @@ final class SendOrder {
                 records.offset(row),
                 other -> records.sent(other)
                         && !records.failed(other)
-                        && !partition.reportedRecords().gone(other)
+                        && !partition.reportedRecords().missing(other)
                         && !found.reportedRecords().misplaced(other)
                         && !records.conflicting(other)
                         && !records.duplicated(other)
@@ -201,7 +201,7 @@ final class SendOrder {
         found.reportedRecords().addMisplaced(row);
         Optional<String> clause = partition
                 .allowances()
-                .orderOfSendsInFlight()
+                .inFlightReordering()
                 .or(() -> partition.allowances().offsetReuse(before, row));
         found.addAnomaly(
                 AnomalyKind.NONMONOTONIC_SEND,

@@ -70,11 +70,7 @@ final class TransactionCycles {
         this.report = report;
     }
 
-    /**
-     * Finds and reports all cycles.
-     *
-     * @param reportedRecords the records of each partition that already have a finding
-     */
+    /** Finds and reports all cycles, ignoring the records of each partition that already have a finding. */
     static void check(PartitionCheck.Scope scope, List<ReportedRecords> reportedRecords, Report report) {
         new TransactionCycles(scope, new Dependencies(scope.history(), reportedRecords), report).check();
     }

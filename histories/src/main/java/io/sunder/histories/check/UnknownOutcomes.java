@@ -73,7 +73,7 @@ final class UnknownOutcomes {
     }
 
     private void skipped(int row, int gap, Gaps gaps) {
-        if (!found.reportedRecords().gone(row)) {
+        if (!found.reportedRecords().missing(row)) {
             Optional<String> deletion =
                     partition.allowances().deletion(records.claimedOffset(row), gaps.kind(gap), gaps.completed(gap));
             missing(row, deletion, gaps.completed(gap), ", but it was never consumed: " + partition.describeGap(gap));
@@ -83,7 +83,7 @@ final class UnknownOutcomes {
     private void notInFinalRead(int row, PartitionFinalRead read, long latestSent) {
         long seen = partition.torn().firstSeen(records.operation(row));
         long offset = records.claimedOffset(row);
-        if (found.reportedRecords().gone(row) || seen >= read.requestEvent()) {
+        if (found.reportedRecords().missing(row) || seen >= read.requestEvent()) {
             return;
         }
         if (latestSent > seen || (offset != Event.UNKNOWN_OFFSET && offset < read.targetOffset())) {
@@ -114,7 +114,7 @@ final class UnknownOutcomes {
     }
 
     private void missing(int row, Optional<String> deletion, long detectedEvent, String detail) {
-        found.reportedRecords().addGone(row, false);
+        found.reportedRecords().addMissing(row, false);
         long committed = partition.torn().firstSeen(records.operation(row));
         Optional<String> clause = deletion.or(
                 () -> partition.allowances().loss(row, records.claimedOffset(row), committed, detectedEvent));

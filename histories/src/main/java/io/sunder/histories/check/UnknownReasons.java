@@ -245,7 +245,7 @@ final class UnknownReasons {
                 if (behind
                         && records.acked(row)
                         && records.wasRead(row)
-                        && !reportedRecords.gone(row)
+                        && !reportedRecords.missing(row)
                         && history.times().time(records.completed(row)) <= cutoffNanos) {
                     count++;
                 }

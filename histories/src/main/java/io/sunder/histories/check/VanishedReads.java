@@ -38,7 +38,7 @@ final class VanishedReads {
     }
 
     private boolean isUnreported(int row) {
-        return partition.isConsistent(row) && !found.reportedRecords().gone(row);
+        return partition.isConsistent(row) && !found.reportedRecords().missing(row);
     }
 
     private void checkGap(int gap) {
@@ -47,7 +47,7 @@ final class VanishedReads {
         }
         partition.forEachSkipped(gap, row -> {
             if (isUnreported(row)
-                    && isGone(row, gap)
+                    && provesLoss(row, gap)
                     && PollOrder.shared(partition, gap, records.offset(row)).isEmpty()) {
                 Optional<String> deletion = partition.compaction().deletion(gaps.kind(gap), row, gaps.completed(gap));
                 vanished(row, deletion, gaps.completed(gap), partition.describeGap(gap));
@@ -59,7 +59,7 @@ final class VanishedReads {
      * Returns whether a gap proves a loss: its reader restarted from the beginning, or a second reader skips the same
      * record.
      */
-    private boolean isGone(int row, int gap) {
+    private boolean provesLoss(int row, int gap) {
         if (gaps.seekEvent(gap) > records.lastRead(row)) {
             return true;
         }
@@ -92,8 +92,8 @@ final class VanishedReads {
     private void replaced(int row, int other, PartitionFinalRead read) {
         boolean before = records.acked(row)
                 && records.wasRead(row)
-                && !partition.reportedRecords().gone(row)
-                && !found.reportedRecords().gone(row)
+                && !partition.reportedRecords().missing(row)
+                && !found.reportedRecords().missing(row)
                 && records.lastRead(row) < read.requestEvent();
         if (before && records.wasRead(other) && records.lastRead(other) > read.requestEvent()) {
             long detectedEvent = records.lastRead(other);
@@ -104,7 +104,7 @@ final class VanishedReads {
     }
 
     private void vanished(int row, Optional<String> deletion, long detectedEvent, String detail) {
-        found.reportedRecords().addGone(row, deletion.isPresent());
+        found.reportedRecords().addMissing(row, deletion.isPresent());
         Optional<String> clause = deletion.or(() -> partition
                 .allowances()
                 .lossOfCommitted(records.offset(row), records.invoked(row), records.firstRead(row), detectedEvent));

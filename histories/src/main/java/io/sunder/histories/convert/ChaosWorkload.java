@@ -45,7 +45,7 @@ final class ChaosWorkload extends ClientLog {
         public Optional<Entry> read(String text) {
             if (!LINE.matcher(text).matches()) {
                 throw new MalformedEventException(
-                        "is not a workload.log line: expected a thread, microseconds and an action," + " found '"
+                        "is not a workload.log line: expected a thread, microseconds and an action, found '"
                                 + ImportFormats.excerpt(text) + "'");
             }
             String[] columns = text.split("\t", -1);
@@ -135,10 +135,10 @@ final class ChaosWorkload extends ClientLog {
             topicPartition = recordPartition;
             offset = recordOffset;
             value = found;
-            boolean own = writer.equals(server);
+            boolean local = writer.equals(server);
             return sink -> {
                 sink.contractField("assignment", "subscribe");
-                if (!own) {
+                if (!local) {
                     sink.foreign(recordPartition, found);
                 }
                 if (subscribes) {

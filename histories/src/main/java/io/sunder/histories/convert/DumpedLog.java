@@ -125,9 +125,9 @@ final class DumpedLog extends ClientLog {
             long offset = Long.parseLong(found.group(1));
             recordsPrinted = true;
             if (!isMarker(batchLine)) {
-                String deletedOrSum =
+                String placeholder =
                         found.group(2).equals("-1") ? JsonLine.tombstone(offset) : checksumValue(batchLine, offset);
-                add(offset, found.group(3) == null ? deletedOrSum : found.group(3));
+                add(offset, found.group(3) == null ? placeholder : found.group(3));
             }
         }
 
@@ -139,10 +139,7 @@ final class DumpedLog extends ClientLog {
             return ReplicaDump.CHECKSUM + batchLine.group(6) + "/" + (offset - Long.parseLong(batchLine.group(1)));
         }
 
-        /**
-         * The dump does not show which records of a batch were compacted away, so only the batch's last offset is used
-         * then.
-         */
+        /** The dump does not show which records of a compacted batch remain, so only its last offset is used. */
         private void endBatch() {
             if (batch.isPresent() && !recordsPrinted && !isMarker(batch.get())) {
                 Matcher batchLine = batch.get();

@@ -29,7 +29,7 @@ final class EventWriter implements ImportListener {
     private final Map<String, ConsumerEvents> readers = new TreeMap<>();
     private final Map<String, Open> open = new HashMap<>();
     private final Deque<Long> idle = new ArrayDeque<>();
-    private final KeyedValues started = new KeyedValues();
+    private final ValueSets started = new ValueSets();
     private long nextSend;
 
     /** A send that has been invoked but not completed. */
@@ -95,7 +95,7 @@ final class EventWriter implements ImportListener {
     }
 
     private ConsumerEvents reader(String consumer) {
-        return readers.computeIfAbsent(consumer, c -> new ConsumerEvents(out, group));
+        return readers.computeIfAbsent(consumer, c -> new ConsumerEvents());
     }
 
     /** Invokes a poll for a consumer, unless one is open. */
@@ -189,19 +189,11 @@ final class EventWriter implements ImportListener {
     }
 
     /** Writes the events of one consumer: its polls and the operations between them. */
-    static final class ConsumerEvents {
-        private final ImportedEvents out;
-        private final String group;
+    private final class ConsumerEvents {
         private final Map<String, List<Polled>> records = new LinkedHashMap<>();
         private final Set<String> topics = new TreeSet<>();
-        private long process;
+        private long process = out.newProcess();
         private boolean polling;
-
-        ConsumerEvents(ImportedEvents out, String group) {
-            this.out = out;
-            this.group = group;
-            this.process = out.newProcess();
-        }
 
         void poll() {
             if (!polling) {

@@ -11,16 +11,12 @@ import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.PartitionIds;
 import io.sunder.histories.history.Rows;
 import io.sunder.histories.history.ValueIds;
-import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonParser;
 
 /** Streams a history to another format. */
 public final class HistoryExport {
@@ -38,8 +34,8 @@ public final class HistoryExport {
         RowWriter text = new RowWriter(out);
         try {
             return switch (format) {
-                case JSONL -> rows(source, text::row);
-                case EDN -> rows(source, new EdnWriter(text)::row);
+                case JSONL -> Rows.forEach(source, (row, first) -> text.row(row));
+                case EDN -> edn(source, new EdnWriter(text));
                 case CSV -> csv(source, text);
             };
         } catch (UncheckedIOException e) {
@@ -47,37 +43,22 @@ public final class HistoryExport {
         }
     }
 
-    private interface RowConsumer {
-        void accept(JsonParser row) throws IOException;
-    }
-
-    private static Optional<String> rows(HistorySource source, RowConsumer consumer) {
-        try {
-            return Rows.read(source, new Rows.Handler() {
-                @Override
-                public void row(JsonParser parser, boolean first) {
-                    try {
-                        consumer.accept(parser);
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                }
-
-                @Override
-                public void ended(long line) {}
-            });
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new HistoryException(source.where(), 0, "reading was interrupted");
-        }
+    private static Optional<String> edn(HistorySource source, EdnWriter out) {
+        return Rows.forEach(source, (row, first) -> {
+            try {
+                out.row(row);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     private static Optional<String> csv(HistorySource source, RowWriter out) {
         PartitionIds partitions = new PartitionIds();
         ValueIds values = new ValueIds();
-        CsvRows rows = new CsvRows(out, partitions, values);
-        rows.head();
-        return HistoryReader.read(source, partitions, values, rows).truncation();
+        out.write(CsvRows.HEADER);
+        return HistoryReader.read(source, partitions, values, new CsvRows(out, partitions, values))
+                .truncation();
     }
 
     /**
@@ -88,75 +69,31 @@ public final class HistoryExport {
      * {@code complete-ns}. The completion columns are empty if there is no completion. Events without records are
      * omitted.
      */
-    static final class CsvRows implements HistoryVisitor {
-        private static final String HEAD =
+    private record CsvRows(RowWriter out, PartitionIds partitions, ValueIds values) implements HistoryVisitor {
+        private static final String HEADER =
                 "operation,key,offset,value,outcome,process,f,invoke-index,complete-index,invoke-ns,complete-ns\n";
-
-        private final RowWriter out;
-        private final PartitionIds partitions;
-        private final ValueIds values;
-        private final Long2ObjectOpenHashMap<List<Sent>> open = new Long2ObjectOpenHashMap<>();
-
-        private record Sent(int partition, long value) {}
-
-        CsvRows(RowWriter out, PartitionIds partitions, ValueIds values) {
-            this.out = out;
-            this.partitions = partitions;
-            this.values = values;
-        }
-
-        void head() {
-            out.write(HEAD);
-        }
 
         @Override
         public void invoked(Event event, OpenOperation operation) {
-            if (event.sends() > 0) {
-                List<Sent> sent = new ArrayList<>(event.sends());
-                for (int i = 0; i < event.sends(); i++) {
-                    sent.add(new Sent(event.sendPartition(i), event.sendValue(i)));
-                }
-                open.put(event.process(), sent);
-            }
+            operation.noteSends(event);
         }
 
         @Override
         public void completed(Event event, OpenOperation operation) {
-            List<Sent> sent = open.remove(event.process());
-            if (sent != null) {
-                for (int i = 0; i < sent.size(); i++) {
-                    send(sent.get(i), offset(sent.get(i), event, i), event.type(), operation, event);
-                }
+            for (int i = 0; i < operation.notes(); i++) {
+                int partition = operation.partition(i);
+                long value = operation.mark(i);
+                boolean inOrder =
+                        i < event.sends() && event.sendPartition(i) == partition && event.sendValue(i) == value;
+                long offset = inOrder ? event.sendOffset(i) : event.offsetOfSent(partition, value);
+                line("send", partition, offset, value, operation, event);
             }
             for (int group = 0; event.type() == EventType.OK && group < event.groups(); group++) {
                 for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
-                    line(
-                            "read",
-                            event.groupPartition(group),
-                            event.recordOffset(i),
-                            event.recordValue(i),
-                            event.type(),
-                            operation,
-                            event);
+                    int partition = event.groupPartition(group);
+                    line("read", partition, event.recordOffset(i), event.recordValue(i), operation, event);
                 }
             }
-        }
-
-        private static long offset(Sent sent, Event event, int i) {
-            if (i < event.sends() && event.sendPartition(i) == sent.partition && event.sendValue(i) == sent.value) {
-                return event.sendOffset(i);
-            }
-            for (int other = 0; other < event.sends(); other++) {
-                if (event.sendPartition(other) == sent.partition && event.sendValue(other) == sent.value) {
-                    return event.sendOffset(other);
-                }
-            }
-            return Event.UNKNOWN_OFFSET;
-        }
-
-        private void send(
-                Sent sent, long offset, EventType outcome, OpenOperation operation, @Nullable Event completion) {
-            line("send", sent.partition, offset, sent.value, outcome, operation, completion);
         }
 
         private void line(
@@ -164,7 +101,6 @@ public final class HistoryExport {
                 int partition,
                 long offset,
                 long value,
-                EventType outcome,
                 OpenOperation operation,
                 @Nullable Event completion) {
             out.write(String.join(
@@ -173,7 +109,7 @@ public final class HistoryExport {
                             quoted(partitions.name(partition)),
                             offset == Event.UNKNOWN_OFFSET ? "" : Long.toString(offset),
                             quoted(values.text(value)),
-                            outcome.json(),
+                            (completion == null ? EventType.INFO : completion.type()).json(),
                             Long.toString(operation.process()),
                             quoted(operation.f()),
                             Long.toString(operation.invokeIndex()),
@@ -191,9 +127,8 @@ public final class HistoryExport {
 
         @Override
         public void neverCompleted(OpenOperation operation) {
-            List<Sent> sent = open.remove(operation.process());
-            if (sent != null) {
-                sent.forEach(record -> send(record, Event.UNKNOWN_OFFSET, EventType.INFO, operation, null));
+            for (int i = 0; i < operation.notes(); i++) {
+                line("send", operation.partition(i), Event.UNKNOWN_OFFSET, operation.mark(i), operation, null);
             }
         }
     }

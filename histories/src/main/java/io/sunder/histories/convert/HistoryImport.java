@@ -89,16 +89,15 @@ public final class HistoryImport {
 
     private Result run(Sources sources) throws IOException {
         List<Log> logs = new ArrayList<>();
-        for (HistorySource given : sources.files()) {
-            HistorySource source = inFile(given);
+        for (HistorySource file : sources.files()) {
+            HistorySource source = inFile(file);
             List<String> firstLines = ImportFormats.firstLines(source);
             if (ImportFormats.of(source, firstLines) instanceof ClientLog format) {
                 logs.add(new Log(source, format, firstLines));
             } else if (sources.count() == 1) {
-                return history(source);
+                return SavedHistory.copy(source, contractOverrides, out);
             } else {
-                throw new HistoryException(
-                        source.where(), 0, "is a complete history and cannot be merged with other files");
+                throw source.error(0, "is a complete history and cannot be merged with other files");
             }
         }
         for (HistorySource list : sources.acknowledged()) {
@@ -120,19 +119,10 @@ public final class HistoryImport {
         return source.copiedTo(copy);
     }
 
-    private Result history(HistorySource source) {
-        try {
-            return SavedHistory.copy(source, contractOverrides, out);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new HistoryException(source.where(), 0, "reading was interrupted");
-        }
-    }
-
     private static Log list(HistorySource source, ValueList format) {
         List<String> firstLines = ImportFormats.firstLines(source);
         ImportFormats.detect(firstLines).ifPresent(known -> {
-            throw new HistoryException(source.where(), 1, "is not a plain list, but " + known.description());
+            throw source.error(1, "is not a plain list, but " + known.description());
         });
         return new Log(source, format, firstLines);
     }

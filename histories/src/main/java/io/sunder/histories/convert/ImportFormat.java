@@ -27,9 +27,7 @@ public abstract sealed class ImportFormat permits SavedHistory, ClientLog {
         return description;
     }
 
-    /**
-     * Returns the origin of such files, or a command line that produces one with as much checkable data as possible.
-     */
+    /** Returns the origin of such files, or the command line that produces the most checkable data. */
     public final String source() {
         return source;
     }

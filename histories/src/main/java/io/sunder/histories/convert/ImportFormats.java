@@ -3,7 +3,6 @@ package io.sunder.histories.convert;
 import io.sunder.histories.convert.OpenLog.LogLines;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistorySource;
-import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,15 +35,11 @@ public final class ImportFormats {
      * @throws HistoryException if no format matches; the message states what was expected and what was found
      */
     static ImportFormat of(HistorySource source, List<String> firstLines) {
-        return detect(firstLines)
-                .orElseThrow(() -> new HistoryException(
-                        source.where(),
-                        firstLines.isEmpty() ? 0 : 1,
-                        (firstLines.isEmpty()
-                                        ? "is empty"
-                                        : "is not in a supported import format: it starts with '"
-                                                + excerpt(firstLines.get(0)) + "'")
-                                + "; expected " + expected()));
+        if (firstLines.isEmpty()) {
+            throw source.error(0, "is empty; expected " + expected());
+        }
+        String problem = "is not in a supported import format: it starts with '" + excerpt(firstLines.get(0)) + "'";
+        return detect(firstLines).orElseThrow(() -> source.error(1, problem + "; expected " + expected()));
     }
 
     static Optional<ImportFormat> detect(List<String> firstLines) {
@@ -61,7 +56,7 @@ public final class ImportFormats {
                 }
             }
         } catch (IOException e) {
-            throw new HistoryException(source.where(), 0, "cannot be read: " + IoReason.of(e));
+            throw source.unreadable(0, e);
         }
         return lines;
     }

@@ -30,11 +30,11 @@ final class ImportIndex implements ImportListener {
 
     private final String topic;
     private final boolean keepsOffsets;
-    private final KeyedValues sent = new KeyedValues();
-    private final KeyedValues started = new KeyedValues();
-    private final KeyedValues foreign = new KeyedValues();
-    private final KeyedValues read = new KeyedValues();
-    private final KeyedValues failed = new KeyedValues();
+    private final ValueSets sent = new ValueSets();
+    private final ValueSets started = new ValueSets();
+    private final ValueSets foreign = new ValueSets();
+    private final ValueSets read = new ValueSets();
+    private final ValueSets failed = new ValueSets();
     private final Map<String, NavigableMap<Long, String>> valuesByOffset = new HashMap<>();
     private final List<Reads> logs = new ArrayList<>();
     private final Map<String, Boolean> dumpsHaveValues = new HashMap<>();
@@ -271,7 +271,7 @@ final class ImportIndex implements ImportListener {
         notes.merge(note, 1L, Long::sum);
     }
 
-    private boolean add(KeyedValues records, String partition, String value) {
+    private boolean add(ValueSets records, String partition, String value) {
         register(partition);
         return records.add(resolveTopic(partition), value);
     }

@@ -47,10 +47,7 @@ interface ImportListener {
 
     default void read(String consumer, String partition, long offset, String value) {}
 
-    /**
-     * Reports that a poll returned {@code count} unidentified records, including offsets {@code first} and
-     * {@code last}.
-     */
+    /** Reports that a poll returned {@code count} unidentified records, from offset {@code first} to {@code last}. */
     default void read(String consumer, String partition, long first, long last, long count) {}
 
     /** Reports the end of a poll, which contains all records read since the previous poll. */
@@ -58,9 +55,7 @@ interface ImportListener {
 
     default void committed(String consumer, Map<String, Long> offsets, String error) {}
 
-    /**
-     * Reports another consumer operation on offsets, such as an acknowledgement. {@code f} is its name in the history.
-     */
+    /** Reports another operation on offsets, such as an acknowledgement. {@code f} is its name in the history. */
     default void offsetOperation(String consumer, String f, Map<String, List<Long>> offsets) {}
 
     /** Reports that a transaction consumed a record. */
@@ -75,15 +70,7 @@ interface ImportListener {
     /** Adds a note for the user. Repeated notes are printed once, with a count. */
     default void note(String note) {}
 
-    /**
-     * The contents of one replica's log.
-     *
-     * @param partition the topic-partition
-     * @param start the log start offset
-     * @param end the log end offset, exclusive
-     * @param records the records, excluding transaction markers
-     * @param epochs the leader epochs and their start offsets
-     */
+    /** One replica's log. {@code end} is exclusive, and {@code records} excludes transaction markers. */
     record ReplicaDump(String partition, long start, long end, List<Polled> records, List<Epoch> epochs) {
         /** The prefix of the placeholder value of a record for which only the batch checksum is known. */
         static final String CHECKSUM = "crc ";

@@ -73,8 +73,7 @@ final class ImportedEvents {
 
     /**
      * Returns the header of an imported history. It names the sources and does not require a final read.
-     *
-     * @param contractOverrides the fields that differ from the strictest contract
+     * {@code contractOverrides} holds the fields that differ from the strictest contract.
      */
     static ObjectNode header(String tool, List<HistorySource> sources, ObjectNode contractOverrides) {
         ObjectNode header = new HistoryHeader(
@@ -138,6 +137,6 @@ final class ImportedEvents {
     }
 
     private static JsonNode value(String value) {
-        return KeyedValues.isNumber(value) ? NODES.numberNode(Long.parseLong(value)) : NODES.stringNode(value);
+        return ValueSets.isNumber(value) ? NODES.numberNode(Long.parseLong(value)) : NODES.stringNode(value);
     }
 }

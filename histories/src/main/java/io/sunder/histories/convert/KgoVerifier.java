@@ -144,19 +144,19 @@ final class KgoVerifier extends ClientLog {
                 return Entry.of(nanos, sink -> sink.contractField("assignment", "subscribe"));
             }
             readsAtRandom |= message.startsWith("Reading ") && message.endsWith(" random offsets");
-            boolean begins = message.startsWith("Sequential read start offsets") || message.endsWith(" read pass");
-            return begins ? Entry.of(nanos, polls::restart) : Optional.empty();
+            boolean starts = message.startsWith("Sequential read start offsets") || message.endsWith(" read pass");
+            return starts ? Entry.of(nanos, polls::restart) : Optional.empty();
         }
 
         private Optional<Entry> read(String partition, String offset, String name) {
-            Matcher own = NAME.matcher(name);
-            String value = own.matches() ? Long.toString(Long.parseLong(own.group(1))) : name + "@" + offset;
-            boolean ownClient = readsAtRandom;
-            return Entry.read(nanos, ownClient ? "" : CONSUMER, sink -> {
-                if (ownClient) {
+            Matcher named = NAME.matcher(name);
+            String value = named.matches() ? Long.toString(Long.parseLong(named.group(1))) : name + "@" + offset;
+            boolean newClient = readsAtRandom;
+            return Entry.read(nanos, newClient ? "" : CONSUMER, sink -> {
+                if (newClient) {
                     polls.restart(sink);
                 }
-                if (!own.matches()) {
+                if (!named.matches()) {
                     sink.foreign(topicPartition(partition), value);
                 }
                 polls.read(sink, topicPartition(partition), Long.parseLong(offset), value);

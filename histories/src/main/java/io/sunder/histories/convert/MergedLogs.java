@@ -4,7 +4,6 @@ import static io.sunder.histories.convert.ImportedEvents.NODES;
 
 import io.sunder.histories.convert.ClientLog.Entry;
 import io.sunder.histories.history.EventType;
-import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.history.MalformedEventException;
 import java.io.IOException;
@@ -33,11 +32,7 @@ final class MergedLogs {
     private ImportIndex index = new ImportIndex();
     private long firstNanos = Long.MAX_VALUE;
 
-    /**
-     * A log to merge.
-     *
-     * @param firstLines the log's first non-blank lines
-     */
+    /** A log to merge, with its first non-blank lines. */
     record Log(HistorySource source, ClientLog format, List<String> firstLines) {
         Log {
             firstLines = List.copyOf(firstLines);
@@ -83,11 +78,8 @@ final class MergedLogs {
         merge(firstSends);
         if (out.count() == 0) {
             Log first = logs.get(0);
-            throw new HistoryException(
-                    first.source().where(),
-                    0,
-                    "contains no record that was sent or read; it should come from "
-                            + first.format().source());
+            String origin = first.format().source();
+            throw first.source().error(0, "contains no record that was sent or read; it should come from " + origin);
         }
         List<String> notes = new ArrayList<>();
         index.notes().forEach((note, count) -> notes.add(count > 1 ? count + " times: " + note : note));
@@ -112,7 +104,7 @@ final class MergedLogs {
         try {
             return index.next();
         } catch (MalformedEventException e) {
-            throw new HistoryException(logs.get(0).source().where(), 0, e.getMessage());
+            throw logs.get(0).source().error(0, e.getMessage());
         }
     }
 
@@ -137,7 +129,7 @@ final class MergedLogs {
 
     /** Writes the invocations that the logs lack. Returns the process of each log's first such send. */
     private List<Long> invokeUnloggedSends() throws IOException {
-        UnloggedSends unlogged = new UnloggedSends(index, out);
+        UnloggedSends unlogged = new UnloggedSends();
         List<Long> firstSends = new ArrayList<>();
         for (Log log : logs) {
             firstSends.add(out.count()); // so far, every event has its own process
@@ -194,15 +186,8 @@ final class MergedLogs {
      * process, so that they imply no order. Processes are numbered in order of completion, which is how
      * {@link EventWriter} finds them.
      */
-    static final class UnloggedSends implements ImportListener {
-        private final ImportIndex index;
-        private final ImportedEvents out;
-        private final KeyedValues placeholders = new KeyedValues();
-
-        UnloggedSends(ImportIndex index, ImportedEvents out) {
-            this.index = index;
-            this.out = out;
-        }
+    private final class UnloggedSends implements ImportListener {
+        private final ValueSets placeholders = new ValueSets();
 
         @Override
         public void acknowledged(String partition, long offset, String value, String recordKey) {

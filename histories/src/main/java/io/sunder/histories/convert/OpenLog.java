@@ -3,7 +3,6 @@ package io.sunder.histories.convert;
 import io.sunder.histories.convert.ClientLog.Entry;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistorySource;
-import io.sunder.histories.history.IoReason;
 import io.sunder.histories.history.MalformedEventException;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -55,7 +54,7 @@ final class OpenLog implements Closeable {
                 skippedLines += lines.text().isBlank() ? 0 : 1;
             }
         } catch (IOException e) {
-            throw lines.error("cannot be read: " + IoReason.of(e));
+            throw lines.source.unreadable(lines.line, e);
         } catch (MalformedEventException | NumberFormatException e) {
             if (lines.isTerminated()) {
                 throw error(e);
@@ -147,7 +146,7 @@ final class OpenLog implements Closeable {
 
         /** Creates an exception for the current line. */
         HistoryException error(String reason) {
-            return new HistoryException(source.where(), line, reason);
+            return source.error(line, reason);
         }
 
         @Override

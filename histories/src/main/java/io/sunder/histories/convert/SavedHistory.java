@@ -44,17 +44,12 @@ final class SavedHistory extends ImportFormat {
         return ROW.matcher(row).matches();
     }
 
-    /**
-     * Validates and copies a history.
-     *
-     * @throws HistoryException if the history is malformed
-     */
-    static HistoryImport.Result copy(HistorySource source, ObjectNode contractOverrides, RowWriter out)
-            throws InterruptedException {
+    /** Validates and copies a history. Throws {@link HistoryException} if it is malformed. */
+    static HistoryImport.Result copy(HistorySource source, ObjectNode contractOverrides, RowWriter out) {
         HistoryReader.read(source, new PartitionIds(), new ValueIds(), new HistoryVisitor() {});
         Copy copy = new Copy(source, contractOverrides, out);
         List<String> notes = new ArrayList<>();
-        Rows.read(source, copy).ifPresent(reason -> notes.add("the history is truncated: " + reason));
+        Rows.forEach(source, copy).ifPresent(reason -> notes.add("the history is truncated: " + reason));
         if (copy.events == 0) {
             notes.add("the history contains no events");
         }
@@ -82,9 +77,6 @@ final class SavedHistory extends ImportFormat {
                 events++;
             }
         }
-
-        @Override
-        public void ended(long line) {}
 
         private void first(JsonNode node) {
             if (!node.has("format")) {

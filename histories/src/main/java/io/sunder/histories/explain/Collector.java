@@ -52,9 +52,7 @@ final class Collector implements HistoryVisitor {
 
     @Override
     public void invoked(Event event, OpenOperation operation) {
-        for (int i = 0; i < event.sends(); i++) {
-            operation.note(event.sendPartition(i), 0, event.sendValue(i));
-        }
+        operation.noteSends(event);
     }
 
     @Override
@@ -68,7 +66,7 @@ final class Collector implements HistoryVisitor {
     }
 
     private void operation(OpenOperation open, long completed, boolean returned) {
-        SliceOperation operation = new SliceOperation(open, completed);
+        SliceOperation operation = SliceOperation.of(open, completed);
         boolean assigns = open.kind() == OperationKind.ASSIGN || open.kind() == OperationKind.SUBSCRIBE;
         if (overflowed()) {
             return;

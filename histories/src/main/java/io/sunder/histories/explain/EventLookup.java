@@ -61,15 +61,20 @@ final class EventLookup implements HistoryVisitor {
         candidate = Optional.of(new Candidate(partition, value));
     }
 
-    private void describe(Event event, String what) {
-        description = Optional.of("event " + event.index() + " is " + what);
+    /** Visits an event without records. */
+    private void visit(Event event, String text) {
+        if (visit(event)) {
+            describe(event, text);
+        }
+    }
+
+    private void describe(Event event, String text) {
+        description = Optional.of("event " + event.index() + " is " + text);
     }
 
     @Override
     public void invoked(Event event, OpenOperation operation) {
-        for (int i = 0; i < event.sends(); i++) {
-            operation.note(event.sendPartition(i), 0, event.sendValue(i));
-        }
+        operation.noteSends(event);
         if (visit(event)) {
             operation(event, operation, "invocation");
         }
@@ -99,22 +104,16 @@ final class EventLookup implements HistoryVisitor {
 
     @Override
     public void crashed(Event event) {
-        if (visit(event)) {
-            describe(event, "the crash of process " + event.process());
-        }
+        visit(event, "the crash of process " + event.process());
     }
 
     @Override
     public void nemesis(Event event) {
-        if (visit(event)) {
-            describe(event, "a nemesis event (" + event.f() + "), with no record");
-        }
+        visit(event, "a nemesis event (" + event.f() + "), with no record");
     }
 
     @Override
     public void observed(Event event) {
-        if (visit(event)) {
-            describe(event, "an observer event, with no record");
-        }
+        visit(event, "an observer event, with no record");
     }
 }

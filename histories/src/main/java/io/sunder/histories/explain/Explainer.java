@@ -5,9 +5,7 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.HistoryIndex;
 import io.sunder.histories.explain.RecordFinder.Subject;
 import io.sunder.histories.history.HistoryReader;
-import io.sunder.histories.history.PartitionIds;
 import io.sunder.histories.history.SunderException;
-import io.sunder.histories.history.ValueIds;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
@@ -20,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -37,59 +36,49 @@ public final class Explainer {
      * @throws io.sunder.histories.history.HistoryException if the file is missing, unreadable or malformed
      */
     public static Explanation explain(Path file, Query query) {
-        if (query instanceof Query.OfEvent of) {
-            return ofEvent(file, of.index());
-        }
         HistoryIndex historyIndex = HistoryIndex.of(file);
-        return explain(file, historyIndex, subject(new RecordFinder(historyIndex), query));
-    }
-
-    private static Subject subject(RecordFinder resolver, Query query) {
-        if (query instanceof Query.AtOffset at) {
-            return resolver.at(at.partition(), at.offset());
-        }
-        Query.OfValue of = (Query.OfValue) query;
-        return resolver.value(of.text(), of.partition());
-    }
-
-    private static Explanation explain(Path file, HistoryIndex historyIndex, Subject subject) {
+        Subject subject = subject(file, historyIndex, query);
         Set<RecordValue> values = new LinkedHashSet<>(values(historyIndex, subject));
-        CheckedHistory examination =
-                HistoryCheck.examine(file, historyIndex, finding -> about(finding, subject, values));
-        return trace(file, examination, subject);
+        CheckedHistory checked =
+                HistoryCheck.examine(file, historyIndex, finding -> concerns(finding, subject, values));
+        return trace(file, checked, subject);
     }
 
-    private static Explanation ofEvent(Path file, long index) {
-        HistoryIndex historyIndex = HistoryIndex.of(file);
+    private static Subject subject(Path file, HistoryIndex historyIndex, Query query) {
+        RecordFinder finder = new RecordFinder(historyIndex);
+        if (query instanceof Query.AtOffset at) {
+            return finder.at(at.partition(), at.offset());
+        }
+        if (query instanceof Query.OfValue of) {
+            return finder.value(of.text(), of.partition());
+        }
+        return ofEvent(file, historyIndex, finder, ((Query.OfEvent) query).index());
+    }
+
+    private static Subject ofEvent(Path file, HistoryIndex historyIndex, RecordFinder finder, long index) {
         EventLookup lookup = new EventLookup(index);
         HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), lookup);
         String description =
                 lookup.description().orElseThrow(() -> new NoSuchRecordException(lookup.notFoundMessage()));
-        RecordFinder resolver = new RecordFinder(historyIndex);
-        Optional<Subject> only = lookup.only().map(record -> resolver.value(record.partition(), record.value()));
+        Optional<EventLookup.Candidate> only = lookup.only();
         if (only.isPresent()) {
-            return explain(file, historyIndex, only.get());
+            return finder.value(only.get().partition(), only.get().value());
         }
-        List<Finding> referring = HistoryCheck.examine(
-                        file,
-                        historyIndex,
-                        finding -> finding.example().events().contains(index))
-                .matches();
-        Subject subject = commonSubject(description, referring, resolver);
-        return explain(file, historyIndex, subject);
+        Predicate<Finding> refers = finding -> finding.example().events().contains(index);
+        return commonSubject(
+                description, HistoryCheck.examine(file, historyIndex, refers).matches(), finder);
     }
 
     /** Returns the single record that the findings that refer to an event have in common. */
-    private static Subject commonSubject(String description, List<Finding> referring, RecordFinder resolver) {
+    private static Subject commonSubject(String description, List<Finding> referring, RecordFinder finder) {
         Set<String> records = new TreeSet<>();
         for (Finding finding : referring) {
             AnomalyExample example = finding.example();
+            String value = example.value().map(one -> " --value " + one.text()).orElse("");
             records.add("--partition " + example.partition()
                     + (example.offset().isPresent()
                             ? " --offset " + example.offset().getAsLong()
-                            : example.value()
-                                    .map(value -> " --value " + value.text())
-                                    .orElse("")));
+                            : value));
         }
         if (records.isEmpty()) {
             throw new NoSuchRecordException(description
@@ -101,16 +90,16 @@ public final class Explainer {
         }
         AnomalyExample example = referring.get(0).example();
         if (example.offset().isPresent()) {
-            return resolver.at(example.partition(), example.offset().getAsLong());
+            return finder.at(example.partition(), example.offset().getAsLong());
         }
         return example.value()
-                .map(value -> resolver.value(value.text(), Optional.of(example.partition())))
+                .map(value -> finder.value(value.text(), Optional.of(example.partition())))
                 .orElseThrow(() ->
                         new NoSuchRecordException(description + "; the finding that refers to it is not about a single"
                                 + " record: " + example.explanation()));
     }
 
-    private static boolean about(Finding finding, Subject subject, Set<RecordValue> values) {
+    private static boolean concerns(Finding finding, Subject subject, Set<RecordValue> values) {
         AnomalyExample example = finding.example();
         if (!example.partition().equals(subject.partitionName())) {
             return false;
@@ -120,22 +109,20 @@ public final class Explainer {
         return atOffset || example.value().filter(values::contains).isPresent();
     }
 
-    private static Explanation trace(Path file, CheckedHistory examination, Subject subject) {
-        HistoryIndex historyIndex = examination.history();
-        PartitionIds partitions = historyIndex.partitionIds();
-        ValueIds numbers = historyIndex.values();
-        Trace trace = new Trace(subject, numbers, historyIndex.finalRead(subject.partition()));
-        HistoryReader.read(file, partitions, numbers, trace);
+    private static Explanation trace(Path file, CheckedHistory checked, Subject subject) {
+        HistoryIndex historyIndex = checked.history();
+        Trace trace = new Trace(subject, historyIndex.values(), historyIndex.finalRead(subject.partition()));
+        HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), trace);
         return new Explanation(
-                examination.verdict().history(),
-                examination.verdict().events(),
-                examination.verdict().outcome(),
+                checked.verdict().history(),
+                checked.verdict().events(),
+                checked.verdict().outcome(),
                 subject.partitionName(),
                 LongStream.of(subject.sortedOffsets()).boxed().toList(),
                 values(historyIndex, subject),
                 RecordTimeline.merged(trace, historyIndex, subject),
-                examination.matches(),
-                extents(examination.verdict(), subject));
+                checked.matches(),
+                extents(checked.verdict(), subject));
     }
 
     private static List<String> extents(Verdict verdict, Subject subject) {
@@ -173,12 +160,7 @@ public final class Explainer {
             }
         }
 
-        /**
-         * Selects a record by its value.
-         *
-         * @param text the value's digits or characters
-         * @param partition the partition; may be empty if the value occurs in only one
-         */
+        /** Selects a record by its digits or characters. The partition is needed only if several have the value. */
         record OfValue(String text, Optional<String> partition) implements Query {}
 
         /** Selects the record of an event, or else the record of a finding that refers to the event. */
@@ -191,10 +173,7 @@ public final class Explainer {
         }
     }
 
-    /**
-     * Thrown if a query matches no record, or several. The message lists the closest matches. This is a usage error
-     * (exit code 254).
-     */
+    /** A usage error (exit code 254): a query matches no record, or several. The message lists the closest ones. */
     public static final class NoSuchRecordException extends SunderException {
         private static final long serialVersionUID = 1L;
 

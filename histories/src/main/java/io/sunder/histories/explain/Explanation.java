@@ -6,11 +6,10 @@ import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict.Outcome;
-import java.math.BigInteger;
+import io.sunder.histories.verdict.VerdictJson;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param partition the topic-partition
  * @param offsets the record's offsets, ascending; empty if none is known
  * @param values the values observed at these offsets, starting with the requested one
- * @param timelineEntries the timeline, in order
+ * @param timeline the timeline, in order
  * @param findings the findings about the record
  * @param extents the extents that contain the record and their causes, as lines of text
  */
@@ -35,16 +34,14 @@ public record Explanation(
         String partition,
         List<Long> offsets,
         List<RecordValue> values,
-        List<TimelineEntry> timelineEntries,
+        List<TimelineEntry> timeline,
         List<Finding> findings,
         List<String> extents) {
-    private static final int EVENT_WIDTH = 9;
-    private static final int TIME_WIDTH = 12;
 
     public Explanation {
         offsets = List.copyOf(offsets);
         values = List.copyOf(values);
-        timelineEntries = List.copyOf(timelineEntries);
+        timeline = List.copyOf(timeline);
         findings = List.copyOf(findings);
         extents = List.copyOf(extents);
     }
@@ -52,24 +49,19 @@ public record Explanation(
     /** Returns the record, its timeline and its findings as lines for a terminal, each terminated by {@code \n}. */
     public String toText() {
         StringBuilder text = new StringBuilder();
-        text.append(Printable.line(headline())).append('\n');
+        line(text, headline());
         text.append(String.format(Locale.ROOT, "  %s, %,d events, verdict %s%n%n", history, events, outcome.json()));
-        text.append(right("event", EVENT_WIDTH))
-                .append(right("time", TIME_WIDTH))
-                .append('\n');
-        for (TimelineEntry timelineEntry : timelineEntries) {
-            text.append(right(Long.toString(timelineEntry.event()), EVENT_WIDTH))
-                    .append(right(String.format(Locale.ROOT, "%.3f s", timelineEntry.time() / 1e9), TIME_WIDTH))
-                    .append("  ")
-                    .append(Printable.line(timelineEntry.text()))
-                    .append('\n');
+        text.append("    event        time\n");
+        for (TimelineEntry entry : timeline) {
+            text.append(String.format(Locale.ROOT, " %8d %9.3f s  ", entry.event(), entry.time() / 1e9));
+            line(text, entry.text());
         }
         text.append("\nFindings\n");
         if (findings.isEmpty()) {
             text.append("  no anomalies for this record\n");
         }
         findings.forEach(finding -> finding(text, finding));
-        extents.forEach(line -> text.append("  ").append(Printable.line(line)).append('\n'));
+        extents.forEach(line -> line(text, "  " + line));
         return text.toString();
     }
 
@@ -83,27 +75,17 @@ public record Explanation(
     }
 
     private static void finding(StringBuilder text, Finding finding) {
-        text.append("  ")
-                .append(finding.kind().json())
-                .append(" (")
-                .append(finding.anomalyClass().json())
-                .append("): ")
-                .append(Printable.line(finding.example().explanation()))
-                .append('\n');
-        finding.example()
-                .clause()
-                .ifPresent(clause -> text.append("      allowed: ")
-                        .append(Printable.line(clause))
-                        .append('\n'));
-        if (!finding.example().context().isEmpty()) {
-            text.append("      context: ")
-                    .append(Printable.line(String.join("; ", finding.example().context())))
-                    .append('\n');
+        AnomalyExample example = finding.example();
+        String name = finding.kind().json() + " (" + finding.anomalyClass().json() + ")";
+        line(text, "  " + name + ": " + example.explanation());
+        example.clause().ifPresent(clause -> line(text, "      allowed: " + clause));
+        if (!example.context().isEmpty()) {
+            line(text, "      context: " + String.join("; ", example.context()));
         }
     }
 
-    private static String right(String word, int width) {
-        return " ".repeat(Math.max(1, width - word.length())) + word;
+    private static void line(StringBuilder text, String line) {
+        text.append(Printable.line(line)).append('\n');
     }
 
     /**
@@ -123,14 +105,14 @@ public record Explanation(
         ArrayNode where = node.putArray("offsets");
         offsets.forEach(offset -> where.add(offset.longValue()));
         ArrayNode what = node.putArray("values");
-        values.forEach(value -> what.add(json(value)));
+        values.forEach(value -> what.add(VerdictJson.value(value)));
         ArrayNode happened = node.putArray("happened");
-        for (TimelineEntry timelineEntry : timelineEntries) {
+        for (TimelineEntry entry : timeline) {
             happened.addObject()
-                    .put("event", timelineEntry.event())
-                    .put("time", timelineEntry.time())
-                    .put("kind", timelineEntry.kind().json())
-                    .put("text", timelineEntry.text());
+                    .put("event", entry.event())
+                    .put("time", entry.time())
+                    .put("kind", entry.kind().json())
+                    .put("text", entry.text());
         }
         ArrayNode found = node.putArray("findings");
         findings.forEach(finding -> finding(found.addObject(), finding));
@@ -138,56 +120,30 @@ public record Explanation(
         return node.toString();
     }
 
-    private static JsonNode json(RecordValue value) {
-        JsonNodeFactory nodes = JsonNodeFactory.instance;
-        return value.integer() ? nodes.numberNode(new BigInteger(value.text())) : nodes.stringNode(value.text());
-    }
-
     private static void finding(ObjectNode node, Finding finding) {
-        AnomalyExample example = finding.example();
         node.put("kind", finding.kind().json());
         node.put("class", finding.anomalyClass().json());
-        node.put("key", example.partition());
-        example.offset().ifPresent(offset -> node.put("offset", offset));
-        example.value().ifPresent(value -> node.set("value", json(value)));
-        ArrayNode events = node.putArray("events");
-        example.events().forEach(event -> events.add(event.longValue()));
-        node.put("explanation", example.explanation());
-        example.clause().ifPresent(clause -> node.put("clause", clause));
-        ArrayNode around = node.putArray("around");
-        example.context().forEach(around::add);
+        VerdictJson.example(node, finding.example());
+        node.withArrayProperty("around"); // present even if it is empty, unlike in a verdict
     }
 
-    /**
-     * One entry of a record's timeline.
-     *
-     * @param event index of the corresponding event
-     * @param time nanoseconds since start
-     * @param kind the type of the entry
-     * @param text a one-line description
-     */
+    /** One entry of a record's timeline: an event's index, its time in nanoseconds, and a one-line description. */
     public record TimelineEntry(long event, long time, Kind kind, String text) {
         /** The type of a timeline entry. */
         public enum Kind {
-            INVOKED("invoked"),
-            COMPLETED("completed"),
-            READ("read"),
-            PASSED("passed"),
-            END_OFFSET("end-offset"),
-            FINAL_READ("final-read"),
-            FAULT("fault"),
-            CLUSTER("cluster"),
-            REPLICA("replica");
-
-            private final String json;
-
-            Kind(String json) {
-                this.json = json;
-            }
+            INVOKED,
+            COMPLETED,
+            READ,
+            PASSED,
+            END_OFFSET,
+            FINAL_READ,
+            FAULT,
+            CLUSTER,
+            REPLICA;
 
             /** Returns the name used in JSON. */
             public String json() {
-                return json;
+                return name().toLowerCase(Locale.ROOT).replace('_', '-');
             }
         }
     }

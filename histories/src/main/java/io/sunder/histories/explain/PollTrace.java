@@ -17,9 +17,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Collects the polls that returned the subject's values, returned other values at its offsets, or skipped its offsets.
- */
+/** Collects the polls that returned the subject's values or other values at its offsets, or skipped its offsets. */
 final class PollTrace {
     private static final int FIRST = 5;
     private static final int LAST = 3;
@@ -57,10 +55,10 @@ final class PollTrace {
         this.finalRead = finalRead;
     }
 
-    List<TimelineEntry> timelineEntries() {
-        List<TimelineEntry> all = new ArrayList<>(reads.timelineEntries());
-        all.addAll(others.timelineEntries());
-        all.addAll(skips.timelineEntries());
+    List<TimelineEntry> entries() {
+        List<TimelineEntry> all = new ArrayList<>(reads.entries());
+        all.addAll(others.entries());
+        all.addAll(skips.entries());
         return all;
     }
 
@@ -108,9 +106,9 @@ final class PollTrace {
                         && finalRead.get().requestEvent() < event.index()) {
                     finalReadValues.add(value);
                 }
-                reads.add(read(event, "read " + describeValue.apply(value) + " at offset " + offset), event.process());
+                read(reads, event, offset, value);
             } else if (subject.offsets().contains(offset)) {
-                others.add(read(event, "read " + describeValue.apply(value) + " at offset " + offset), event.process());
+                read(others, event, offset, value);
             }
             checkSkip(event, position, offset, i > first);
             position.last = Math.max(position.last, offset);
@@ -118,25 +116,18 @@ final class PollTrace {
         position.event = event.index();
     }
 
-    private static TimelineEntry read(Event event, String what) {
-        String ended = event.type() == EventType.FAIL ? ", in a transaction that aborted" : "";
-        return new TimelineEntry(
-                event.index(), event.time(), Kind.READ, "process " + event.process() + " " + what + ended);
+    private void read(Sample sample, Event event, long offset, long value) {
+        String aborted = event.type() == EventType.FAIL ? ", in a transaction that aborted" : "";
+        sample.add(event, Kind.READ, "read " + describeValue.apply(value) + " at offset " + offset + aborted);
     }
 
     /** Records a skip if the step from a reader's position to its next offset passes one of the subject's offsets. */
     private void checkSkip(Event event, Position position, long next, boolean withinPoll) {
         for (long offset : offsets) {
             if (offset > position.last && offset < next) {
-                String describeSkip = describeSkip(position, next, withinPoll);
-                if (!describeSkip.isEmpty()) {
-                    skips.add(
-                            new TimelineEntry(
-                                    event.index(),
-                                    event.time(),
-                                    Kind.PASSED,
-                                    "process " + event.process() + " skipped offset " + offset + ": " + describeSkip),
-                            event.process());
+                String evidence = describeSkip(position, next, withinPoll);
+                if (!evidence.isEmpty()) {
+                    skips.add(event, Kind.PASSED, "skipped offset " + offset + ": " + evidence);
                 }
             }
         }

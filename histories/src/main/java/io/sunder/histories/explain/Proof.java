@@ -11,7 +11,6 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
-import io.sunder.histories.verdict.Findings.RecordValue;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Optional;
@@ -28,7 +27,7 @@ final class Proof {
     private final LongOpenHashSet events = new LongOpenHashSet();
     private final LongOpenHashSet referenced;
     private final IntOpenHashSet partitions = new IntOpenHashSet();
-    private final Selection records = new Selection();
+    private final Selection kept = new Selection();
     private final LongOpenHashSet readers = new LongOpenHashSet();
     private Optional<PartitionFinalRead> finalRead = Optional.empty();
 
@@ -39,19 +38,18 @@ final class Proof {
         for (int partition = 0; partition < historyIndex.partitionCount(); partition++) {
             if (historyIndex.partition(partition).name().equals(example.partition())) {
                 partitions.add(partition);
-                of(partition, example);
+                addEvidence(partition, example);
             }
         }
         events.remove(Records.NONE);
     }
 
-    private void of(int partition, AnomalyExample example) {
+    private void addEvidence(int partition, AnomalyExample example) {
         PartitionIndex partitionIndex = historyIndex.partition(partition);
         Records records = partitionIndex.records();
         IntOpenHashSet rows = new IntOpenHashSet();
         example.value()
-                .map(this::number)
-                .map(value -> records.rowOf(value))
+                .map(value -> records.rowOf(historyIndex.values().of(value.text(), value.integer())))
                 .filter(row -> row != Records.NONE)
                 .ifPresent(row -> rows.add(row.intValue()));
         LongOpenHashSet offsets = new LongOpenHashSet();
@@ -78,10 +76,6 @@ final class Proof {
         });
     }
 
-    private long number(RecordValue value) {
-        return historyIndex.values().of(value.text(), value.integer());
-    }
-
     /** Includes a record with its send, and the first and last polls that returned it. */
     private void addWithReads(int partition, int row) {
         Records records = historyIndex.partition(partition).records();
@@ -93,7 +87,7 @@ final class Proof {
     }
 
     /** Includes the record at the edge of a reader's step and its send, so that the step remains in the slice. */
-    void addBoundary(int partition, long offset) {
+    private void addBoundary(int partition, long offset) {
         Records records = historyIndex.partition(partition).records();
         int row = offset < 0 ? Records.NONE : records.at(offset);
         if (row != Records.NONE) {
@@ -103,31 +97,22 @@ final class Proof {
 
     private void record(int partition, int row) {
         Records records = historyIndex.partition(partition).records();
-        keepRecord(partition, records.value(row));
+        kept.keepRecord(partition, records.value(row));
         if (records.sent(row)) {
             events.add(records.invoked(row));
         }
     }
 
     private void addSkips(int partition, Gaps gaps, long offset) {
-        LongOpenHashSet readers = new LongOpenHashSet();
-        for (int gap = 0; gap < gaps.size() && readers.size() < MAX_READERS; gap++) {
-            if (gaps.from(gap) < offset && offset < gaps.to(gap) && readers.add(gaps.process(gap))) {
+        LongOpenHashSet skipping = new LongOpenHashSet();
+        for (int gap = 0; gap < gaps.size() && skipping.size() < MAX_READERS; gap++) {
+            if (gaps.from(gap) < offset && offset < gaps.to(gap) && skipping.add(gaps.process(gap))) {
                 events.add(gaps.before(gap));
                 events.add(gaps.completed(gap));
                 addBoundary(partition, gaps.from(gap));
                 addBoundary(partition, gaps.to(gap));
             }
         }
-    }
-
-    private void keepRecord(int partition, long value) {
-        records.keepRecord(partition, value);
-    }
-
-    /** Adds a process that has a poll in the proof. */
-    void addReader(long process) {
-        readers.add(process);
     }
 
     /**
@@ -140,7 +125,7 @@ final class Proof {
         }
         for (int group = 0; group < event.groups(); group++) {
             for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
-                if (records.keepsRecord(event.groupPartition(group), event.recordValue(i))) {
+                if (kept.keepsRecord(event.groupPartition(group), event.recordValue(i))) {
                     return true;
                 }
             }
@@ -148,19 +133,9 @@ final class Proof {
         return false;
     }
 
-    /** Returns whether the proof includes an event. */
-    boolean hasEvent(long index) {
-        return events.contains(index);
-    }
-
     /** Returns whether the proof includes an operation. */
     boolean has(SliceOperation operation) {
         return events.contains(operation.invoke()) || events.contains(operation.complete());
-    }
-
-    /** Returns whether the finding itself refers to an operation. */
-    boolean references(long invoke, long complete) {
-        return referenced.contains(invoke) || referenced.contains(complete);
     }
 
     /** Returns the ids of the affected partitions. */
@@ -168,12 +143,8 @@ final class Proof {
         return partitions;
     }
 
-    void addEvent(long index) {
-        events.add(index);
-    }
-
     /** Returns whether an event is the poll with which the final read reached its end. */
-    boolean endsFinalRead(Event event, int partition, long offset) {
+    private boolean endsFinalRead(Event event, int partition, long offset) {
         return partitions.contains(partition)
                 && finalRead
                         .filter(read -> read.process() == event.process()
@@ -188,7 +159,7 @@ final class Proof {
             Records records = historyIndex.partition(partition).records();
             for (int row = 0; row < records.size(); row++) {
                 if (!records.sent(row)) {
-                    keepRecord(partition, records.value(row));
+                    kept.keepRecord(partition, records.value(row));
                 }
             }
         }
@@ -196,45 +167,42 @@ final class Proof {
 
     /** Adds the proof's records to a selection, whether or not they were sent. */
     void keepRecords(Selection selection) {
-        selection.keepRecords(records);
+        selection.keepRecords(kept);
     }
 
     /**
-     * A pass that completes a proof. It adds the first and last records (or all records) of each poll that the finding
-     * refers to, the last poll of the final read, and the reading processes.
+     * Returns a pass that completes the proof. It adds the first and last records (or all records) of each poll that
+     * the finding refers to, the last poll of the final read, and the reading processes.
      */
-    static final class PollBoundaries implements HistoryVisitor {
-        private final Proof proof;
-        private final boolean all;
-
-        PollBoundaries(Proof proof, boolean all) {
-            this.proof = proof;
-            this.all = all;
-        }
-
-        @Override
-        public void completed(Event event, OpenOperation operation) {
-            if (event.type() != EventType.OK || event.groups() == 0) {
-                return;
-            }
-            boolean referenced = proof.references(operation.invokeIndex(), event.index());
-            for (int group = 0; group < event.groups(); group++) {
-                int partition = event.groupPartition(group);
-                int first = event.groupStart(group);
-                int last = event.groupEnd(group) - 1;
-                for (int i = first; i <= last; i++) {
-                    long offset = event.recordOffset(i);
-                    if (referenced && (all || i == first || i == last)) {
-                        proof.addBoundary(partition, offset);
-                    }
-                    if (proof.endsFinalRead(event, partition, offset)) {
-                        proof.addEvent(event.index());
-                    }
+    HistoryVisitor pollBoundaries(boolean all) {
+        return new HistoryVisitor() {
+            @Override
+            public void completed(Event event, OpenOperation operation) {
+                if (event.type() == EventType.OK && event.groups() > 0) {
+                    addPoll(event, operation.invokeIndex(), all);
                 }
             }
-            if (proof.hasEvent(event.index()) || proof.hasEvent(operation.invokeIndex())) {
-                proof.addReader(event.process());
+        };
+    }
+
+    private void addPoll(Event event, long invokeIndex, boolean all) {
+        boolean isReferenced = referenced.contains(invokeIndex) || referenced.contains(event.index());
+        for (int group = 0; group < event.groups(); group++) {
+            int partition = event.groupPartition(group);
+            int first = event.groupStart(group);
+            int last = event.groupEnd(group) - 1;
+            for (int i = first; i <= last; i++) {
+                long offset = event.recordOffset(i);
+                if (isReferenced && (all || i == first || i == last)) {
+                    addBoundary(partition, offset);
+                }
+                if (endsFinalRead(event, partition, offset)) {
+                    events.add(event.index());
+                }
             }
+        }
+        if (events.contains(event.index()) || events.contains(invokeIndex)) {
+            readers.add(event.process());
         }
     }
 }

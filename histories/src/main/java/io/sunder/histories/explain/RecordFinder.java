@@ -9,9 +9,9 @@ import it.unimi.dsi.fastutil.ints.IntLinkedOpenHashSet;
 import it.unimi.dsi.fastutil.longs.LongArrays;
 import it.unimi.dsi.fastutil.longs.LongLinkedOpenHashSet;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Resolves a query to a record in the history's index, or reports the closest matches. */
 final class RecordFinder {
@@ -25,11 +25,7 @@ final class RecordFinder {
         this.values = historyIndex.values();
     }
 
-    /**
-     * Returns the records observed at an offset.
-     *
-     * @throws NoSuchRecordException if there are none
-     */
+    /** Returns the records observed at an offset. Throws {@link NoSuchRecordException} if there are none. */
     Subject at(String partitionName, long offset) {
         int partition = partition(partitionName);
         Records records = historyIndex.partition(partition).records();
@@ -46,18 +42,11 @@ final class RecordFinder {
         return subject(partition, rows, offsets);
     }
 
-    /**
-     * Returns the record with the given value text.
-     *
-     * @throws NoSuchRecordException if the value does not occur in the partition, or is ambiguous
-     */
+    /** Returns the record with a value. Throws {@link NoSuchRecordException} if there is none, or several. */
     Subject value(String text, Optional<String> partitionName) {
-        List<Integer> partitions = new ArrayList<>();
-        for (int partition = 0; partition < historyIndex.partitionCount(); partition++) {
-            if (row(partition, text) != Records.NONE) {
-                partitions.add(partition);
-            }
-        }
+        List<Integer> partitions = allPartitions().stream()
+                .filter(partition -> row(partition, text) != Records.NONE)
+                .toList();
         if (partitionName.isPresent()) {
             int partition = partition(partitionName.get());
             if (!partitions.contains(partition)) {
@@ -65,7 +54,7 @@ final class RecordFinder {
                         + " nor read from it"
                         + (partitions.isEmpty() ? ", nor anywhere else" : "; it was sent to " + names(partitions)));
             }
-            return value(partition, historyIndex.partition(partition).records().value(row(partition, text)));
+            return withRow(partition, row(partition, text));
         }
         if (partitions.isEmpty()) {
             throw new NoSuchRecordException("value " + text
@@ -75,20 +64,22 @@ final class RecordFinder {
             throw new NoSuchRecordException(
                     "value " + text + " is in " + names(partitions) + "; select one with --partition");
         }
-        return value(
-                partitions.get(0),
-                historyIndex.partition(partitions.get(0)).records().value(row(partitions.get(0), text)));
+        return withRow(partitions.get(0), row(partitions.get(0), text));
     }
 
     /** Returns a record together with all other records observed at its offsets. */
     Subject value(int partition, long value) {
+        return withRow(partition, historyIndex.partition(partition).records().rowOf(value));
+    }
+
+    private Subject withRow(int partition, int row) {
         Records records = historyIndex.partition(partition).records();
         IntLinkedOpenHashSet rows = new IntLinkedOpenHashSet();
-        rows.add(records.rowOf(value));
-        for (long offset : records.offsetsOf(rows.firstInt())) {
+        rows.add(row);
+        for (long offset : records.offsetsOf(row)) {
             rows.addAll(records.rowsAt(offset));
         }
-        return subject(partition, rows, records.offsetsOf(rows.firstInt()));
+        return subject(partition, rows, records.offsetsOf(row));
     }
 
     private Subject subject(int partition, IntLinkedOpenHashSet rows, LongOpenHashSet offsets) {
@@ -112,11 +103,7 @@ final class RecordFinder {
     }
 
     private List<Integer> allPartitions() {
-        List<Integer> partitions = new ArrayList<>();
-        for (int partition = 0; partition < historyIndex.partitionCount(); partition++) {
-            partitions.add(partition);
-        }
-        return partitions;
+        return IntStream.range(0, historyIndex.partitionCount()).boxed().toList();
     }
 
     private String names(List<Integer> partitions) {
@@ -188,12 +175,8 @@ final class RecordFinder {
     }
 
     /**
-     * The values and offsets that the second pass traces.
-     *
-     * @param partition the partition's id
-     * @param partitionName the partition's name
-     * @param values the ids of the requested value and of other values observed at its offsets
-     * @param offsets the offsets of these values, and the requested offset
+     * The values and offsets that the second pass traces in one partition: the requested ones, the other values
+     * observed at those offsets, and all offsets of these values. Partitions and values are ids.
      */
     record Subject(int partition, String partitionName, LongLinkedOpenHashSet values, LongOpenHashSet offsets) {
         /** Returns the offsets, ascending. */

@@ -31,10 +31,10 @@ final class RecordTimeline {
     private RecordTimeline(Trace trace, HistoryIndex historyIndex, Subject subject) {
         this.historyIndex = historyIndex;
         this.subject = subject;
-        this.all = new ArrayList<>(trace.timelineEntries());
-        finalRead(trace);
+        this.all = new ArrayList<>(trace.entries());
+        historyIndex.finalRead(subject.partition()).ifPresent(read -> finalRead(trace, read));
         this.from = all.stream()
-                        .filter(own -> own.kind() != Kind.END_OFFSET)
+                        .filter(entry -> entry.kind() != Kind.END_OFFSET)
                         .mapToLong(TimelineEntry::time)
                         .min()
                         .orElse(0)
@@ -42,25 +42,17 @@ final class RecordTimeline {
         this.to = all.stream().mapToLong(TimelineEntry::time).max().orElse(0) + CONTEXT_MARGIN_NANOS;
     }
 
-    /**
-     * Returns the sorted timeline, including the context from one second before to one second after the record's own
-     * entries.
-     */
+    /** Returns the sorted timeline, including the context within one second of the record's own entries. */
     static List<TimelineEntry> merged(Trace trace, HistoryIndex historyIndex, Subject subject) {
         RecordTimeline timeline = new RecordTimeline(trace, historyIndex, subject);
         timeline.faults();
-        timeline.cluster(trace.cluster());
+        timeline.cluster(trace.stateChanges());
         timeline.replicas();
-        timeline.all.removeIf(
-                timelineEntry -> timelineEntry.time() < timeline.from && timelineEntry.kind() == Kind.END_OFFSET);
+        timeline.all.removeIf(entry -> entry.time() < timeline.from && entry.kind() == Kind.END_OFFSET);
         timeline.all.sort(Comparator.comparingLong(TimelineEntry::time)
                 .thenComparingLong(TimelineEntry::event)
                 .thenComparing(TimelineEntry::kind));
         return timeline.all;
-    }
-
-    private void finalRead(Trace trace) {
-        historyIndex.finalRead(subject.partition()).ifPresent(read -> finalRead(trace, read));
     }
 
     private void finalRead(Trace trace, PartitionFinalRead read) {
@@ -83,25 +75,15 @@ final class RecordTimeline {
                         .map(evidence -> "; witness: " + evidence)
                         .orElse("; no witness");
                 String unhealed = fault.endTime().isPresent() ? "" : "; it is never healed";
-                sample.add(
-                        new TimelineEntry(
-                                fault.beginIndex(),
-                                fault.beginTime(),
-                                Kind.FAULT,
-                                name + " is injected" + witness + unhealed),
-                        Event.NEMESIS);
+                String injected = name + " is injected" + witness + unhealed;
+                sample.add(Event.NEMESIS, fault.beginIndex(), fault.beginTime(), Kind.FAULT, injected);
                 if (fault.endIndex().isPresent()) {
-                    sample.add(
-                            new TimelineEntry(
-                                    fault.endIndex().getAsLong(),
-                                    fault.endTime().getAsLong(),
-                                    Kind.FAULT,
-                                    name + " is healed"),
-                            Event.NEMESIS);
+                    long event = fault.endIndex().getAsLong();
+                    sample.add(Event.NEMESIS, event, fault.endTime().getAsLong(), Kind.FAULT, name + " is healed");
                 }
             }
         }
-        all.addAll(sample.timelineEntries());
+        all.addAll(sample.entries());
     }
 
     /** Adds the partition's state at the time of the send, and each later change. */
@@ -112,17 +94,12 @@ final class RecordTimeline {
             if (change.time() < from) {
                 before = Optional.of(change);
             } else if (change.time() <= to) {
-                sample.add(
-                        new TimelineEntry(
-                                change.event(),
-                                change.time(),
-                                change.kind(),
-                                change.text() + uncleanSuffix(change.event())),
-                        Event.OBSERVER);
+                String text = change.text() + uncleanSuffix(change.event());
+                sample.add(Event.OBSERVER, change.event(), change.time(), change.kind(), text);
             }
         }
         before.ifPresent(all::add);
-        all.addAll(sample.timelineEntries());
+        all.addAll(sample.entries());
     }
 
     /** Adds each truncation that removed one of the record's offsets, and each new leader whose log lacked one. */
@@ -130,31 +107,25 @@ final class RecordTimeline {
         String partition = subject.partitionName();
         Sample sample = new Sample(FIRST, LAST, "truncations and elections");
         for (LogTruncation cut : historyIndex.replicas().truncations(partition)) {
-            if (cut.cause().timeNanos() >= from
-                    && subject.offsets().longStream().anyMatch(offset -> cut.removes(offset, offset))) {
+            long time = cut.cause().timeNanos();
+            if (time >= from && subject.offsets().longStream().anyMatch(offset -> cut.removes(offset, offset))) {
                 sample.add(
-                        new TimelineEntry(
-                                cut.event(),
-                                cut.cause().timeNanos(),
-                                Kind.REPLICA,
-                                cut.cause().text()),
-                        Event.OBSERVER);
+                        Event.OBSERVER,
+                        cut.event(),
+                        time,
+                        Kind.REPLICA,
+                        cut.cause().text());
             }
         }
         for (ReplicaReport role : historyIndex.replicas().elections(partition)) {
             if (role.time() >= from
                     && role.time() <= to
                     && subject.offsets().longStream().anyMatch(offset -> role.logEnd() <= offset)) {
-                sample.add(
-                        new TimelineEntry(
-                                role.event(),
-                                role.time(),
-                                Kind.REPLICA,
-                                ReplicaTimeline.election(partition, role).text()),
-                        Event.OBSERVER);
+                String text = ReplicaTimeline.election(partition, role).text();
+                sample.add(Event.OBSERVER, role.event(), role.time(), Kind.REPLICA, text);
             }
         }
-        all.addAll(sample.timelineEntries());
+        all.addAll(sample.entries());
     }
 
     private String uncleanSuffix(long event) {

@@ -1,12 +1,15 @@
 package io.sunder.histories.explain;
 
 import io.sunder.histories.explain.Explanation.TimelineEntry;
+import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
+import io.sunder.histories.history.Event;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the first and last timeline entries of one type, and counts those in between. */
 final class Sample {
@@ -19,62 +22,47 @@ final class Sample {
     private final List<TimelineEntry> first = new ArrayList<>();
     private final Deque<TimelineEntry> last = new ArrayDeque<>();
     private final LongOpenHashSet processes = new LongOpenHashSet();
-    private long between;
-    private long betweenFrom;
-    private long betweenTo;
-    private long betweenTime;
-    private TimelineEntry.Kind betweenKind = TimelineEntry.Kind.READ;
+    private @Nullable TimelineEntry firstOmitted;
+    private long lastOmittedEvent;
+    private long omitted;
 
-    /**
-     * Creates an empty sample.
-     *
-     * @param noun a plural description of the entries, for example {@code polls that returned the record}
-     */
+    /** {@code noun} describes the entries in the plural, for example {@code polls that returned the record}. */
     Sample(int first, int last, String noun) {
         this.maxFirst = first;
         this.maxLast = last;
         this.noun = noun;
     }
 
-    void add(TimelineEntry timelineEntry, long process) {
+    /** Adds an entry for a client's event. {@code action} follows the name of the process. */
+    void add(Event event, Kind kind, String action) {
+        add(event.process(), event.index(), event.time(), kind, "process " + event.process() + " " + action);
+    }
+
+    void add(long process, long event, long time, Kind kind, String text) {
+        TimelineEntry entry = new TimelineEntry(event, time, kind, text);
         if (first.size() < maxFirst) {
-            first.add(timelineEntry);
+            first.add(entry);
             return;
         }
-        last.addLast(timelineEntry);
+        last.addLast(entry);
         if (processes.size() < MAX_PROCESSES) {
             processes.add(process);
         }
         if (last.size() > maxLast) {
-            omit(last.removeFirst());
+            TimelineEntry oldest = last.removeFirst();
+            firstOmitted = firstOmitted == null ? oldest : firstOmitted;
+            lastOmittedEvent = oldest.event();
+            omitted++;
         }
     }
 
-    private void omit(TimelineEntry timelineEntry) {
-        if (between == 0) {
-            betweenFrom = timelineEntry.event();
-            betweenTime = timelineEntry.time();
-            betweenKind = timelineEntry.kind();
-        }
-        between++;
-        betweenTo = timelineEntry.event();
-    }
-
-    List<TimelineEntry> timelineEntries() {
+    List<TimelineEntry> entries() {
         List<TimelineEntry> all = new ArrayList<>(first);
-        if (between > 0) {
+        if (firstOmitted != null) {
             String sources = processes.size() == 1 ? "one process" : processes.size() + " processes";
-            all.add(new TimelineEntry(
-                    betweenFrom,
-                    betweenTime,
-                    betweenKind,
-                    String.format(
-                            Locale.ROOT,
-                            "... %,d %s omitted (up to event %d; these and the following are from %s)",
-                            between,
-                            noun,
-                            betweenTo,
-                            sources)));
+            String text = String.format(Locale.ROOT, "... %,d %s omitted", omitted, noun) + " (up to event "
+                    + lastOmittedEvent + "; these and the following are from " + sources + ")";
+            all.add(new TimelineEntry(firstOmitted.event(), firstOmitted.time(), firstOmitted.kind(), text));
         }
         all.addAll(last);
         return all;

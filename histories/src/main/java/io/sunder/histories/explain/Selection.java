@@ -2,6 +2,10 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.history.OpenOperation;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
+import it.unimi.dsi.fastutil.ints.IntArrayList;
+import it.unimi.dsi.fastutil.ints.IntList;
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongList;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.List;
 
@@ -31,8 +35,8 @@ final class Selection {
             if (operation.complete() != SliceOperation.NEVER) {
                 events.add(operation.complete());
             }
-            for (int i = 0; i < operation.sends(); i++) {
-                keepRecord(operation.partition(i), operation.value(i));
+            for (int i = 0; i < operation.values().size(); i++) {
+                keepRecord(operation.partitions().getInt(i), operation.values().getLong(i));
             }
         }
     }
@@ -46,53 +50,24 @@ final class Selection {
         return values != null && values.contains(value);
     }
 
-    /** An operation that a slice may include, with the records that it sends. */
-    static final class SliceOperation {
-        /** The completion index of an operation that never completed. */
+    /**
+     * An operation that a slice may include, with the partition and value of each record that it sends.
+     *
+     * @param invoke the index of the invocation
+     * @param complete the index of the completion, or {@link #NEVER}
+     */
+    record SliceOperation(long invoke, long complete, IntList partitions, LongList values) {
         static final long NEVER = -1;
 
-        private final long invoke;
-        private final long complete;
-        private final int[] partitions;
-        private final long[] values;
-
-        /**
-         * Copies an operation whose notes hold the partitions of its sends, with the values as marks.
-         *
-         * @param complete index of the completion, or {@link #NEVER}
-         */
-        SliceOperation(OpenOperation open, long complete) {
-            this.invoke = open.invokeIndex();
-            this.complete = complete;
-            this.partitions = new int[open.notes()];
-            this.values = new long[open.notes()];
-            for (int note = 0; note < partitions.length; note++) {
-                partitions[note] = open.partition(note);
-                values[note] = open.mark(note);
+        /** Copies an operation whose notes were made by {@link OpenOperation#noteSends}. */
+        static SliceOperation of(OpenOperation open, long complete) {
+            IntList partitions = new IntArrayList(open.notes());
+            LongList values = new LongArrayList(open.notes());
+            for (int note = 0; note < open.notes(); note++) {
+                partitions.add(open.partition(note));
+                values.add(open.mark(note));
             }
-        }
-
-        /** Returns the index of the invocation. */
-        long invoke() {
-            return invoke;
-        }
-
-        /** Returns the index of the completion, or {@link #NEVER}. */
-        long complete() {
-            return complete;
-        }
-
-        /** Returns the number of records that the operation sends. */
-        int sends() {
-            return partitions.length;
-        }
-
-        int partition(int send) {
-            return partitions[send];
-        }
-
-        long value(int send) {
-            return values[send];
+            return new SliceOperation(open.invokeIndex(), complete, partitions, values);
         }
     }
 }

@@ -2,8 +2,6 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.check.HistoryIndex;
 import io.sunder.histories.history.HistoryLines;
-import io.sunder.histories.history.PartitionIds;
-import io.sunder.histories.history.ValueIds;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -20,15 +18,19 @@ import tools.jackson.databind.node.ObjectNode;
 final class SliceWriter implements HistoryLines.Visitor {
     private static final JsonMapper MAPPER = new JsonMapper();
 
+    /** The event field that counts the records that a slice omitted. */
+    static final String LEFT_OUT = "left-out";
+
     private final OutputStream out;
     private final Selection selection;
-    private final Projection projection;
+    private final HistoryIndex historyIndex;
     private final ObjectNode origin;
+    private long leftOut;
 
     private SliceWriter(OutputStream out, Selection selection, HistoryIndex historyIndex, ObjectNode origin) {
         this.out = out;
         this.selection = selection;
-        this.projection = new Projection(selection, historyIndex.partitionIds(), historyIndex.values());
+        this.historyIndex = historyIndex;
         this.origin = origin;
     }
 
@@ -58,7 +60,7 @@ final class SliceWriter implements HistoryLines.Visitor {
             return;
         }
         ObjectNode event = (ObjectNode) MAPPER.readTree(bytes, 0, length);
-        if (carriesRecords(event) && projection.apply(event)) {
+        if (carriesRecords(event) && removeUnselected(event)) {
             line(event);
         } else {
             out.write(bytes, 0, length);
@@ -77,77 +79,60 @@ final class SliceWriter implements HistoryLines.Visitor {
     }
 
     /**
-     * Removes unselected records from the sends and poll results of an event. The event keeps its shape, and its
-     * {@code left-out} field counts the removed records.
+     * Removes unselected records from the sends and poll results of an event, and returns whether there were any. The
+     * event keeps its shape, and its {@code left-out} field counts the removed records.
      */
-    static final class Projection {
-        /** The event field that counts the records that a slice omitted. */
-        static final String LEFT_OUT = "left-out";
-
-        private final Selection selection;
-        private final PartitionIds partitions;
-        private final ValueIds values;
-        private long leftOut;
-
-        Projection(Selection selection, PartitionIds partitions, ValueIds values) {
-            this.selection = selection;
-            this.partitions = partitions;
-            this.values = values;
+    private boolean removeUnselected(ObjectNode event) {
+        leftOut = 0;
+        if (event.get("value") instanceof ArrayNode microOps) {
+            ArrayNode kept = JsonNodeFactory.instance.arrayNode();
+            microOps.forEach(microOp -> microOp(microOp, kept));
+            event.set("value", kept);
         }
-
-        /** Filters a send, poll or transaction event, and returns whether any record was removed. */
-        boolean apply(ObjectNode event) {
-            leftOut = 0;
-            if (event.get("value") instanceof ArrayNode microOps) {
-                ArrayNode kept = JsonNodeFactory.instance.arrayNode();
-                microOps.forEach(microOp -> microOp(microOp, kept));
-                event.set("value", kept);
-            }
-            if (leftOut > 0) {
-                event.put(LEFT_OUT, leftOut + event.path(LEFT_OUT).asLong(0));
-            }
-            return leftOut > 0;
+        if (leftOut > 0) {
+            event.put(LEFT_OUT, leftOut + event.path(LEFT_OUT).asLong(0));
         }
+        return leftOut > 0;
+    }
 
-        private void microOp(JsonNode microOp, ArrayNode kept) {
-            if (microOp.path(0).asString("").equals("send")) {
-                JsonNode sent = microOp.path(2);
-                if (keeps(microOp.path(1).asString(""), sent.isArray() ? sent.path(1) : sent)) {
-                    kept.add(microOp);
-                } else {
-                    leftOut++;
-                }
-                return;
+    private void microOp(JsonNode microOp, ArrayNode kept) {
+        if (microOp.path(0).asString("").equals("send")) {
+            JsonNode sent = microOp.path(2);
+            if (keeps(microOp.path(1).asString(""), sent.isArray() ? sent.path(1) : sent)) {
+                kept.add(microOp);
+            } else {
+                leftOut++;
             }
-            if (microOp.path(1) instanceof ObjectNode polled) {
-                List<String> emptied = new ArrayList<>();
-                for (Map.Entry<String, JsonNode> group : polled.properties()) {
-                    if (group.getValue() instanceof ArrayNode records && records(group.getKey(), records)) {
-                        emptied.add(group.getKey());
-                    }
-                }
-                emptied.forEach(polled::remove);
-            }
-            kept.add(microOp);
+            return;
         }
-
-        /** Filters the records of one partition, and returns whether none remain. */
-        private boolean records(String partition, ArrayNode records) {
-            List<JsonNode> kept = new ArrayList<>();
-            for (JsonNode polled : records) {
-                if (keeps(partition, polled.path(1))) {
-                    kept.add(polled);
+        if (microOp.path(1) instanceof ObjectNode polled) {
+            List<String> emptied = new ArrayList<>();
+            for (Map.Entry<String, JsonNode> group : polled.properties()) {
+                if (group.getValue() instanceof ArrayNode records && records(group.getKey(), records)) {
+                    emptied.add(group.getKey());
                 }
             }
-            leftOut += records.size() - kept.size();
-            records.removeAll();
-            records.addAll(kept);
-            return kept.isEmpty();
+            emptied.forEach(polled::remove);
         }
+        kept.add(microOp);
+    }
 
-        private boolean keeps(String partition, JsonNode value) {
-            return selection.keepsRecord(
-                    partitions.id(partition), values.of(value.asString(""), value.isIntegralNumber()));
+    /** Filters the records of one partition, and returns whether none remain. */
+    private boolean records(String partition, ArrayNode records) {
+        List<JsonNode> kept = new ArrayList<>();
+        for (JsonNode polled : records) {
+            if (keeps(partition, polled.path(1))) {
+                kept.add(polled);
+            }
         }
+        leftOut += records.size() - kept.size();
+        records.removeAll();
+        records.addAll(kept);
+        return kept.isEmpty();
+    }
+
+    private boolean keeps(String partition, JsonNode value) {
+        long id = historyIndex.values().of(value.asString(""), value.isIntegralNumber());
+        return selection.keepsRecord(historyIndex.partitionIds().id(partition), id);
     }
 }

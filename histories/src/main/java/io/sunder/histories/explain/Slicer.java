@@ -3,7 +3,6 @@ package io.sunder.histories.explain;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.HistoryIndex;
-import io.sunder.histories.explain.Proof.PollBoundaries;
 import io.sunder.histories.explain.Selection.SliceOperation;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
@@ -43,12 +42,14 @@ public final class Slicer {
     private final Path history;
     private final Path slice;
     private final CheckedHistory original;
+    private final HistoryIndex historyIndex;
     private final Finding finding;
 
     private Slicer(Path history, Path slice, CheckedHistory original, Finding finding) {
         this.history = history;
         this.slice = slice;
         this.original = original;
+        this.historyIndex = original.history();
         this.finding = finding;
     }
 
@@ -86,8 +87,8 @@ public final class Slicer {
             String available = verdict.findings().isEmpty()
                     ? "no findings at all"
                     : verdict.findings().stream().map(Slicer::counted).collect(Collectors.joining(", "));
-            throw SliceException.noSuchFinding(
-                    choice.notFoundMessage(verdict.history(), candidates.size()) + "; it has " + available);
+            throw new SliceException(
+                    choice.notFoundMessage(verdict.history(), candidates.size()) + "; it has " + available, true);
         }
         return candidates.get(choice.number() - 1);
     }
@@ -99,12 +100,12 @@ public final class Slicer {
     }
 
     private Finding cut() throws IOException {
-        Parts small = parts(new Proof(historyIndex(), finding.example()), false, 0);
+        Parts small = parts(new Proof(historyIndex, finding.example()), false, 0);
         Optional<Finding> reproduced = reproduced(history, small, small.extra());
         if (reproduced.isPresent()) {
             return reproduced.get();
         }
-        Proof larger = new Proof(historyIndex(), finding.example());
+        Proof larger = new Proof(historyIndex, finding.example());
         Parts complete = parts(larger, true, 0);
         reproduced = reproduced(history, complete, complete.extra());
         if (reproduced.isEmpty()) {
@@ -121,15 +122,9 @@ public final class Slicer {
                 reproduced = reduced(wide);
             }
         }
-        return reproduced.orElseThrow(() -> SliceException.notFound("no small slice of "
-                + original.verdict().history()
-                + " reproduces " + finding.kind().json() + " of "
-                + finding.example().partition()
-                + "; the whole file is needed"));
-    }
-
-    private HistoryIndex historyIndex() {
-        return original.history();
+        String problem = "no small slice of " + original.verdict().history() + " reproduces "
+                + finding.kind().json() + " of " + finding.example().partition() + "; the whole file is needed";
+        return reproduced.orElseThrow(() -> new SliceException(problem, false));
     }
 
     /** Minimizes the extra operations, reading from a temporary slice because that is much smaller than the history. */
@@ -152,18 +147,18 @@ public final class Slicer {
      * @param window the distance from the finding's events, in events, within which to add operations
      */
     private Parts parts(Proof proof, boolean allPolled, long window) {
-        pass(new PollBoundaries(proof, allPolled));
-        Collector needed = new Collector(proof::has, proof, historyIndex());
+        pass(proof.pollBoundaries(allPolled));
+        Collector needed = new Collector(proof::has, proof, historyIndex);
         pass(needed);
         if (window == 0) {
             return new Parts(proof, needed.operations(), List.of(), needed.contextEvents());
         }
         Set<Long> fixed = new HashSet<>();
         needed.operations().forEach(operation -> fixed.add(operation.invoke()));
-        Collector around = new Collector(
-                near(window).and(operation -> !fixed.contains(operation.invoke())), proof, historyIndex());
-        pass(around);
-        List<SliceOperation> extra = around.operations().stream()
+        Collector nearby =
+                new Collector(near(window).and(operation -> !fixed.contains(operation.invoke())), proof, historyIndex);
+        pass(nearby);
+        List<SliceOperation> extra = nearby.operations().stream()
                 .filter(operation -> !fixed.contains(operation.invoke()))
                 .toList();
         return new Parts(proof, needed.operations(), extra, needed.contextEvents());
@@ -178,13 +173,10 @@ public final class Slicer {
     }
 
     private void pass(HistoryVisitor visitor) {
-        HistoryReader.read(
-                history, historyIndex().partitionIds(), historyIndex().values(), visitor);
+        HistoryReader.read(history, historyIndex.partitionIds(), historyIndex.values(), visitor);
     }
 
-    /**
-     * Writes and checks a slice. Returns the reproduced finding, or empty if it is missing or there are new violations.
-     */
+    /** Writes and checks a slice. Returns the reproduced finding, unless it is missing or there are new violations. */
     private Optional<Finding> reproduced(Path source, Parts parts, List<SliceOperation> extra) throws IOException {
         select(source, parts, extra, slice);
         CheckedHistory checked = HistoryCheck.examine(slice, other -> same(finding, other));
@@ -215,7 +207,7 @@ public final class Slicer {
         selection.keep(parts.fixed());
         selection.keep(extra);
         parts.contextEvents().forEach(selection::keepEvent);
-        SliceWriter.write(source, historyIndex(), selection, origin(), to);
+        SliceWriter.write(source, historyIndex, selection, origin(), to);
     }
 
     private ObjectNode origin() {
@@ -246,27 +238,15 @@ public final class Slicer {
             long bytes,
             long originalBytes) {}
 
-    /**
-     * Thrown if the finding does not exist or no slice reproduces it. The message lists the available findings in the
-     * first case.
-     */
+    /** Thrown if no slice reproduces the finding, or it does not exist. The message then lists those that do. */
     public static final class SliceException extends SunderException {
         private static final long serialVersionUID = 1L;
 
-        /** True if the requested finding does not exist, false if no slice within the size limit reproduces it. */
         private final boolean noSuchFinding;
 
         private SliceException(String message, boolean noSuchFinding) {
             super(message);
             this.noSuchFinding = noSuchFinding;
-        }
-
-        static SliceException noSuchFinding(String message) {
-            return new SliceException(message, true);
-        }
-
-        static SliceException notFound(String message) {
-            return new SliceException(message, false);
         }
 
         /** True if the requested finding does not exist, false if no slice within the size limit reproduces it. */

@@ -20,10 +20,12 @@ final class Trace implements HistoryVisitor {
     /** Maximum number of send events to keep at each end. Only many values at one offset can exceed it. */
     private static final int MAX_SENDS = 40;
 
+    private static final int MAX_STATE_CHANGES = 10_000;
+
     private final Subject subject;
     private final ValueIds values;
     private final PollTrace polls;
-    private final ClusterTrace cluster;
+    private final List<TimelineEntry> stateChanges = new ArrayList<>();
     private final Sample sends = new Sample(MAX_SENDS, MAX_SENDS, "send events");
     private final Sample endOffsets = new Sample(2, 1, "end-offset responses that include the record");
     private final Sample shortEndOffsets = new Sample(3, 2, "end-offset responses that exclude the record");
@@ -31,29 +33,29 @@ final class Trace implements HistoryVisitor {
     private final Optional<PartitionFinalRead> finalRead;
     private long finalReadTime;
     private long lastTime;
+    private String lastState = "";
 
     Trace(Subject subject, ValueIds values, Optional<PartitionFinalRead> finalRead) {
         this.subject = subject;
         this.values = values;
         this.polls = new PollTrace(subject, this::describeValue, finalRead);
         this.finalRead = finalRead;
-        this.cluster = new ClusterTrace(subject.partitionName());
         long[] offsets = subject.sortedOffsets();
         this.highestOffset = offsets.length == 0 ? Event.UNKNOWN_OFFSET : offsets[offsets.length - 1];
     }
 
     /** Returns all entries, unsorted. */
-    List<TimelineEntry> timelineEntries() {
-        List<TimelineEntry> all = new ArrayList<>(sends.timelineEntries());
-        all.addAll(polls.timelineEntries());
-        all.addAll(endOffsets.timelineEntries());
-        all.addAll(shortEndOffsets.timelineEntries());
+    List<TimelineEntry> entries() {
+        List<TimelineEntry> all = new ArrayList<>(sends.entries());
+        all.addAll(polls.entries());
+        all.addAll(endOffsets.entries());
+        all.addAll(shortEndOffsets.entries());
         return all;
     }
 
     /** Returns the observed state changes of the partition, in order. */
-    List<TimelineEntry> cluster() {
-        return cluster.timelineEntries();
+    List<TimelineEntry> stateChanges() {
+        return stateChanges;
     }
 
     /** Describes the subject's values that the final read returned. */
@@ -80,22 +82,17 @@ final class Trace implements HistoryVisitor {
                 String txn = event.kind() == OperationKind.TXN
                         ? " in a transaction" + (event.sends() == 1 ? "" : " with " + (event.sends() - 1) + " more")
                         : "";
-                send(event, Kind.INVOKED, "sends " + describeValue(event.sendValue(i)) + txn);
+                sends.add(event, Kind.INVOKED, "sends " + describeValue(event.sendValue(i)) + txn);
             }
         }
-    }
-
-    private void send(Event event, Kind kind, String what) {
-        sends.add(
-                new TimelineEntry(event.index(), event.time(), kind, "process " + event.process() + " " + what),
-                event.process());
     }
 
     @Override
     public void completed(Event event, OpenOperation operation) {
         lastTime = event.time();
         for (int note = 0; note < operation.notes(); note++) {
-            completedSend(event, operation, operation.mark(note));
+            boolean txn = operation.kind() == OperationKind.TXN;
+            sends.add(event, Kind.COMPLETED, describeOutcome(event, txn, operation.mark(note)));
         }
         if (event.kind() == OperationKind.END_OFFSETS && event.type() == EventType.OK) {
             completedEndOffsets(event);
@@ -107,41 +104,21 @@ final class Trace implements HistoryVisitor {
         }
     }
 
-    private void completedSend(Event event, OpenOperation operation, long value) {
-        boolean txn = operation.kind() == OperationKind.TXN;
-        switch (event.type()) {
-            case OK -> {
-                long offset = offset(event, value);
-                send(
-                        event,
-                        Kind.COMPLETED,
-                        (txn ? "committed " : "received the acknowledgement of ")
-                                + describeValue(value)
-                                + (offset == Event.UNKNOWN_OFFSET ? ", without an offset" : " at offset " + offset));
-            }
+    private String describeOutcome(Event event, boolean txn, long value) {
+        long offset = event.offsetOfSent(subject.partition(), value);
+        return switch (event.type()) {
+            case OK ->
+                (txn ? "committed " : "received the acknowledgement of ")
+                        + describeValue(value)
+                        + (offset == Event.UNKNOWN_OFFSET ? ", without an offset" : " at offset " + offset);
             case FAIL ->
-                send(
-                        event,
-                        Kind.COMPLETED,
-                        (txn ? "aborted the transaction with " : "failed to send ") + describeValue(value)
-                                + ": the write certainly had no effect");
+                (txn ? "aborted the transaction with " : "failed to send ") + describeValue(value)
+                        + ": the write certainly had no effect";
             case INFO ->
-                send(
-                        event,
-                        Kind.COMPLETED,
-                        "received no definite result for " + describeValue(value)
-                                + ": it may have been written, or be written later");
+                "received no definite result for " + describeValue(value)
+                        + ": it may have been written, or be written later";
             case INVOKE -> throw new IllegalStateException("an invocation is not a completion");
-        }
-    }
-
-    private long offset(Event event, long value) {
-        for (int i = 0; i < event.sends(); i++) {
-            if (event.sendPartition(i) == subject.partition() && event.sendValue(i) == value) {
-                return event.sendOffset(i);
-            }
-        }
-        return Event.UNKNOWN_OFFSET;
+        };
     }
 
     private void completedEndOffsets(Event event) {
@@ -154,14 +131,13 @@ final class Trace implements HistoryVisitor {
             if (event.partition(i) != subject.partition() || end == Event.UNKNOWN_OFFSET || highestOffset < 0) {
                 continue;
             }
-            boolean covered = end > highestOffset;
-            TimelineEntry response = new TimelineEntry(
-                    event.index(),
-                    event.time(),
-                    Kind.END_OFFSET,
-                    "process " + event.process() + " received end offset " + end
-                            + (covered ? "" : ", which does not include offset " + highestOffset));
-            (covered ? endOffsets : shortEndOffsets).add(response, event.process());
+            String action = "received end offset " + end;
+            if (end > highestOffset) {
+                endOffsets.add(event, Kind.END_OFFSET, action);
+            } else {
+                shortEndOffsets.add(
+                        event, Kind.END_OFFSET, action + ", which does not include offset " + highestOffset);
+            }
         }
     }
 
@@ -178,64 +154,36 @@ final class Trace implements HistoryVisitor {
     @Override
     public void observed(Event event) {
         lastTime = event.time();
-        cluster.onEvent(event);
+        JsonNode entry = event.partitions().path(subject.partitionName());
+        if (entry.has("leader")) {
+            String state = describeState(entry);
+            if (!state.equals(lastState) && stateChanges.size() < MAX_STATE_CHANGES) {
+                stateChanges.add(new TimelineEntry(event.index(), event.time(), Kind.CLUSTER, "cluster: " + state));
+                lastState = state;
+            }
+        }
     }
 
     @Override
     public void neverCompleted(OpenOperation operation) {
         for (int note = 0; note < operation.notes(); note++) {
-            sends.add(
-                    new TimelineEntry(
-                            operation.invokeIndex(),
-                            lastTime,
-                            Kind.COMPLETED,
-                            "the send of " + describeValue(operation.mark(note)) + " never completed"),
-                    operation.process());
+            String text = "the send of " + describeValue(operation.mark(note)) + " never completed";
+            sends.add(operation.process(), operation.invokeIndex(), lastTime, Kind.COMPLETED, text);
         }
     }
 
-    /** Collects each observer event in which a partition's leader, epoch or ISR changed. */
-    static final class ClusterTrace {
-        /** Maximum number of changes to keep. */
-        private static final int MAX_CHANGES = 10_000;
-
-        private final String partition;
-        private final List<TimelineEntry> changes = new ArrayList<>();
-        private String state = "";
-
-        ClusterTrace(String partition) {
-            this.partition = partition;
+    private static String describeState(JsonNode entry) {
+        JsonNode leader = entry.get("leader");
+        boolean led = leader.isIntegralNumber() && leader.asLong() >= 0;
+        StringBuilder description = new StringBuilder(led ? "leader " + leader.asLong() : "no leader");
+        if (entry.path("epoch").isIntegralNumber()) {
+            description.append(", epoch ").append(entry.get("epoch").asLong());
         }
-
-        void onEvent(Event event) {
-            JsonNode entry = event.partitions().get(partition);
-            if (entry == null || !entry.has("leader")) {
-                return;
-            }
-            String seen = description(entry);
-            if (!seen.equals(state) && changes.size() < MAX_CHANGES) {
-                changes.add(new TimelineEntry(event.index(), event.time(), Kind.CLUSTER, "cluster: " + seen));
-                state = seen;
-            }
+        if (entry.path("isr").isArray()) {
+            List<String> isr = new ArrayList<>();
+            entry.get("isr").forEach(replica -> isr.add(replica.asString("?")));
+            description.append(", ISR ").append(isr.isEmpty() ? "empty" : String.join(",", isr));
         }
-
-        private static String description(JsonNode entry) {
-            JsonNode leader = entry.get("leader");
-            boolean led = leader.isIntegralNumber() && leader.asLong() >= 0;
-            StringBuilder description = new StringBuilder(led ? "leader " + leader.asLong() : "no leader");
-            if (entry.path("epoch").isIntegralNumber()) {
-                description.append(", epoch ").append(entry.get("epoch").asLong());
-            }
-            if (entry.path("isr").isArray()) {
-                List<String> isr = new ArrayList<>();
-                entry.get("isr").forEach(replica -> isr.add(replica.asString("?")));
-                description.append(", ISR ").append(isr.isEmpty() ? "empty" : String.join(",", isr));
-            }
-            return description.toString();
-        }
-
-        List<TimelineEntry> timelineEntries() {
-            return changes;
-        }
+        return description.toString();
     }
 }

@@ -77,9 +77,7 @@ public record Contract(
         return ContractJson.read(ContractJson.write(this).put("eligible-leader-replicas", value), this);
     }
 
-    /**
-     * Returns the contract that holds if a run switches between this one and another: the weaker of each topic setting.
-     */
+    /** Returns the contract of a run that switches between this one and another: the weaker of each topic setting. */
     public Contract orWeaker(Contract other) {
         return new Contract(
                 acks,

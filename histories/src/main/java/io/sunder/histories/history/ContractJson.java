@@ -6,6 +6,7 @@ import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -100,5 +101,26 @@ public final class ContractJson {
             throw new IllegalArgumentException("contract field " + field + " must be an integer, found " + found);
         }
         return found.asInt();
+    }
+
+    /** Converts contract fields from text to JSON, or throws {@link IllegalArgumentException} if one is invalid. */
+    public static ObjectNode parseFields(Map<String, String> fields) {
+        ObjectNode known = write(Contract.strictest());
+        ObjectNode node = JsonNodeFactory.instance.objectNode();
+        fields.forEach((field, value) -> {
+            if (!known.has(field)) {
+                throw new IllegalArgumentException(
+                        "a contract has no field '" + field + "'; it has " + String.join(", ", known.propertyNames()));
+            }
+            if (known.get(field).isBoolean() && (value.equals("true") || value.equals("false"))) {
+                node.put(field, value.equals("true"));
+            } else if (known.get(field).isNumber() && value.matches("\\d{1,9}")) {
+                node.put(field, Integer.parseInt(value));
+            } else {
+                node.put(field, value);
+            }
+        });
+        read(node, Contract.strictest());
+        return node;
     }
 }

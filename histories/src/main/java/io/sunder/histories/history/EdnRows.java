@@ -143,7 +143,7 @@ public final class EdnRows implements Closeable {
             int first = source.peekValue();
             if (!started) {
                 started = true;
-                first = begin(first);
+                first = enterSequence(first);
             }
             line = source.line();
             boolean last = first == EdnSource.END_OF_INPUT || first == closingBracket;
@@ -156,7 +156,7 @@ public final class EdnRows implements Closeable {
     }
 
     /** Enters the vector or list that encloses all rows, if there is one. */
-    private int begin(int first) throws IOException {
+    private int enterSequence(int first) throws IOException {
         if (first != '[' && first != '(') {
             return first;
         }

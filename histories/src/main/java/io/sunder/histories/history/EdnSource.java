@@ -68,7 +68,7 @@ final class EdnSource implements Parseable {
     /** Skips white space, commas and comments. Returns the next character, unconsumed, or {@link #END_OF_INPUT}. */
     int peekValue() throws IOException {
         pushBack();
-        beginValue();
+        startValue();
         boolean comment = false;
         int next = read();
         while (next != END_OF_INPUT && (comment || next == ';' || next == ',' || Character.isWhitespace(next))) {
@@ -80,11 +80,11 @@ final class EdnSource implements Parseable {
             unread = next;
             pushBack();
         }
-        beginValue();
+        startValue();
         return next;
     }
 
-    private void beginValue() {
+    private void startValue() {
         depth = 0;
         characters = 0;
         state = LexerState.CODE;

@@ -29,6 +29,7 @@ final class EdnToJson {
     static final List<String> LEADING_FIELDS = List.of("index", "time", "process", "type", "f", "value");
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private long line;
 
     /**
      * Returns a row as a line of JSON, followed by a newline and a zero byte.
@@ -37,20 +38,19 @@ final class EdnToJson {
      * @param line the line number for error messages
      */
     byte[] row(Map<?, ?> map, long count, long line) {
+        this.line = line;
         bytes.reset();
         try (JsonGenerator out = MAPPER.createGenerator(bytes)) {
             row(map, count, out);
         } catch (JacksonException e) {
             throw new EdnRowException(line, "cannot be converted to JSON: " + e.getOriginalMessage());
-        } catch (DuplicateNameException e) {
-            throw new EdnRowException(line, e.getMessage());
         }
         bytes.write('\n');
         bytes.write(0);
         return bytes.toByteArray();
     }
 
-    private static void row(Map<?, ?> map, long count, JsonGenerator out) {
+    private void row(Map<?, ?> map, long count, JsonGenerator out) {
         Set<String> written = new HashSet<>();
         out.writeStartObject();
         boolean header = map.containsKey(Keyword.newKeyword("format"));
@@ -71,9 +71,9 @@ final class EdnToJson {
         out.writeEndObject();
     }
 
-    private static void field(String name, @Nullable Object value, Set<String> written, JsonGenerator out) {
+    private void field(String name, @Nullable Object value, Set<String> written, JsonGenerator out) {
         if (!written.add(name)) {
-            throw new DuplicateNameException("two keys of a map are both " + name);
+            throw new EdnRowException(line, "two keys of a map are both " + name);
         }
         out.writeName(name);
         value(value, out);
@@ -89,7 +89,7 @@ final class EdnToJson {
         return (prefix.isEmpty() ? "" : prefix + "/") + tagged.getTag().getName();
     }
 
-    private static void value(@Nullable Object wrapped, JsonGenerator out) {
+    private void value(@Nullable Object wrapped, JsonGenerator out) {
         Object value = untagged(wrapped);
         if (value == null) {
             out.writeNull();
@@ -119,7 +119,7 @@ final class EdnToJson {
         }
     }
 
-    private static void map(Map<?, ?> map, JsonGenerator out) {
+    private void map(Map<?, ?> map, JsonGenerator out) {
         Set<String> written = new HashSet<>();
         out.writeStartObject();
         map.forEach((key, value) -> field(name(key), value, written, out));
@@ -129,13 +129,5 @@ final class EdnToJson {
     /** Returns the string form of a map key, keyword or symbol. */
     private static String name(@Nullable Object key) {
         return key instanceof Keyword keyword ? keyword.toString().substring(1) : String.valueOf(key);
-    }
-
-    private static final class DuplicateNameException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        DuplicateNameException(String message) {
-            super(message);
-        }
     }
 }

@@ -29,11 +29,7 @@ public final class EdnWriter {
         this.out = out;
     }
 
-    /**
-     * Writes one row and a newline.
-     *
-     * @param row positioned at the row's START_OBJECT; on return, at its END_OBJECT
-     */
+    /** Writes one row and a newline. The parser moves from the row's START_OBJECT to its END_OBJECT. */
     public void row(JsonParser row) throws IOException {
         Names valueNames = Names.PARTITIONS;
         String separator = "{";
@@ -49,7 +45,7 @@ public final class EdnWriter {
                 valueNames = name.equals("process") ? Names.KEYWORDS : valueNames; // the nemesis or the observer
                 keyword(row.getString());
             } else if (name.equals("value") && token == JsonToken.START_ARRAY) {
-                operations(row);
+                array(row, index -> microOperation(row));
             } else {
                 value(row, name.equals("value") ? valueNames : Names.KEYWORDS);
             }
@@ -57,40 +53,26 @@ public final class EdnWriter {
         out.write(separator.equals("{") ? "{}\n" : "}\n");
     }
 
-    private void operations(JsonParser row) throws IOException {
-        String separator = "[";
-        while (row.nextToken() != JsonToken.END_ARRAY) {
-            out.write(separator);
-            separator = " ";
-            if (row.currentToken() == JsonToken.START_ARRAY) {
-                operation(row);
-            } else {
-                value(row, Names.KEYWORDS);
-            }
+    /** Writes an element of an event's value. If it is a micro-operation, its name becomes a keyword. */
+    private void microOperation(JsonParser row) throws IOException {
+        if (row.currentToken() != JsonToken.START_ARRAY) {
+            value(row, Names.KEYWORDS);
+            return;
         }
-        out.write(separator.equals("[") ? "[]" : "]");
-    }
-
-    private void operation(JsonParser row) throws IOException {
-        String separator = "[";
-        while (row.nextToken() != JsonToken.END_ARRAY) {
-            boolean first = separator.equals("[");
-            out.write(separator);
-            separator = " ";
-            if (first && row.currentToken() == JsonToken.VALUE_STRING) {
+        array(row, index -> {
+            if (index == 0 && row.currentToken() == JsonToken.VALUE_STRING) {
                 keyword(row.getString());
             } else {
                 value(row, Names.PARTITIONS);
             }
-        }
-        out.write(separator.equals("[") ? "[]" : "]");
+        });
     }
 
     /** The parser's nesting limit bounds the recursion. */
     private void value(JsonParser row, Names names) throws IOException {
         switch (row.currentToken()) {
             case START_OBJECT -> object(row, names);
-            case START_ARRAY -> array(row, names);
+            case START_ARRAY -> array(row, index -> value(row, names));
             case VALUE_STRING -> string(row.getString());
             case VALUE_NUMBER_INT -> integer(row);
             case VALUE_NUMBER_FLOAT -> decimal(row.getDecimalValue());
@@ -112,14 +94,19 @@ public final class EdnWriter {
         out.write(separator.equals("{") ? "{}" : "}");
     }
 
-    private void array(JsonParser row, Names names) throws IOException {
-        String separator = "[";
-        while (row.nextToken() != JsonToken.END_ARRAY) {
-            out.write(separator);
-            separator = " ";
-            value(row, names);
+    private interface ElementWriter {
+        void write(int index) throws IOException;
+    }
+
+    private void array(JsonParser row, ElementWriter element) throws IOException {
+        out.write('[');
+        for (int index = 0; row.nextToken() != JsonToken.END_ARRAY; index++) {
+            if (index > 0) {
+                out.write(' ');
+            }
+            element.write(index);
         }
-        out.write(separator.equals("[") ? "[]" : "]");
+        out.write(']');
     }
 
     private void integer(JsonParser row) throws IOException {

@@ -158,10 +158,7 @@ public final class Event {
         return producer;
     }
 
-    /**
-     * For a rebalance, returns the invocation index of the enclosing operation, or the event's own index if there is
-     * none.
-     */
+    /** For a rebalance, returns the invocation index of the enclosing operation, or else the event's own index. */
     public long enclosingInvokeIndex() {
         return enclosingInvokeIndex < 0 ? index : enclosingInvokeIndex;
     }
@@ -203,6 +200,16 @@ public final class Event {
     /** Returns the acknowledged offset, or {@link #UNKNOWN_OFFSET}. */
     public long sendOffset(int i) {
         return sendOffsets[i];
+    }
+
+    /** Returns the acknowledged offset of a value that was sent to a partition, or {@link #UNKNOWN_OFFSET}. */
+    public long offsetOfSent(int partition, long sentValue) {
+        for (int i = 0; i < sends; i++) {
+            if (sendPartitions[i] == partition && sendValues[i] == sentValue) {
+                return sendOffsets[i];
+            }
+        }
+        return UNKNOWN_OFFSET;
     }
 
     public long sendValue(int i) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,30 +21,51 @@ public final class FaultEffects {
     /** One effect of a fault. Its name in files is the constant in kebab case, such as {@code data-loss}. */
     public enum Effect {
         /** Messages on these links, such as {@code 2>1} or {@code client>1}, are lost, held or delayed. */
-        PARTITION(false),
+        PARTITION(
+                false,
+                "cut",
+                "blackhole",
+                "stall",
+                "delay",
+                "throttle",
+                "limit",
+                "reset",
+                "hold",
+                "drop",
+                "close",
+                "partition",
+                "isolate",
+                "halves",
+                "bridge",
+                "majority-ring"),
         /** These nodes are disconnected from a controller, so they may not learn of a new leader. */
         CONTROLLER_PARTITION(true),
         /** The processes of these nodes are killed. */
-        CRASH(true),
+        CRASH(true, "kill", "lose-unflushed", "wipe", "corrupt"),
         /** These nodes are, or will be, shut down gracefully, and serve requests until they exit. */
-        SHUTDOWN(true),
+        SHUTDOWN(true, "stop", "restart", "rolling-restart", "upgrade", "disk-full"),
         /** The processes of these nodes are paused. */
-        PAUSE(true),
+        PAUSE(true, "pause"),
         /** These nodes lose data on disk. */
-        DATA_LOSS(true),
+        DATA_LOSS(true, "lose-unflushed", "wipe"),
         /** Data on the disks of these nodes is corrupted, and the nodes may restart with it. */
-        CORRUPTION(true),
+        CORRUPTION(true, "corrupt"),
         /** These partitions are reassigned. A node that is removed from a partition deletes its log. */
-        REASSIGNMENT(false),
+        REASSIGNMENT(false, "reassign"),
         /** A leader election within the ISR is requested for these partitions. */
         ELECTION(false),
         /** A leader election is requested for these partitions, outside the ISR if necessary. */
-        UNCLEAN_ELECTION(false);
+        UNCLEAN_ELECTION(false, "elect-unclean");
 
         private final boolean onNodes;
 
-        Effect(boolean onNodes) {
+        /** The fault kinds that imply this effect, for events without {@code effects}, as other tools write them. */
+        @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list
+        private final List<String> impliedBy;
+
+        Effect(boolean onNodes, String... impliedBy) {
             this.onNodes = onNodes;
+            this.impliedBy = List.of(impliedBy);
         }
 
         private String json() {
@@ -67,40 +87,6 @@ public final class FaultEffects {
 
     private static final Pattern ID = Pattern.compile("\\d{1,9}");
     private static final Pattern LINK = Pattern.compile("\\d{1,9}>\\d{1,9}");
-
-    /** The fault kinds that imply each effect, for events without {@code effects}, as other tools write them. */
-    private static final Map<Effect, List<String>> BY_KIND = new EnumMap<>(Map.of(
-            Effect.PARTITION,
-            List.of(
-                    "cut",
-                    "blackhole",
-                    "stall",
-                    "delay",
-                    "throttle",
-                    "limit",
-                    "reset",
-                    "hold",
-                    "drop",
-                    "close",
-                    "partition",
-                    "isolate",
-                    "halves",
-                    "bridge",
-                    "majority-ring"),
-            Effect.CRASH,
-            List.of("kill", "lose-unflushed", "wipe", "corrupt"),
-            Effect.SHUTDOWN,
-            List.of("stop", "restart", "rolling-restart", "upgrade", "disk-full"),
-            Effect.PAUSE,
-            List.of("pause"),
-            Effect.DATA_LOSS,
-            List.of("lose-unflushed", "wipe"),
-            Effect.CORRUPTION,
-            List.of("corrupt"),
-            Effect.REASSIGNMENT,
-            List.of("reassign"),
-            Effect.UNCLEAN_ELECTION,
-            List.of("elect-unclean")));
 
     private final Map<Effect, List<String>> affected;
 
@@ -141,13 +127,13 @@ public final class FaultEffects {
         if (effect == Effect.CONTROLLER_PARTITION) {
             // A node at either end of a link may have lost a controller. Clients are not nodes.
             return targets.stream()
-                    .filter(target -> BY_KIND.get(Effect.PARTITION).contains(kind))
+                    .filter(target -> Effect.PARTITION.impliedBy.contains(kind))
                     .filter(target ->
                             !target.contains(">") || LINK.matcher(target).matches())
                     .flatMap(target -> ids(target, Integer.MAX_VALUE))
                     .toList();
         }
-        if (!BY_KIND.getOrDefault(effect, List.of()).contains(kind)) {
+        if (!effect.impliedBy.contains(kind)) {
             return List.of();
         }
         return effect.onNodes

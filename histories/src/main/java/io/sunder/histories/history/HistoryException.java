@@ -11,11 +11,7 @@ public final class HistoryException extends SunderException {
 
     private final long line;
 
-    /**
-     * Creates an exception for a line of a file.
-     *
-     * @param line counted from 1, or 0 if the error is not specific to a line
-     */
+    /** Creates an exception for a line of a file, counted from 1, or for the whole file if {@code line} is 0. */
     public HistoryException(Path file, long line, String reason) {
         this(file.toString(), line, reason);
     }

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -109,10 +111,9 @@ public record HistoryHeader(
             throw new IllegalArgumentException("the header's format must be \"" + FORMAT + "\", found " + format);
         }
         Contract contract = contract(node);
-        JsonNode claimNode = node.get("claim");
-        Optional<Contract> claim = claimNode == null || claimNode.isNull()
-                ? Optional.empty()
-                : Optional.of(ContractJson.read(claimNode, contract));
+        Optional<Contract> claim = node.hasNonNull("claim")
+                ? Optional.of(ContractJson.read(node.get("claim"), contract))
+                : Optional.empty();
         return new HistoryHeader(
                 text(node, "run"),
                 number(node, "seed", 0),
@@ -136,13 +137,7 @@ public record HistoryHeader(
 
     private static List<HeaderTopic> topics(JsonNode node) {
         List<HeaderTopic> topics = new ArrayList<>();
-        JsonNode found = node.get("topics");
-        if (found == null || found.isNull()) {
-            return topics;
-        }
-        if (!found.isArray()) {
-            throw new IllegalArgumentException("the header's topics must be an array, found " + found);
-        }
+        JsonNode found = field(node, "topics", JsonNode::isArray, "an array");
         for (JsonNode topic : found) {
             topics.add(
                     topic.isString()
@@ -169,12 +164,10 @@ public record HistoryHeader(
                 !node.has("slice"));
     }
 
-    private static boolean isExpected(JsonNode expect, String field) {
-        JsonNode found = expect.get(field);
-        if (found != null && !found.isBoolean()) {
-            throw new IllegalArgumentException("the header's " + field + " must be true or false, found " + found);
-        }
-        return found == null || found.asBoolean();
+    private static boolean isExpected(JsonNode expect, String name) {
+        return !expect.has(name)
+                || require(expect.get(name), name, JsonNode::isBoolean, "true or false")
+                        .asBoolean();
     }
 
     /** Kafka's verifiable producer sets retries=0, but earlier imports of its output did not record that. */
@@ -187,35 +180,28 @@ public record HistoryHeader(
         return sentOnce ? contract.withoutRetries() : contract;
     }
 
-    private static String text(JsonNode node, String field) {
-        JsonNode found = node.get(field);
-        if (found == null || found.isNull()) {
-            return "";
-        }
-        if (!found.isValueNode()) {
-            throw new IllegalArgumentException("the header's " + field + " must be a string, found " + found);
-        }
-        return found.asString();
+    private static String text(JsonNode node, String name) {
+        return field(node, name, JsonNode::isValueNode, "a string").asString("");
     }
 
-    private static long number(JsonNode node, String field, long defaultValue) {
-        JsonNode found = node.get(field);
-        if (found == null || found.isNull()) {
-            return defaultValue;
-        }
-        if (!found.isIntegralNumber() || !found.canConvertToLong()) {
-            throw new IllegalArgumentException("the header's " + field + " must be an integer, found " + found);
-        }
-        return found.asLong();
+    private static long number(JsonNode node, String name, long defaultValue) {
+        Predicate<JsonNode> isLong = value -> value.isIntegralNumber() && value.canConvertToLong();
+        return field(node, name, isLong, "an integer").asLong(defaultValue);
     }
 
-    /**
-     * A topic of a run.
-     *
-     * @param name the topic name
-     * @param partitions the number of partitions
-     * @param replicationFactor the number of replicas of each partition
-     */
+    /** Returns a validated field, or a missing node if the field is absent or null. */
+    private static JsonNode field(JsonNode node, String name, Predicate<JsonNode> valid, String expected) {
+        return node.hasNonNull(name) ? require(node.get(name), name, valid, expected) : MissingNode.getInstance();
+    }
+
+    private static JsonNode require(JsonNode value, String name, Predicate<JsonNode> valid, String expected) {
+        if (!valid.test(value)) {
+            throw new IllegalArgumentException("the header's " + name + " must be " + expected + ", found " + value);
+        }
+        return value;
+    }
+
+    /** A topic of a run, with its number of partitions and the number of replicas of each. */
     public record HeaderTopic(String name, int partitions, int replicationFactor) {}
 
     /**

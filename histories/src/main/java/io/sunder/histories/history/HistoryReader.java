@@ -60,8 +60,7 @@ public final class HistoryReader {
         try {
             batches();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new HistoryException(source.where(), 0, "reading was interrupted");
+            throw source.interrupted();
         } finally {
             parser.interrupt();
         }
@@ -81,7 +80,7 @@ public final class HistoryReader {
                     visit(batch.event(i), operations.accept(batch.event(i)), visitor);
                     events++;
                 } catch (MalformedEventException e) {
-                    throw new HistoryException(source.where(), batch.line(i), e.getMessage());
+                    throw source.error(batch.line(i), e.getMessage());
                 }
             }
             batch.failure().ifPresent(HistoryReader::rethrow);
@@ -174,7 +173,7 @@ public final class HistoryReader {
                 throw new MalformedEventException("process " + event.process() + " invokes " + event.f() + " while its "
                         + operation.f + " of event " + operation.invokeIndex + " is still open");
             }
-            operation.begin(event);
+            operation.start(event);
             return operation;
         }
 

@@ -1,8 +1,9 @@
 package io.sunder.histories.history;
 
+import static io.sunder.histories.history.LineBuffer.ascii;
+
 import io.sunder.histories.history.Contract.Acks;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -112,11 +113,7 @@ public final class HistoryRecorder implements AutoCloseable {
         return append(encodeSend(process, partition, value));
     }
 
-    /**
-     * Records the invocation of a send, with its producer.
-     *
-     * @param recordKey the record's key, or null
-     */
+    /** Records the invocation of a send, with its producer and its record key, if it has one. */
     public long invokeSend(
             int process, String partition, long value, ProducerInfo producer, @Nullable String recordKey) {
         LineBuffer tail = encodeSend(process, partition, value);
@@ -129,7 +126,7 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     private LineBuffer encodeSend(int process, String partition, long value) {
-        LineBuffer tail = begin(process, EventType.INVOKE, OperationKind.SEND);
+        LineBuffer tail = startEvent(process, EventType.INVOKE, OperationKind.SEND);
         return tail.put(SEND)
                 .put(encoded(partition))
                 .put(',')
@@ -147,7 +144,7 @@ public final class HistoryRecorder implements AutoCloseable {
     public long completeSend(
             EventType type, int process, String partition, long offset, long value, @Nullable String error) {
         requireCompletion(type);
-        LineBuffer tail = begin(process, type, OperationKind.SEND);
+        LineBuffer tail = startEvent(process, type, OperationKind.SEND);
         tail.put(SEND).put(encoded(partition)).put(',');
         if (type == EventType.OK) {
             offset(tail.put('['), offset).put(',').put(value).put(']');
@@ -159,11 +156,11 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     public long invokePoll(int process) {
-        return append(begin(process, EventType.INVOKE, OperationKind.POLL).put(POLL));
+        return append(startEvent(process, EventType.INVOKE, OperationKind.POLL).put(POLL));
     }
 
     public long okPoll(int process, PolledRecords records) {
-        LineBuffer tail = begin(process, EventType.OK, OperationKind.POLL).put(POLLED);
+        LineBuffer tail = startEvent(process, EventType.OK, OperationKind.POLL).put(POLLED);
         records.write(tail, this::encoded);
         return append(tail.put(']').put(']'));
     }
@@ -175,29 +172,26 @@ public final class HistoryRecorder implements AutoCloseable {
      */
     public long completePoll(EventType failOrInfo, int process, @Nullable String error) {
         requireUnsuccessful(failOrInfo);
-        return append(error(begin(process, failOrInfo, OperationKind.POLL).put(POLL), error));
+        return append(error(startEvent(process, failOrInfo, OperationKind.POLL).put(POLL), error));
     }
 
-    /**
-     * Records the invocation or completion of an assignment.
-     *
-     * @param seekToBeginning whether the process seeks to the beginning of the assigned partitions
-     */
+    /** Records the invocation or completion of an assignment, which may include a seek to the beginning. */
     public long assign(
             EventType type, int process, List<String> partitions, boolean seekToBeginning, @Nullable String error) {
-        LineBuffer tail = partitions(begin(process, type, OperationKind.ASSIGN), partitions);
+        LineBuffer tail = partitions(startEvent(process, type, OperationKind.ASSIGN), partitions);
         tail.put(SEEK).put(seekToBeginning ? TRUE : FALSE);
         return append(error(tail, error));
     }
 
     /** Records the invocation or completion of a group member's subscription to topics. */
     public long subscribe(EventType type, int process, String group, List<String> topics, @Nullable String error) {
-        return append(error(group(partitions(begin(process, type, OperationKind.SUBSCRIBE), topics), group), error));
+        return append(error(
+                group(partitions(startEvent(process, type, OperationKind.SUBSCRIBE), topics), group), error));
     }
 
     /** Records the invocation or completion of an offset commit, with the offset to resume from for each partition. */
     public long commit(EventType type, int process, String group, Map<String, Long> offsets, @Nullable String error) {
-        return append(error(group(offsets(begin(process, type, OperationKind.COMMIT), offsets), group), error));
+        return append(error(group(offsets(startEvent(process, type, OperationKind.COMMIT), offsets), group), error));
     }
 
     /**
@@ -209,7 +203,7 @@ public final class HistoryRecorder implements AutoCloseable {
      */
     public long rebalance(
             int process, String group, Map<String, Long> assigned, List<String> revoked, List<String> lost) {
-        LineBuffer tail = begin(process, EventType.INFO, OperationKind.REBALANCE)
+        LineBuffer tail = startEvent(process, EventType.INFO, OperationKind.REBALANCE)
                 .put(REBALANCED)
                 .put(encoded(group));
         partitions(offsets(tail.put(ASSIGNED), assigned).put(REVOKED), revoked);
@@ -218,12 +212,12 @@ public final class HistoryRecorder implements AutoCloseable {
 
     /** Records the invocation or completion of a share group acknowledgement, with the offsets for each partition. */
     public long acknowledge(EventType type, int process, Map<String, List<Long>> offsets, @Nullable String error) {
-        return append(
-                error(begin(process, type, OperationKind.ACKNOWLEDGE).put(JSON.writeValueAsBytes(offsets)), error));
+        return append(error(
+                startEvent(process, type, OperationKind.ACKNOWLEDGE).put(JSON.writeValueAsBytes(offsets)), error));
     }
 
     public long invokeTransaction(int process, RecordedTransaction transaction) {
-        LineBuffer tail = begin(process, EventType.INVOKE, OperationKind.TXN);
+        LineBuffer tail = startEvent(process, EventType.INVOKE, OperationKind.TXN);
         transaction.write(tail, this::encoded, false);
         if (transaction.keyed()) {
             transaction.writeRecordKeys(tail.put(RECORD_KEYS), this::encoded);
@@ -239,7 +233,7 @@ public final class HistoryRecorder implements AutoCloseable {
     public long completeTransaction(
             EventType type, int process, RecordedTransaction transaction, @Nullable String error) {
         requireCompletion(type);
-        LineBuffer tail = begin(process, type, OperationKind.TXN);
+        LineBuffer tail = startEvent(process, type, OperationKind.TXN);
         transaction.write(tail, this::encoded, true);
         if (transaction.committing()) {
             tail.put(COMMIT_INVOKED).put(transaction.commitInvoked());
@@ -261,16 +255,16 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     public long invokeEndOffsets(int process, List<String> partitions) {
-        return append(partitions(begin(process, EventType.INVOKE, OperationKind.END_OFFSETS), partitions));
+        return append(partitions(startEvent(process, EventType.INVOKE, OperationKind.END_OFFSETS), partitions));
     }
 
     public long okEndOffsets(int process, Map<String, Long> offsets) {
-        return append(offsets(begin(process, EventType.OK, OperationKind.END_OFFSETS), offsets));
+        return append(offsets(startEvent(process, EventType.OK, OperationKind.END_OFFSETS), offsets));
     }
 
     public long completeEndOffsets(EventType failOrInfo, int process, List<String> partitions, @Nullable String error) {
         requireUnsuccessful(failOrInfo);
-        return append(error(partitions(begin(process, failOrInfo, OperationKind.END_OFFSETS), partitions), error));
+        return append(error(partitions(startEvent(process, failOrInfo, OperationKind.END_OFFSETS), partitions), error));
     }
 
     /** Records the invocation of a read of one replica's logs. */
@@ -279,7 +273,7 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     public long okReplicaRead(int process, ReplicaLogRead read) {
-        LineBuffer tail = begin(process, EventType.OK, OperationKind.REPLICA_READ);
+        LineBuffer tail = startEvent(process, EventType.OK, OperationKind.REPLICA_READ);
         read.write(tail, this::encoded);
         return append(tail);
     }
@@ -291,22 +285,19 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     private LineBuffer replicaPartitions(int process, EventType type, int replica, List<String> partitions) {
-        LineBuffer tail =
-                begin(process, type, OperationKind.REPLICA_READ).put(REPLICA).put(replica);
+        LineBuffer tail = startEvent(process, type, OperationKind.REPLICA_READ)
+                .put(REPLICA)
+                .put(replica);
         return partitions(tail.put(REPLICA_KEYS), partitions).put('}');
     }
 
     /** Records that a process's client crashed. The replacement client must use a new process number. */
     public long crash(int process, @Nullable String error) {
-        return append(error(begin(process, EventType.INFO, OperationKind.CRASH).put(NULL), error));
+        return append(
+                error(startEvent(process, EventType.INFO, OperationKind.CRASH).put(NULL), error));
     }
 
-    /**
-     * Records an event of an operation that has no dedicated method.
-     *
-     * @param f the operation name
-     * @param value the value, as it appears in the file
-     */
+    /** Records an event of an operation that has no dedicated method. {@code f} is the operation's name. */
     public long operation(EventType type, int process, String f, JsonNode value, @Nullable String error) {
         return append(error(encodeGeneric(tail().put(PROCESS).put(process), type, f, value), error));
     }
@@ -329,11 +320,7 @@ public final class HistoryRecorder implements AutoCloseable {
         return appendInfo("nemesis", kind, value);
     }
 
-    /**
-     * Records the partition states that the observer saw.
-     *
-     * @param value the state of each partition: {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3]}}}
-     */
+    /** Records the observed state of each partition: {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3]}}}. */
     public long observe(Map<String, ?> value) {
         return appendInfo("observer", "cluster", value);
     }
@@ -368,7 +355,7 @@ public final class HistoryRecorder implements AutoCloseable {
         return tail.put(VALUE).put(JSON.writeValueAsBytes(value));
     }
 
-    private LineBuffer begin(int process, EventType type, OperationKind kind) {
+    private LineBuffer startEvent(int process, EventType type, OperationKind kind) {
         return tail().put(PROCESS).put(process).put(TYPES.get(type)).put(KINDS.get(kind));
     }
 
@@ -442,15 +429,11 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     private static <E extends Enum<E>> Map<E, byte[]> encodeAll(Class<E> type, Function<E, String> text) {
-        Map<E, byte[]> encodeAll = new EnumMap<>(type);
+        Map<E, byte[]> encoded = new EnumMap<>(type);
         for (E constant : type.getEnumConstants()) {
-            encodeAll.put(constant, ascii(text.apply(constant)));
+            encoded.put(constant, ascii(text.apply(constant)));
         }
-        return encodeAll;
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
+        return encoded;
     }
 
     /** Signals that the history cannot be written, for example because the disk is full. Later events are lost. */

@@ -69,9 +69,20 @@ public final class HistorySource {
         return file;
     }
 
-    private enum Syntax {
-        JSON_LINES,
-        EDN
+    /** Returns an exception for a line, counted from 1, or for the whole source if {@code line} is 0. */
+    public HistoryException error(long line, String reason) {
+        return new HistoryException(where, line, reason);
+    }
+
+    /** Returns an exception for a read that failed at a line; see {@link #error}. */
+    public HistoryException unreadable(long line, IOException cause) {
+        return error(line, "cannot be read: " + IoReason.of(cause));
+    }
+
+    /** Restores the thread's interrupt flag, and returns an exception for the interrupted read. */
+    HistoryException interrupted() {
+        Thread.currentThread().interrupt();
+        return error(0, "reading was interrupted");
     }
 
     /**
@@ -88,12 +99,10 @@ public final class HistorySource {
         Opened opened = openRaw();
         if (isScenario(opened.bytes)) {
             opened.bytes.close();
-            throw new HistoryException(
-                    where,
-                    0,
-                    "this is a scenario, not a history; 'sunder run' runs it, 'sunder run --print' only checks it");
+            throw error(
+                    0, "this is a scenario, not a history; 'sunder run' runs it, 'sunder run --print' only checks it");
         }
-        return detectSyntax(opened.bytes) == Syntax.EDN
+        return isEdn(opened.bytes)
                 ? new EdnFeed(where, new EdnRows(opened.bytes), opened.decompressed::isTruncated)
                 : new LineFeed(opened.bytes, opened.decompressed::isTruncated);
     }
@@ -102,11 +111,10 @@ public final class HistorySource {
 
     private Opened openRaw() throws IOException {
         if (file.isPresent() && !Files.isReadable(file.get())) {
-            throw new HistoryException(
-                    where, 0, Files.exists(file.get()) ? "is not readable" : describeMissing(file.get()));
+            throw error(0, Files.exists(file.get()) ? "is not readable" : describeMissing(file.get()));
         }
         if (file.isPresent() && Files.isDirectory(file.get())) {
-            throw new HistoryException(where, 0, "is not a file");
+            throw error(0, "is not a file");
         }
         PeekStream raw = new PeekStream(file.isPresent() ? Files.newInputStream(file.get()) : stream.orElseThrow());
         try {
@@ -139,21 +147,20 @@ public final class HistorySource {
     }
 
     /**
-     * Detects the format. A JSON row starts with a brace and a quote. An EDN row starts with a brace and a colon,
-     * possibly after a bracket, tag or comment.
+     * Distinguishes EDN from JSON Lines. A JSON row starts with a brace and a quote. An EDN row starts with a brace and
+     * a colon, possibly after a bracket, tag or comment.
      */
-    private Syntax detectSyntax(PeekStream bytes) {
+    private boolean isEdn(PeekStream bytes) {
         byte[] start = bytes.peek(DETECTION_BYTES);
         int first = skipSeparators(start, 0);
         if (first == start.length) {
-            return Syntax.JSON_LINES;
+            return false;
         }
-        boolean edn = switch (start[first]) {
+        return switch (start[first]) {
             case '{', '[', '(' -> isEdnInside(start, first + 1);
             case '#', ';' -> true;
             default -> name.contains(".edn");
         };
-        return edn ? Syntax.EDN : Syntax.JSON_LINES;
     }
 
     private boolean isEdnInside(byte[] start, int from) {

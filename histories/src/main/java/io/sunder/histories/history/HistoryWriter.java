@@ -114,12 +114,7 @@ final class HistoryWriter implements Closeable {
             lock.unlock();
         }
         joinUninterruptibly();
-        lock.lock();
-        try {
-            requireHealthy();
-        } finally {
-            lock.unlock();
-        }
+        requireHealthy(); // needs no lock: only the writer thread sets the failure, and it has exited
     }
 
     private void run() {
@@ -129,18 +124,18 @@ final class HistoryWriter implements Closeable {
                 more = writeRound();
             }
         } catch (Throwable t) { // an Error from the compressor or a full heap must not leave callers blocked
-            died(t);
+            threadFailed(t);
         }
         try {
             out.close();
         } catch (IOException e) {
             fail(e);
         } catch (Throwable t) {
-            died(t);
+            threadFailed(t);
         }
     }
 
-    private void died(Throwable t) {
+    private void threadFailed(Throwable t) {
         fail(new IOException("the history writer thread died: " + t, t));
     }
 

@@ -6,8 +6,8 @@ import java.util.Arrays;
 /** A growable byte buffer with the JSON primitives that the recorder needs. Not thread-safe. */
 final class LineBuffer {
     private static final byte[] DIGIT_PAIRS = digitPairs();
-    private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] MIN_LONG = Long.toString(Long.MIN_VALUE).getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] HEX = ascii("0123456789abcdef");
+    private static final byte[] MIN_LONG = ascii(Long.toString(Long.MIN_VALUE));
     private static final int MAX_LONG_CHARACTERS = 20;
 
     private byte[] bytes;
@@ -102,6 +102,10 @@ final class LineBuffer {
             }
         }
         return put('"');
+    }
+
+    static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     private void reserve(int count) {

@@ -46,11 +46,7 @@ final class LineFeed extends RowFeed {
 
     private int firstOfLine;
 
-    /**
-     * Creates a feed for a stream of lines.
-     *
-     * @param truncated returns whether {@code in} ended prematurely
-     */
+    /** {@code truncated} returns whether {@code in} ended prematurely. */
     LineFeed(InputStream in, BooleanSupplier truncated) {
         this.in = in;
         this.truncated = truncated;

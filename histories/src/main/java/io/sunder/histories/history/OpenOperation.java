@@ -25,7 +25,7 @@ public final class OpenOperation {
         this.process = process;
     }
 
-    void begin(Event event) {
+    void start(Event event) {
         open = true;
         kind = event.kind();
         f = event.f();
@@ -80,6 +80,13 @@ public final class OpenOperation {
         partitions[notes] = partition;
         rows[notes] = row;
         marks[notes++] = mark;
+    }
+
+    /** Attaches a note for each send of the invocation, with the value as its mark. */
+    public void noteSends(Event invocation) {
+        for (int i = 0; i < invocation.sends(); i++) {
+            note(invocation.sendPartition(i), 0, invocation.sendValue(i));
+        }
     }
 
     public int notes() {

@@ -1,29 +1,27 @@
 package io.sunder.histories.history;
 
+import java.util.Locale;
+
 /** The kind of an operation, recorded in the field {@code f} of its events. */
 public enum OperationKind {
-    SEND("send"),
-    POLL("poll"),
-    TXN("txn"),
-    ASSIGN("assign"),
-    SUBSCRIBE("subscribe"),
-    END_OFFSETS("end-offsets"),
-    REPLICA_READ("replica-read"),
+    SEND,
+    POLL,
+    TXN,
+    ASSIGN,
+    SUBSCRIBE,
+    END_OFFSETS,
+    REPLICA_READ,
     /** A consumer group commits offsets. */
-    COMMIT("commit"),
+    COMMIT,
     /** A group member's assignment changes. This is a single event without an invocation. */
-    REBALANCE("rebalance"),
+    REBALANCE,
     /** A member of a share group acknowledges records. */
-    ACKNOWLEDGE("acknowledge"),
-    CRASH("crash"),
+    ACKNOWLEDGE,
+    CRASH,
     /** Any other operation. It is counted but not checked. */
-    OTHER("other");
+    OTHER;
 
-    private final String json;
-
-    OperationKind(String json) {
-        this.json = json;
-    }
+    private final String json = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     /** Returns the name used in history files. */
     public String json() {

@@ -79,7 +79,7 @@ public final class PackedHistory {
                 .findFirst()
                 .ifPresent(json -> visitor.header(HistoryHeader.ofJson(tree(json))));
         for (PackedPiece piece : pieces) {
-            begin(piece);
+            startPiece(piece);
             try (DataInputStream in = new DataInputStream(new BufferedInputStream(bytes.open(piece.packed())))) {
                 for (int count = in.readInt(); count != HistoryPacker.END; count = in.readInt()) {
                     readBlock(in);
@@ -97,7 +97,7 @@ public final class PackedHistory {
         return new ReadSummary(events, truncation, truncation.stream().toList());
     }
 
-    private void begin(PackedPiece piece) {
+    private void startPiece(PackedPiece piece) {
         ids = piece.partitions().stream()
                 .mapToInt(load -> partitions.id(load.partition()))
                 .toArray();

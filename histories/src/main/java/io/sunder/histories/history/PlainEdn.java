@@ -1,6 +1,7 @@
 package io.sunder.histories.history;
 
-import java.nio.charset.StandardCharsets;
+import static io.sunder.histories.history.LineBuffer.ascii;
+
 import java.util.Arrays;
 
 /**
@@ -127,9 +128,5 @@ final class PlainEdn {
     private void copy(byte[] from, int start, int count) {
         System.arraycopy(from, start, row, length, count);
         length += count;
-    }
-
-    static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -1,5 +1,7 @@
 package io.sunder.histories.history;
 
+import static io.sunder.histories.history.LineBuffer.ascii;
+
 import java.util.Arrays;
 
 /**
@@ -20,10 +22,8 @@ final class PlainMap {
             table("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_?");
     private static final boolean[] BLANK = table(" ,\n\r\t");
     private static final boolean[] DELIMITER = table(" ,\n\r\t]})");
-    private static final byte[][] LITERALS = {PlainEdn.ascii("nil"), PlainEdn.ascii("true"), PlainEdn.ascii("false")};
-    private static final byte[][] JSON_LITERALS = {
-        PlainEdn.ascii("null"), PlainEdn.ascii("true"), PlainEdn.ascii("false")
-    };
+    private static final byte[][] LITERALS = {ascii("nil"), ascii("true"), ascii("false")};
+    private static final byte[][] JSON_LITERALS = {ascii("null"), ascii("true"), ascii("false")};
 
     private byte[] in = {};
     private int position;

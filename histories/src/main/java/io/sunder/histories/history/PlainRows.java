@@ -1,6 +1,7 @@
 package io.sunder.histories.history;
 
-import java.nio.charset.StandardCharsets;
+import static io.sunder.histories.history.LineBuffer.ascii;
+
 import java.util.Arrays;
 import java.util.stream.Stream;
 
@@ -254,9 +255,5 @@ final class PlainRows {
         boolean same = end <= bytes.length && Arrays.equals(bytes, position, end, token, 0, token.length);
         position = same ? end : position;
         return same;
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -1,6 +1,5 @@
 package io.sunder.histories.history;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,7 +14,7 @@ public final class RecordedTransaction {
     /** Commit was never called. */
     private static final long NEVER = -1;
 
-    private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] NULL = LineBuffer.ascii("null");
 
     private final boolean polls;
     private final List<Send> sends = new ArrayList<>();
@@ -38,20 +37,12 @@ public final class RecordedTransaction {
 
     private record Consumed(String group, String partition, long from, long to) {}
 
-    /**
-     * Creates a transaction without sends.
-     *
-     * @param polls whether the transaction polls before it sends
-     */
+    /** Creates a transaction without sends. If {@code polls} is true, it polls before it sends. */
     public RecordedTransaction(boolean polls) {
         this.polls = polls;
     }
 
-    /**
-     * Adds a send. Call this before the invocation is recorded.
-     *
-     * @param recordKey the record's key, or null
-     */
+    /** Adds a send, with its record key if it has one. Call this before the invocation is recorded. */
     public RecordedTransaction send(String partition, long value, @Nullable String recordKey) {
         sends.add(new Send(Objects.requireNonNull(partition), value, recordKey));
         return this;
@@ -82,11 +73,7 @@ public final class RecordedTransaction {
         consumed.add(new Consumed(group, partition, from, to));
     }
 
-    /**
-     * Marks that commit is about to be called.
-     *
-     * @param nextIndex the current {@link HistoryRecorder#nextIndex()}
-     */
+    /** Marks that commit is about to be called, at the current {@link HistoryRecorder#nextIndex()}. */
     public void commitInvoked(long nextIndex) {
         commitInvoked = nextIndex;
     }

@@ -17,11 +17,7 @@ public final class ReplicaLogRead {
     private final int replica;
     private final List<Log> logs = new ArrayList<>();
 
-    /**
-     * Creates an empty result.
-     *
-     * @param replica the non-negative id of the node whose logs are read
-     */
+    /** Creates an empty result for the node with the id {@code replica}, which must not be negative. */
     public ReplicaLogRead(int replica) {
         if (replica < 0) {
             throw new IllegalArgumentException("a replica's id must not be negative, got " + replica);
@@ -29,13 +25,7 @@ public final class ReplicaLogRead {
         this.replica = replica;
     }
 
-    /**
-     * Starts the log of a partition.
-     *
-     * @param start the log start offset
-     * @param highWatermark the high watermark
-     * @param end the log end offset, exclusive
-     */
+    /** Starts the log of a partition, with its start offset, high watermark and end offset (exclusive). */
     public ReplicaLogRead log(String partition, long start, long highWatermark, long end) {
         logs.add(new Log(
                 Objects.requireNonNull(partition), start, highWatermark, end, new LongPairs(), new LongPairs()));

@@ -69,12 +69,8 @@ public final class Rows {
          */
         void row(JsonParser parser, boolean first) throws InterruptedException;
 
-        /**
-         * Called after a row has been parsed successfully.
-         *
-         * @param line the row's first line, counted from 1
-         */
-        void ended(long line) throws InterruptedException;
+        /** Called after a row has been parsed successfully, with its first line, counted from 1. */
+        default void ended(long line) throws InterruptedException {}
     }
 
     /**
@@ -88,6 +84,15 @@ public final class Rows {
         return new Rows(source, handler).read();
     }
 
+    /** Like {@link #read}, but reports an interrupt as a {@link HistoryException}. */
+    public static Optional<String> forEach(HistorySource source, Handler handler) {
+        try {
+            return read(source, handler);
+        } catch (InterruptedException e) {
+            throw source.interrupted();
+        }
+    }
+
     private Optional<String> read() throws InterruptedException {
         try (RowFeed feed = source.open()) {
             rows(feed);
@@ -98,7 +103,7 @@ public final class Rows {
                                     : "; read up to line " + lastCompleteLine + ", the last complete one"))
                     .or(() -> truncatedRow);
         } catch (IOException e) {
-            throw unreadable(0, e);
+            throw source.unreadable(0, e);
         }
     }
 
@@ -109,7 +114,7 @@ public final class Rows {
                 parseChunk(feed);
             }
         } catch (MalformedEventException | LongLineException e) {
-            throw new HistoryException(source.where(), lastCompleteLine + 1, e.getMessage());
+            throw source.error(lastCompleteLine + 1, e.getMessage());
         }
     }
 
@@ -135,7 +140,7 @@ public final class Rows {
                     row(feed, parser);
                 }
             } catch (MalformedEventException e) {
-                throw new HistoryException(source.where(), rowLine, e.getMessage());
+                throw source.error(rowLine, e.getMessage());
             } catch (JacksonException e) {
                 invalid(feed, parser, e);
             }
@@ -166,25 +171,21 @@ public final class Rows {
     private void invalid(RowFeed feed, JsonParser parser, JacksonException e) {
         long line = feed.line(parser);
         if (e.getCause() instanceof LongLineException tooLong) {
-            throw new HistoryException(source.where(), line, tooLong.getMessage());
+            throw source.error(line, tooLong.getMessage());
         }
         if (e.getCause() instanceof IOException io) {
-            throw unreadable(line, io);
+            throw source.unreadable(line, io);
         }
         if (inRow && feed.row(parser) != lastRow) {
-            throw new HistoryException(source.where(), rowLine, UNFINISHED);
+            throw source.error(rowLine, UNFINISHED);
         }
         if (e instanceof StreamConstraintsException) {
-            throw new HistoryException(source.where(), line, "exceeds a limit: " + e.getOriginalMessage());
+            throw source.error(line, "exceeds a limit: " + e.getOriginalMessage());
         }
         if (!feed.inTruncatedRow()) {
-            throw new HistoryException(source.where(), line, "is not valid JSON: " + e.getOriginalMessage());
+            throw source.error(line, "is not valid JSON: " + e.getOriginalMessage());
         }
         truncatedRow = Optional.of("line " + line + ", the last, is truncated and was ignored");
-    }
-
-    private HistoryException unreadable(long line, IOException e) {
-        return new HistoryException(source.where(), line, "cannot be read: " + IoReason.of(e));
     }
 
     /**
@@ -204,13 +205,7 @@ public final class Rows {
 
         /** Parses rows directly from the bytes of the file. */
         interface FastPath {
-            /**
-             * Tries to parse a row.
-             *
-             * @param buffer contains rows, followed by a zero byte
-             * @param from the start of the row
-             * @return the end of the row, or a negative number if the row needs a parser
-             */
+            /** Tries to parse a row, as {@link Handler#row(byte[], int)} does. */
             int tryParse(byte[] buffer, int from);
 
             /** Confirms that the row just parsed, at the given line, is complete. */

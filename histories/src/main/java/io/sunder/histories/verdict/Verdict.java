@@ -43,10 +43,7 @@ public record Verdict(
         Map<String, Availability> availability,
         long unavailableLimitMs,
         List<String> warnings) {
-    /**
-     * The overall result. {@code INVALID} takes precedence over {@code UNKNOWN}, and {@code UNKNOWN} over
-     * {@code VALID}.
-     */
+    /** The overall result. {@code INVALID} takes precedence over {@code UNKNOWN}, and that over {@code VALID}. */
     public enum Outcome {
         /** The history has enough evidence, and no guarantee was violated. */
         VALID(0),
@@ -127,10 +124,7 @@ public record Verdict(
             return describe(kind, targets);
         }
 
-        /**
-         * Formats a fault kind and its targets. A long list is shortened to its first targets and a count of the
-         * others.
-         */
+        /** Formats a fault kind and its targets. A long list is shortened to its first targets and a count. */
         public static String describe(String kind, List<String> targets) {
             String listed = targets.size() <= MAX_LISTED_TARGETS
                     ? String.join(", ", targets)

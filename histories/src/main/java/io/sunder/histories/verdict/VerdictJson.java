@@ -6,8 +6,10 @@ import io.sunder.histories.verdict.Findings.RecordValue;
 import io.sunder.histories.verdict.Verdict.Availability;
 import io.sunder.histories.verdict.Verdict.CompletionCounts;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>{@code unknown} lists the messages of the unknown reasons. If there are any, {@code unknown-kinds} lists their
  * kinds in the same order.
  */
-final class VerdictJson {
+public final class VerdictJson {
     static final String FORMAT = "sunder-verdict/1";
 
     private VerdictJson() {}
@@ -68,13 +70,11 @@ final class VerdictJson {
     private static void anomalies(ObjectNode node, List<Findings> all) {
         for (Findings findings : all) {
             String kind = findings.kind().json();
+            String anomalyClass = findings.anomalyClass().json();
             if (node.get(kind) instanceof ObjectNode moreSevere) {
-                putFindings(moreSevere.putObject(findings.anomalyClass().json()), findings);
+                putFindings(moreSevere.putObject(anomalyClass), findings);
             } else {
-                putFindings(
-                        node.putObject(kind)
-                                .put("class", findings.anomalyClass().json()),
-                        findings);
+                putFindings(node.putObject(kind).put("class", anomalyClass), findings);
             }
         }
     }
@@ -96,11 +96,10 @@ final class VerdictJson {
 
     private static void extent(ObjectNode node, Extent extent, AnomalyKind kind) {
         node.put("key", extent.partition()).put("count", extent.count()).put("summary", extent.headline(kind));
-        if (!extent.offsets().isEmpty()) {
-            node.put("first-offset", extent.offsets().get(0).first());
-            node.put(
-                    "last-offset",
-                    extent.offsets().get(extent.offsets().size() - 1).last());
+        List<Extent.OffsetRange> offsets = extent.offsets();
+        if (!offsets.isEmpty()) {
+            node.put("first-offset", offsets.get(0).first());
+            node.put("last-offset", offsets.get(offsets.size() - 1).last());
         }
         node.put("from-ms", extent.fromNanos() / 1_000_000)
                 .put("to-ms", extent.toNanos() / 1_000_000)
@@ -115,10 +114,11 @@ final class VerdictJson {
         }
     }
 
-    private static void example(ObjectNode node, AnomalyExample example) {
+    /** Adds the fields of an example to an object. */
+    public static void example(ObjectNode node, AnomalyExample example) {
         node.put("key", example.partition());
         example.offset().ifPresent(offset -> node.put("offset", offset));
-        example.value().ifPresent(value -> value(node, value));
+        example.value().ifPresent(value -> node.set("value", value(value)));
         ArrayNode events = node.putArray("events");
         example.events().forEach(index -> events.add(index.longValue()));
         node.put("explanation", example.explanation());
@@ -128,12 +128,10 @@ final class VerdictJson {
         }
     }
 
-    private static void value(ObjectNode node, RecordValue value) {
-        if (value.integer()) {
-            node.put("value", new java.math.BigInteger(value.text()));
-        } else {
-            node.put("value", value.text());
-        }
+    /** Returns a record value as a JSON number or string. */
+    public static JsonNode value(RecordValue value) {
+        JsonNodeFactory nodes = JsonNodeFactory.instance;
+        return value.integer() ? nodes.numberNode(new BigInteger(value.text())) : nodes.stringNode(value.text());
     }
 
     private static void fault(ObjectNode node, FaultSummary fault) {

@@ -2,6 +2,7 @@ package io.sunder.histories.verdict;
 
 import static io.sunder.histories.verdict.Extent.seconds;
 
+import io.sunder.histories.history.Contract;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -17,9 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Renders a verdict for a terminal: the outcome, operation counts, anomalies, unknown reasons, faults and availability.
- */
+/** Renders a verdict for a terminal: outcome, operation counts, anomalies, unknown reasons, faults and availability. */
 public final class VerdictText {
     private static final int DEFAULT_EXAMPLES = 3;
     private static final int MAX_WINDOWS = 5;
@@ -27,8 +26,16 @@ public final class VerdictText {
     private static final int MAX_GROUPS = 6;
     private static final int KIND_WIDTH = 24;
 
+    // ANSI codes
+    private static final String BOLD = "1";
+    private static final String FAINT = "2";
+    private static final String RED = "31";
+    private static final String GREEN = "32";
+    private static final String YELLOW = "33";
+    private static final String CYAN = "36";
+
     private final StringBuilder text = new StringBuilder();
-    private final Paint paint;
+    private final boolean colours;
 
     /** Causes that were already printed, with the kind under which they appeared. */
     private final Map<List<Extent.Cause>, AnomalyKind> printedCauses = new HashMap<>();
@@ -38,29 +45,22 @@ public final class VerdictText {
     private final int examples;
 
     private VerdictText(boolean colours, int examples) {
-        this.paint = new Paint(colours);
+        this.colours = colours;
         this.examples = examples;
     }
 
-    /**
-     * Renders a verdict with the default number of examples.
-     *
-     * @param colours whether to use ANSI colours
-     * @return lines, each terminated by {@code \n}
-     */
+    /** Renders a verdict as lines that each end in {@code \n}, with ANSI colours if {@code colours} is true. */
     public static String render(Verdict verdict, boolean colours) {
         return render(verdict, colours, DEFAULT_EXAMPLES);
     }
 
-    /**
-     * Renders a verdict with a given number of examples.
-     *
-     * @param examples the maximum number of examples to print for each kind and class
-     */
+    /** Renders a verdict with at most {@code examples} examples of each kind and class. */
     public static String render(Verdict verdict, boolean colours, int examples) {
         VerdictText rendering = new VerdictText(colours, examples);
         rendering.headline(verdict);
-        rendering.contract(verdict);
+        verdict.claim()
+                .ifPresent(claim -> rendering.line("  checked against the claim " + guarantees(claim)
+                        + "; the configuration gives " + guarantees(verdict.contract())));
         rendering.findings(verdict.findings());
         rendering.unknown(verdict.unknownMessages());
         rendering.faults(verdict.faults());
@@ -69,15 +69,17 @@ public final class VerdictText {
     }
 
     private void headline(Verdict verdict) {
-        String word = paint.outcome(verdict.outcome());
+        String outcome =
+                paint(BOLD + ";" + colour(verdict.outcome()), verdict.outcome().name());
         String summary = switch (verdict.outcome()) {
             case VALID -> "no guarantee was violated";
             case INVALID -> "a guarantee was violated";
             case UNKNOWN -> "the evidence is insufficient";
         };
-        painted(word + "  " + Printable.line(verdict.history()) + "  (" + grouped(verdict.events()) + " events): "
-                + summary);
-        warnings(verdict.warnings());
+        appendEscaped(outcome + "  " + Printable.line(verdict.history()) + "  (" + grouped(verdict.events())
+                + " events): " + summary);
+        // Warnings come first, because they may mean that the counts are incomplete.
+        verdict.warnings().forEach(warning -> appendEscaped(paint(RED, "  warning: " + warning)));
         verdict.operations().forEach((f, counts) -> {
             line("  " + pad(f, 14) + right(grouped(counts.ok())) + " ok" + right(grouped(counts.fail())) + " failed"
                     + right(grouped(counts.info())) + " unknown");
@@ -89,28 +91,17 @@ public final class VerdictText {
     private void reasons(String outcome, Map<String, Long> counts) {
         counts.entrySet().stream()
                 .limit(MAX_REASONS)
-                .forEach(reason -> painted(
-                        paint.faint("    " + outcome + right(grouped(reason.getValue())) + "  " + reason.getKey())));
+                .forEach(reason -> appendEscaped(
+                        paint(FAINT, "    " + outcome + right(grouped(reason.getValue())) + "  " + reason.getKey())));
         if (counts.size() > MAX_REASONS) {
-            painted(paint.faint(
-                    "    " + outcome + "           and " + (counts.size() - MAX_REASONS) + " more reasons"));
+            appendEscaped(paint(
+                    FAINT, "    " + outcome + "           and " + (counts.size() - MAX_REASONS) + " more reasons"));
         }
     }
 
-    /** Prints warnings before the counts, because a warning may mean that the counts are incomplete. */
-    private void warnings(List<String> warnings) {
-        warnings.forEach(warning -> painted(paint.bad("  warning: " + warning)));
-    }
-
-    private void contract(Verdict verdict) {
-        verdict.claim()
-                .ifPresent(claim ->
-                        line("  checked against the claim acks=" + claim.acks().json()
-                                + ", idempotence=" + claim.idempotence() + ", unclean-leader-election="
-                                + claim.uncleanLeaderElection() + "; the configuration gives acks="
-                                + verdict.contract().acks().json() + ", idempotence="
-                                + verdict.contract().idempotence() + ", unclean-leader-election="
-                                + verdict.contract().uncleanLeaderElection()));
+    private static String guarantees(Contract contract) {
+        return "acks=" + contract.acks().json() + ", idempotence=" + contract.idempotence()
+                + ", unclean-leader-election=" + contract.uncleanLeaderElection();
     }
 
     private void findings(List<Findings> findings) {
@@ -123,8 +114,8 @@ public final class VerdictText {
                         ? "Anomalies"
                         : "Anomalies that are not violations");
         for (Findings found : findings) {
-            painted("  " + pad(found.kind().json(), KIND_WIDTH) + right(grouped(found.count())) + "  "
-                    + paint.anomalyClass(found.anomalyClass()) + "  "
+            appendEscaped("  " + pad(found.kind().json(), KIND_WIDTH) + right(grouped(found.count())) + "  "
+                    + paint(colour(found.anomalyClass()), found.anomalyClass().json()) + "  "
                     + found.kind().description());
             extents(found);
             found.examples().stream().limit(examples).forEach(this::example);
@@ -139,8 +130,8 @@ public final class VerdictText {
         for (Extent extent :
                 found.extents().stream().limit(Math.max(MAX_GROUPS, examples)).toList()) {
             if (found.count() > 1 || !extent.causes().isEmpty()) {
-                painted("    " + paint.strong(extent.headline(found.kind())) + " (" + extent.describeTimes(found.kind())
-                        + ")");
+                appendEscaped("    " + paint(BOLD, extent.headline(found.kind())) + " ("
+                        + extent.describeTimes(found.kind()) + ")");
             }
             AnomalyKind firstKind =
                     extent.causes().isEmpty() ? null : printedCauses.putIfAbsent(extent.causes(), found.kind());
@@ -181,7 +172,7 @@ public final class VerdictText {
         line("    - " + example.explanation() + " [events " + events + "]");
         example.clause().ifPresent(clause -> line("      allowed: " + clause));
         if (!example.context().isEmpty() && printedContexts.add(example.context())) {
-            painted(paint.faint("      context: " + String.join("; ", example.context())));
+            appendEscaped(paint(FAINT, "      context: " + String.join("; ", example.context())));
         }
     }
 
@@ -203,8 +194,8 @@ public final class VerdictText {
             String end = fault.endNanos().isPresent() ? seconds(fault.endNanos().getAsLong()) : "never healed";
             line("  " + pad(fault.id(), idWidth) + pad(fault.describe(), targetWidth) + seconds(fault.beginNanos())
                     + " - " + end);
-            String missing = fault.optional() ? "no witness (the fault is optional)" : paint.bad("no witness");
-            painted("      "
+            String missing = fault.optional() ? "no witness (the fault is optional)" : paint(RED, "no witness");
+            appendEscaped("      "
                     + fault.witness().map(w -> "witness: " + Printable.line(w)).orElse(missing));
         }
     }
@@ -243,11 +234,11 @@ public final class VerdictText {
     }
 
     private void line(String line) {
-        painted(Printable.line(line));
+        appendEscaped(Printable.line(line));
     }
 
     /** Appends a line in which all text from the history is already escaped. */
-    private void painted(String line) {
+    private void appendEscaped(String line) {
         text.append(line).append('\n');
     }
 
@@ -255,52 +246,32 @@ public final class VerdictText {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
-    private static String pad(String word, int width) {
-        return word.length() >= width ? word + " " : word + " ".repeat(width - word.length());
+    private static String pad(String column, int width) {
+        return column + " ".repeat(Math.max(1, width - column.length()));
     }
 
     private static String right(String number) {
         return " ".repeat(Math.max(1, 9 - number.length())) + number;
     }
 
-    /**
-     * Applies ANSI colours to parts of a verdict.
-     *
-     * @param on whether colours are enabled
-     */
-    record Paint(boolean on) {
-        String outcome(Outcome outcome) {
-            String word = outcome.name().toUpperCase(Locale.ROOT);
-            return switch (outcome) {
-                case VALID -> painted("1;32", word);
-                case INVALID -> painted("1;31", word);
-                case UNKNOWN -> painted("1;33", word);
-            };
-        }
+    /** Escapes text, and applies an ANSI code to it if colours are enabled. */
+    private String paint(String code, String content) {
+        return colours ? "\u001B[" + code + "m" + Printable.line(content) + "\u001B[0m" : Printable.line(content);
+    }
 
-        String anomalyClass(AnomalyClass anomalyClass) {
-            String word = anomalyClass.json();
-            return switch (anomalyClass) {
-                case VIOLATION -> painted("31", word);
-                case ALLOWED -> painted("33", word);
-                case NOTE -> painted("36", word);
-            };
-        }
+    private static String colour(Outcome outcome) {
+        return switch (outcome) {
+            case VALID -> GREEN;
+            case INVALID -> RED;
+            case UNKNOWN -> YELLOW;
+        };
+    }
 
-        String bad(String content) {
-            return painted("31", content);
-        }
-
-        String strong(String content) {
-            return painted("1", content);
-        }
-
-        String faint(String content) {
-            return painted("2", content);
-        }
-
-        private String painted(String code, String content) {
-            return on ? "\u001B[" + code + "m" + Printable.line(content) + "\u001B[0m" : Printable.line(content);
-        }
+    private static String colour(AnomalyClass anomalyClass) {
+        return switch (anomalyClass) {
+            case VIOLATION -> RED;
+            case ALLOWED -> YELLOW;
+            case NOTE -> CYAN;
+        };
     }
 }

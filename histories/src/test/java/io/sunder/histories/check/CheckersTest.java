@@ -9,24 +9,28 @@ class CheckersTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> lostWrites() {
         return Stream.of(
-                historyCase("everything acknowledged was read", "valid", """
+                historyCase("all acknowledged records were read", "valid", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: read a 0=10 1=11
                         """),
-                historyCase("a reader beyond it, no assignment recorded: lost", "invalid lost-write/violation*1", """
+                historyCase(
+                        "a reader without a recorded assignment read past the record",
+                        "invalid lost-write/violation*1",
+                        """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: read a 1=11
                         """),
-                historyCase("passed over within one poll: lost, and no skip", "invalid lost-write/violation*1", """
+                historyCase(
+                        "a record omitted within a poll is lost, not skipped", "invalid lost-write/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
                         2: read a 0=10 2=12
                         3: read a 0=10 2=12
                         """),
-                historyCase("passed over between two polls: lost", "invalid lost-write/violation*1", """
+                historyCase("a record omitted between two polls is lost", "invalid lost-write/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -34,51 +38,54 @@ class CheckersTest extends HistoryCases {
                         2: read a 0=10
                         2: read a 2=12
                         """),
-                historyCase("passed over from the beginning: lost", "invalid lost-write/violation*1", """
+                historyCase(
+                        "a record omitted by a read from the beginning is lost", "invalid lost-write/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: assign-beginning a
                         2: read a 1=11
                         """),
                 historyCase(
-                        "a reader that joined later says nothing of what lies before", "unknown unseen/note*1", """
+                        "a reader that starts later proves nothing about earlier offsets",
+                        "unknown unseen/note*1",
+                        """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: assign a
                         2: read a 1=11
                         """),
-                historyCase("unseen at the end without a final read is only a note", "unknown unseen/note*1", """
+                historyCase("without a final read, an unread last record is only a note", "unknown unseen/note*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: read a 0=10
                         """),
-                historyCase("a send of unknown effect may be missing", "valid", """
+                historyCase("a send with an unknown outcome may be missing", "valid", """
                         1: send a 10 @ 0
                         2: send a 11
                         2: info
                         1: send a 12 @ 2
                         3: read a 0=10 2=12
                         """),
-                historyCase("a send of unknown effect may be there", "valid", """
+                historyCase("a send with an unknown outcome may be read", "valid", """
                         1: send a 10 @ 0
                         2: send a 11
                         2: info
                         3: read a 0=10 1=11
                         """),
-                historyCase("a failed send leaves no hole", "valid", """
+                historyCase("a failed send is not a loss", "valid", """
                         1: send a 10
                         1: fail
                         1: send a 11 @ 0
                         2: read a 0=11
                         """),
-                historyCase("a transaction marker is a hole and no loss", "valid", """
+                historyCase("the gap of a transaction marker is not a loss", "valid", """
                         1: txn a 10
                         1: ok 0
                         1: txn a 11
                         1: ok 2
                         2: read a 0=10 2=11
                         """),
-                historyCase("read by one reader, passed by no reader", "valid", """
+                historyCase("one reader reads the record, and the other stops before it", "valid", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: read a 0=10
@@ -90,7 +97,7 @@ class CheckersTest extends HistoryCases {
                         2: read a 0=10
                         """),
                 historyCase(
-                        "acknowledged without offset, and the complete final read lacks it",
+                        "acknowledged without an offset, and missing from the complete final read",
                         "invalid lost-write/violation*1",
                         """
                         1: send a 10 @ 0
@@ -117,7 +124,7 @@ class CheckersTest extends HistoryCases {
                         4: read a 0=10
                         1: send a 11 @ 1
                         """),
-                historyCase("its offset holds another value that readers saw", "invalid lost-write/violation*1", """
+                historyCase("readers find another value at the record's offset", "invalid lost-write/violation*1", """
                         1: send a 10 @ 0
                         2: send a 11 @ 0
                         3: read a 0=11
@@ -144,7 +151,7 @@ class CheckersTest extends HistoryCases {
                         3: read
                         """),
                 historyCase(
-                        "read, and replaced by the time of the final read, is one vanished read",
+                        "a record that is replaced before the final read is one vanished read",
                         "invalid vanished-read/violation*1",
                         """
                         1: send a 10 @ 0
@@ -158,8 +165,7 @@ class CheckersTest extends HistoryCases {
                         1: send a 10 @ 0
                         2: read a 1=10
                         """),
-                historyCase(
-                        "one value at two offsets is no going back and no skip", "invalid duplicate/violation*1", """
+                historyCase("a duplicate is not also a regression or a skip", "invalid duplicate/violation*1", """
                         1: send a 10 @ 5
                         2: read a 5=10 0=10
                         """),

@@ -34,7 +34,7 @@ class ContractTableTest {
     private static final Set<AnomalyKind> OTHER_NAMES = Set.of(AnomalyKind.LEGAL_LOSS, AnomalyKind.REDELIVERY);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void everyRowMatchesTheCheckers() throws IOException {
@@ -104,7 +104,7 @@ class ContractTableTest {
     }
 
     private Verdict verdict(String row, String column) {
-        return HistoryCheck.check(HistoryText.write(folder, ContractHistories.of(row, column)));
+        return HistoryCheck.check(HistoryText.write(directory, ContractHistories.of(row, column)));
     }
 
     private static String kind(String row) {

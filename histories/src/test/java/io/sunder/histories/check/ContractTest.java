@@ -19,7 +19,7 @@ class ContractTest extends LossCases {
     private static final String NO_LEADER = "@12.4s\nobserver: a -1 epoch=5 isr=2\n@13s\nobserver: a 2 epoch=6 isr=2";
     private static final String STALE = "@12.4s\nobserver: a 3 epoch=3 isr=3";
 
-    private static final String ORDER_OF_A = """
+    private static final String REQUEST_UNCLEAN_ELECTION = """
             nemesis: elect-unclean f1 begin a
             nemesis: elect-unclean f1 witness held
             nemesis: elect-unclean f1 end a
@@ -28,38 +28,58 @@ class ContractTest extends LossCases {
     @TestFactory
     Stream<DynamicTest> lossOfAcknowledgedRecords() {
         return Stream.of(
-                loss("acks=all promises everything", "acks=all", CLEAN, LOST),
-                loss("acks=1 and another leader: legal", "acks=1", CLEAN, LEGAL),
+                loss("acks=all allows no loss", "acks=all", CLEAN, LOST),
+                loss("acks=1 allows a loss after a leader change", "acks=1", CLEAN, LEGAL),
                 loss("acks=1 without an election", "acks=1", "", LOST),
-                loss("acks=1, the same leader comes back", "acks=1", NO_LEADER, LOST),
-                loss("acks=1, an answer from a broker that is behind", "acks=1", STALE, LOST),
+                loss("acks=1, the same leader is re-elected", "acks=1", NO_LEADER, LOST),
+                loss("acks=1, a broker reports stale metadata", "acks=1", STALE, LOST),
                 loss("acks=1, but acks=all is claimed", "acks=1 claim.acks=all", CLEAN, LOST),
-                loss("acks=0 promises nothing", "acks=0", "", LEGAL),
+                loss("acks=0 allows any loss", "acks=0", "", LEGAL),
                 loss("an unclean election that is allowed", "unclean-leader-election=true", UNCLEAN, LEGAL),
-                loss("unclean allowed, but the election was clean", "unclean-leader-election=true", CLEAN, LOST),
-                loss("unclean allowed, and no election seen", "unclean-leader-election=true", "", LOST),
+                loss(
+                        "unclean elections are enabled, but the election was clean",
+                        "unclean-leader-election=true",
+                        CLEAN,
+                        LOST),
+                loss("unclean elections are enabled, but none was observed", "unclean-leader-election=true", "", LOST),
                 loss("an unclean election that is not allowed", "acks=all", UNCLEAN, LOST),
                 loss(
-                        "unclean in effect, and clean claimed",
+                        "unclean elections are enabled, but the claim forbids them",
                         "unclean-leader-election=true claim.unclean-leader-election=false",
                         UNCLEAN,
                         LOST),
-                loss("an unclean election that was ordered", "acks=all", ORDER_OF_A + UNCLEAN, LEGAL),
-                loss("ordered, and the election was clean", "acks=all", ORDER_OF_A + CLEAN, LOST),
-                loss("ordered for another partition", "acks=all", ORDER_OF_A.replace(" a", " b") + UNCLEAN, LOST),
-                loss("ordered only after the election", "acks=all", UNCLEAN + "\n" + ORDER_OF_A, LOST),
-                loss("ordered, and clean elections claimed", "acks=all claim.acks=all", ORDER_OF_A + UNCLEAN, LOST),
+                loss("a fault requested the unclean election", "acks=all", REQUEST_UNCLEAN_ELECTION + UNCLEAN, LEGAL),
+                loss(
+                        "an unclean election was requested, but the election was clean",
+                        "acks=all",
+                        REQUEST_UNCLEAN_ELECTION + CLEAN,
+                        LOST),
+                loss(
+                        "an unclean election was requested for another partition",
+                        "acks=all",
+                        REQUEST_UNCLEAN_ELECTION.replace(" a", " b") + UNCLEAN,
+                        LOST),
+                loss(
+                        "an unclean election was requested only after the election",
+                        "acks=all",
+                        UNCLEAN + "\n" + REQUEST_UNCLEAN_ELECTION,
+                        LOST),
+                loss(
+                        "an unclean election was requested, but the claim forbids it",
+                        "acks=all claim.acks=all",
+                        REQUEST_UNCLEAN_ELECTION + UNCLEAN,
+                        LOST),
                 loss("acks=1 with an unclean election", "acks=1 unclean-leader-election=true", UNCLEAN, LEGAL),
                 loss("compaction", "cleanup-policy=compact", "", LEGAL),
                 historyCase(
-                        "an unclean election that was ordered, between the reading of a record and its retry",
+                        "a requested unclean election occurs between the read of a record and its retry",
                         "valid duplicate/allowed*1",
                         """
                         observer: a 2 epoch=4 isr=2
                         2: assign a
                         1: send a 10
                         2: read a 5=10
-                        """ + ORDER_OF_A + """
+                        """ + REQUEST_UNCLEAN_ELECTION + """
                         observer: a 1 epoch=5 isr=1
                         1: ok 3
                         """),
@@ -75,10 +95,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                historyCase(
-                        "acks=1, acknowledged by a leader that was cut off and did not know of its successor",
-                        LEGAL,
-                        """
+                historyCase("acks=1, acknowledged by an isolated leader that was already deposed", LEGAL, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -95,7 +112,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                historyCase("acks=1, the old leader was killed and acknowledges nothing", LOST, """
+                historyCase("acks=1, the old leader was dead during the send", LOST, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -115,7 +132,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                historyCase("acks=1, the old leader was cut off, acknowledged, and was killed only then", LEGAL, """
+                historyCase("acks=1, the isolated old leader was killed only after the ack", LEGAL, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -138,7 +155,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                historyCase("acks=1, the old leader was back before it was cut off", LEGAL, """
+                historyCase("acks=1, the old leader was restarted before it was isolated", LEGAL, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -161,7 +178,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                historyCase("acks=1, the old leader was killed between the change and the send", LOST, """
+                historyCase("acks=1, the old leader was killed between the election and the send", LOST, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -184,7 +201,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                historyCase("acks=1, the old leader was killed, and came back after the change", LOST, """
+                historyCase("acks=1, the old leader was restarted after the election", LOST, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -207,7 +224,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                historyCase("compaction does not lower the end of the log", "invalid unseen/violation*1", """
+                historyCase("compaction cannot lower the log end offset", "invalid unseen/violation*1", """
                         header cleanup-policy=compact
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -215,7 +232,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                historyCase("nor does retention", "invalid unseen/violation*1", """
+                historyCase("retention cannot lower the log end offset", "invalid unseen/violation*1", """
                         header retention=limited
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -224,7 +241,7 @@ class ContractTest extends LossCases {
                         4: read a 0=10
                         """),
                 historyCase(
-                        "compaction takes no record from the end that was read",
+                        "compaction cannot remove the last record after it was read",
                         "invalid vanished-read/violation*1",
                         """
                         header cleanup-policy=compact
@@ -236,7 +253,7 @@ class ContractTest extends LossCases {
                         4: read a 0=10
                         """),
                 historyCase(
-                        "retention takes no record from the end that was read",
+                        "retention cannot remove the last record after it was read",
                         "invalid vanished-read/violation*1",
                         """
                         header retention=limited
@@ -247,7 +264,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                historyCase("compaction may take a record that was read", "valid vanished-read/allowed*1", """
+                historyCase("compaction may remove a record that was read", "valid vanished-read/allowed*1", """
                         header cleanup-policy=compact
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -257,7 +274,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                historyCase("compaction puts no other value at an offset", LOST, """
+                historyCase("compaction cannot replace an acknowledged record", LOST, """
                         header cleanup-policy=compact
                         1: send a 10 @ 0
                         1: send a 11 @ 0
@@ -265,7 +282,8 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=11
                         """),
-                historyCase("compaction does not replace what was read", "invalid vanished-read/violation*1", """
+                historyCase(
+                        "compaction cannot replace a record that was read", "invalid vanished-read/violation*1", """
                         header cleanup-policy=compact
                         1: send a 10 @ 0
                         2: read a 0=10
@@ -274,7 +292,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=11
                         """),
-                historyCase("acks=1, there is no leader for a while and then the same leader again", LOST, """
+                historyCase("acks=1, the same leader returns after a leaderless period", LOST, """
                         header acks=1
                         observer: a 1 epoch=5 isr=1
                         1: send a 10 @ 0
@@ -286,7 +304,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                historyCase("unclean allowed, there is no leader and then the same leader again", LOST, """
+                historyCase("unclean elections are enabled, and the same leader returns", LOST, """
                         header unclean-leader-election=true
                         observer: a 1 epoch=5 isr=2
                         1: send a 10 @ 0
@@ -298,7 +316,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10 2=12
                         """),
-                historyCase("acks=1, there is no leader for a while and then another leader", LEGAL, """
+                historyCase("acks=1, another leader follows a leaderless period", LEGAL, """
                         header acks=1
                         observer: a 1 epoch=5 isr=1
                         1: send a 10 @ 0
@@ -318,7 +336,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 1=11
                         """),
-                historyCase("retention deletes nothing in the middle of a poll", LOST, """
+                historyCase("retention cannot explain a gap within a poll", LOST, """
                         header retention=limited
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -330,7 +348,7 @@ class ContractTest extends LossCases {
     }
 
     @Test
-    void theClauseNamesTheElectionThatExplainsTheLoss() {
+    void clauseIdentifiesTheElection() {
         Verdict verdict = verdict("header acks=1\n" + LOSS.formatted(CLEAN));
         assertEquals(
                 "acks=1: leader 2 changed to 3 at 12.400 s, after the ack at 11.901 s",
@@ -343,7 +361,7 @@ class ContractTest extends LossCases {
     }
 
     @Test
-    void aLossNamesTheFaultsAroundIt() {
+    void aLossListsNearbyFaults() {
         Verdict verdict = verdict("header\n" + LOSS.formatted("""
                 nemesis: blackhole f1 begin 3>2
                 nemesis: blackhole f1 witness 81234 bytes swallowed

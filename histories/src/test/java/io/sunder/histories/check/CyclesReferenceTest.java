@@ -28,12 +28,12 @@ class CyclesReferenceTest {
     private static final int PROCESSES = 4;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private static final class RandomReads {
         private final List<String> lines = new ArrayList<>();
         private final int[] process = new int[TRANSACTIONS];
-        private final int[] begun = new int[TRANSACTIONS];
+        private final int[] started = new int[TRANSACTIONS];
         private final int[] over = new int[TRANSACTIONS];
         private final boolean[][] read = new boolean[TRANSACTIONS][TRANSACTIONS];
 
@@ -43,15 +43,15 @@ class CyclesReferenceTest {
             int next = 0;
             int events = 0;
             while (events < 2 * TRANSACTIONS) {
-                int who = random.nextInt(PROCESSES);
-                if (open[who] >= 0) {
-                    complete(open[who], next, events++, random);
-                    open[who] = -1;
+                int client = random.nextInt(PROCESSES);
+                if (open[client] >= 0) {
+                    complete(open[client], next, events++, random);
+                    open[client] = -1;
                 } else if (next < TRANSACTIONS) {
-                    process[next] = who;
-                    begun[next] = events++;
-                    lines.add(who + ": begin k" + next + " " + (100 + next) + " | poll");
-                    open[who] = next++;
+                    process[next] = client;
+                    started[next] = events++;
+                    lines.add(client + ": begin k" + next + " " + (100 + next) + " | poll");
+                    open[client] = next++;
                 }
             }
             String all = IntStream.range(0, TRANSACTIONS)
@@ -88,7 +88,7 @@ class CyclesReferenceTest {
                 boolean laterOfProcess = generated.process[a] == generated.process[b] && a < b;
                 before[a][b] = generated.read[a][b]
                         || (processes && laterOfProcess)
-                        || (time && generated.over[a] < generated.begun[b]);
+                        || (time && generated.over[a] < generated.started[b]);
             }
         }
         return before;
@@ -134,7 +134,7 @@ class CyclesReferenceTest {
                 cycles(edges(generated, true, false), known),
                 cycles(edges(generated, true, true), known)
             };
-            Verdict verdict = HistoryCheck.check(HistoryText.write(folder, String.join("\n", generated.lines)));
+            Verdict verdict = HistoryCheck.check(HistoryText.write(directory, String.join("\n", generated.lines)));
             AnomalyKind[] kinds = {AnomalyKind.G1C, AnomalyKind.G1C_PROCESS, AnomalyKind.G1C_REALTIME};
             for (int i = 0; i < kinds.length; i++) {
                 String context = "seed " + seed + ": " + kinds[i] + "\n" + String.join("\n", generated.lines);

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Verifies that each saved history has the verdict listed in the README. */
 class ExamplesTest {
-    private static final Path FOLDER = Path.of("examples");
+    private static final Path DIRECTORY = Path.of("examples");
     private static final Pattern ROW =
             Pattern.compile("\\| \\[?`?([a-z0-9.-]+\\.jsonl)`?(?:\\]\\([^)]*\\))? \\| (\\w+) \\| ([^|]*)\\|.*");
 
     private static Stream<Matcher> rows() throws IOException {
-        return Files.readAllLines(FOLDER.resolve("README.md")).stream()
+        return Files.readAllLines(DIRECTORY.resolve("README.md")).stream()
                 .map(ROW::matcher)
                 .filter(Matcher::matches);
     }
@@ -32,7 +32,7 @@ class ExamplesTest {
     @TestFactory
     Stream<DynamicTest> eachExampleGetsItsVerdict() throws IOException {
         return rows().map(row -> DynamicTest.dynamicTest(row.group(1), () -> {
-            Verdict verdict = HistoryCheck.check(FOLDER.resolve(row.group(1)));
+            Verdict verdict = HistoryCheck.check(DIRECTORY.resolve(row.group(1)));
             assertEquals(row.group(2), verdict.outcome().json(), verdict::toPrettyJson);
             assertEquals(row.group(3).strip(), findings(verdict), verdict::toPrettyJson);
         }));
@@ -49,7 +49,7 @@ class ExamplesTest {
     @Test
     void everyExampleIsInTheTable() throws IOException {
         Set<String> listed = rows().map(row -> row.group(1)).collect(Collectors.toCollection(TreeSet::new));
-        try (Stream<Path> files = Files.list(FOLDER)) {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
             Set<String> there = files.map(file -> file.getFileName().toString())
                     .filter(name -> name.contains(".jsonl"))
                     .collect(Collectors.toCollection(TreeSet::new));

@@ -20,13 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Findings report their extent, and exactly the truncations and the election that removed their offsets. */
 class ExtentsTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private final List<String> rows = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private long values = 100;
 
     @Test
-    void theElectionThatMadeALossFinalIsTheFirstWhoseLeaderLackedTheOffset() throws IOException {
+    void theCauseIsTheFirstElectionWhoseLeaderLackedTheOffset() throws IOException {
         role(0, 1, "leader", 0, 0);
         acknowledge(5, 0, 1, 2, 3);
         role(9, 2, "leader", 1, 4);
@@ -137,10 +137,10 @@ class ExtentsTest {
     }
 
     @Test
-    void aTruncationOfCommittedRecordsReachesToTheLastOfThem() throws IOException {
+    void aCommittedTruncationCoversAllAffectedOffsets() throws IOException {
         for (String records : List.of("[0,1],[1,2],[2,3]", "[0,1],[1,8],[2,9]")) {
-            row(1, "'process':5,'type':'invoke','f':'replica-read','value':{'replica':2,'keys':['k-0']}");
-            row(
+            event(1, "'process':5,'type':'invoke','f':'replica-read','value':{'replica':2,'keys':['k-0']}");
+            event(
                     1,
                     "'process':5,'type':'ok','f':'replica-read','value':{'replica':2,'k-0':{'start':0,'hw':3,'records':["
                             + records + "]}}");
@@ -183,16 +183,16 @@ class ExtentsTest {
 
     private void acknowledge(int second, long... offsets) {
         for (long offset : offsets) {
-            row(second, "'process':0,'type':'invoke','f':'send','value':[['send','k-0'," + values + "]]");
-            row(
+            event(second, "'process':0,'type':'invoke','f':'send','value':[['send','k-0'," + values + "]]");
+            event(
                     second,
                     "'process':0,'type':'ok','f':'send','value':[['send','k-0',[" + offset + "," + values++ + "]]]");
         }
     }
 
     private void read(int second, String records) {
-        row(second, "'process':1,'type':'invoke','f':'poll','value':[['poll']]");
-        row(second, "'process':1,'type':'ok','f':'poll','value':[['poll',{'k-0':[" + records + "]}]]");
+        event(second, "'process':1,'type':'invoke','f':'poll','value':[['poll']]");
+        event(second, "'process':1,'type':'ok','f':'poll','value':[['poll',{'k-0':[" + records + "]}]]");
     }
 
     private void role(int second, int broker, String role, int epoch, long end) {
@@ -200,19 +200,19 @@ class ExtentsTest {
     }
 
     private void replica(int second, int broker, String fields) {
-        row(
+        event(
                 second,
                 "'process':'observer','type':'info','f':'replica','value':{'k-0':{'replica':" + broker + "," + fields
                         + "}}");
     }
 
-    private void row(int second, String fields) {
-        rows.add(("{'index':" + rows.size() + ",'time':" + second * 1_000_000_000L + "," + fields + "}")
+    private void event(int second, String fields) {
+        events.add(("{'index':" + events.size() + ",'time':" + second * 1_000_000_000L + "," + fields + "}")
                 .replace('\'', '"'));
     }
 
     private Path file() throws IOException {
-        return Files.write(folder.resolve("history.jsonl"), rows);
+        return Files.write(directory.resolve("history.jsonl"), events);
     }
 
     private List<Extent> lost() throws IOException {

@@ -35,36 +35,37 @@ class FaultAllowancesTest extends HistoryCases {
             4: read a 0=10 1=11
             """;
 
-    private DynamicTest deposed(String claim, String kind, String target, String does, String expected) {
-        return historyCase(claim, expected, DEPOSED.formatted(kind, target + does, target));
+    private DynamicTest deposed(String title, String kind, String target, String effects, String expected) {
+        return historyCase(title, expected, DEPOSED.formatted(kind, target + effects, target));
     }
 
     @TestFactory
-    Stream<DynamicTest> anOldLeaderThatHasNotHeardOfItsSuccessor() {
+    Stream<DynamicTest> deposedLeaderWithStaleMetadata() {
         return Stream.of(
-                deposed("it was cut off", "isolate", "101>2", "", ALLOWED),
-                deposed("another broker was", "isolate", "101>3", "", STALE),
-                deposed("it was paused", "pause", "2", "", ALLOWED),
-                deposed("another topic got a new setting", "config", "topic payments", "", STALE),
-                deposed("a client's link closed slowly", "slow-close", "client>2", "", STALE),
+                deposed("the old leader is isolated", "isolate", "101>2", "", ALLOWED),
+                deposed("another broker is isolated", "isolate", "101>3", "", STALE),
+                deposed("the old leader is paused", "pause", "2", "", ALLOWED),
+                deposed("another topic is reconfigured", "config", "topic payments", "", STALE),
+                deposed("a client link closes slowly", "slow-close", "client>2", "", STALE),
                 deposed("an unknown fault kind", "solar-flare", "2", "", STALE),
                 deposed(
-                        "the same, and the event declares its effects",
+                        "an unknown fault kind that declares its effects",
                         "solar-flare",
                         "2",
                         " effects controller-partition=2",
                         ALLOWED),
                 deposed("the event declares a different effect", "isolate", "101>2", " effects partition=101>2", STALE),
-                deposed("it was shutting down a while ago", "stop", "2", "", ALLOWED),
-                deposed("it was dead", "kill", "2", "", STALE));
+                deposed("the old leader is shutting down", "stop", "2", "", ALLOWED),
+                deposed("the old leader is dead", "kill", "2", "", STALE));
     }
 
     /**
      * Leader 2 is isolated from its deposition at 12 s until 20 s. A second fault lasts until 31 s, and then a client
      * sends a request.
      */
-    private DynamicTest twoFaults(String claim, String begin, String fault, String beforeQuestion, String expected) {
-        return historyCase(claim, expected, """
+    private DynamicTest twoFaults(
+            String title, String betweenFaults, String fault, String beforeRequest, String expected) {
+        return historyCase(title, expected, """
                 observer: a 2 epoch=4 isr=2,3
                 1: send a 10 @ 0
                 @11s
@@ -87,32 +88,42 @@ class FaultAllowancesTest extends HistoryCases {
                 4: assign-beginning a
                 4: read a 0=10 1=11
                 """.formatted(
-                        begin, fault.split(" ", -1)[0], fault.split(" ", -1)[1], beforeQuestion));
+                        betweenFaults, fault.split(" ", -1)[0], fault.split(" ", -1)[1], beforeRequest));
     }
 
     @TestFactory
-    Stream<DynamicTest> faultsThatKeepTheNewsFromItOneAfterTheOther() {
+    Stream<DynamicTest> consecutiveFaultsDelayTheMetadata() {
         String killed = "kill controller-101";
         return Stream.of(
-                twoFaults("it is paused next", "", "pause 2", "", ALLOWED),
+                twoFaults("the old leader is paused next", "", "pause 2", "", ALLOWED),
                 twoFaults("the controller is paused next", "", "pause controller-101", "", ALLOWED),
-                twoFaults("and resumed long ago", "", "pause controller-101", "@40s", STALE),
-                twoFaults("the controller still starts", "", killed, "@40s", ALLOWED),
-                twoFaults("it has long started", "", killed, "@70s", STALE),
+                twoFaults("the controller was resumed long ago", "", "pause controller-101", "@40s", STALE),
+                twoFaults("the controller is still starting", "", killed, "@40s", ALLOWED),
+                twoFaults("the controller was restarted long ago", "", killed, "@70s", STALE),
                 twoFaults(
                         "the old leader is in sync again",
                         "",
                         killed,
                         "@35s\nobserver: a 3 epoch=5 isr=2,3\n@40s",
                         STALE),
-                twoFaults("it has reported that it is a follower", "", killed, "observer: a 2 follower\n@40s", STALE),
-                twoFaults("another has", "", killed, "observer: a 1 follower\n@40s", ALLOWED),
-                twoFaults("there was time for the metadata in between", "@30s", killed, "", STALE),
+                twoFaults(
+                        "the old leader has reported that it is a follower",
+                        "",
+                        killed,
+                        "observer: a 2 follower\n@40s",
+                        STALE),
+                twoFaults(
+                        "another broker has reported that it is a follower",
+                        "",
+                        killed,
+                        "observer: a 1 follower\n@40s",
+                        ALLOWED),
+                twoFaults("the metadata could propagate between the faults", "@30s", killed, "", STALE),
                 twoFaults("another broker is killed", "", "kill broker-1", "", STALE));
     }
 
     @TestFactory
-    Stream<DynamicTest> anElectionThatTheObserverSeesAfterTheQuestion() {
+    Stream<DynamicTest> electionObservedAfterTheRequest() {
         String seenAt = """
                 observer: a 2 epoch=4 isr=2,3
                 1: send a 10 @ 0
@@ -126,8 +137,8 @@ class FaultAllowancesTest extends HistoryCases {
                 4: read a 0=10 1=11
                 """;
         return Stream.of(
-                historyCase("at once, so that it may have been held before", ALLOWED, seenAt.formatted("")),
-                historyCase("seconds later", STALE, seenAt.formatted("@14s")));
+                historyCase("observed immediately, so it may precede the request", ALLOWED, seenAt.formatted("")),
+                historyCase("observed seconds later", STALE, seenAt.formatted("@14s")));
     }
 
     /** Value 11 is acknowledged with acks=1 and then lost. The leader changes at 12 s. */
@@ -151,29 +162,26 @@ class FaultAllowancesTest extends HistoryCases {
     Stream<DynamicTest> acknowledgedByTheLeaderAlone() {
         return Stream.of(
                 historyCase(
-                        "another leads that never had it",
+                        "the new leader never had the record",
                         "valid legal-loss/allowed*1",
                         BY_LEADER_ALONE.formatted("", 1, 2, "1=12")),
                 historyCase(
-                        "a client had read it, so the others had it",
+                        "a client read the record, so it was replicated",
                         "invalid vanished-read/violation*1",
                         BY_LEADER_ALONE.formatted("6: read a 0=10 1=11", 1, 2, "1=12")),
                 historyCase(
-                        "an end offset had covered it, so the others had it",
+                        "an end offset included the record, so it was replicated",
                         LOST,
                         BY_LEADER_ALONE.formatted("6: end a=2", 1, 2, "1=12")),
                 historyCase(
-                        "a follower's high watermark had covered it, so the others had it",
+                        "a follower's high watermark included the record, so it was replicated",
                         LOST,
                         BY_LEADER_ALONE.formatted("5: replica 3 a start=0 hw=2 0=10 1=11", 1, 2, "1=12")),
                 historyCase(
-                        "a later record of the old leader is still there",
+                        "a later record of the old leader survived",
                         LOST,
                         BY_LEADER_ALONE.formatted("1: send a 13 @ 2", 3, 4, "2=13 3=12")),
-                historyCase(
-                        "the leader before it is elected again, with its longer log",
-                        "valid legal-loss/allowed*1",
-                        """
+                historyCase("the previous leader is re-elected with its longer log", "valid legal-loss/allowed*1", """
                         header acks=1 idempotence=false
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -190,11 +198,11 @@ class FaultAllowancesTest extends HistoryCases {
                         4: read a 0=10 1=11 2=12
                         """),
                 historyCase(
-                        "the log ends before it, and its leader has lost its disk",
+                        "the log ends before the record, and the leader lost data",
                         "valid legal-loss/allowed*1",
                         AT_THE_END.formatted("lose-unflushed", 2)),
                 historyCase(
-                        "the log ends before it, and its leader may still have it",
+                        "the log ends before the record, but the leader may still have it",
                         "unknown unseen/note*1",
                         AT_THE_END.formatted("lose-unflushed", 3)));
     }
@@ -236,12 +244,15 @@ class FaultAllowancesTest extends HistoryCases {
                 4: read a 0=10 1=12
                 """;
         return Stream.of(
-                historyCase("the new leader had left before", "valid legal-loss/allowed*1", elected.formatted("1")),
+                historyCase(
+                        "the new leader had left the ISR before the send",
+                        "valid legal-loss/allowed*1",
+                        elected.formatted("1")),
                 historyCase("the new leader was in sync, so it had the record", LOST, elected.formatted("1,2")));
     }
 
     @TestFactory
-    Stream<DynamicTest> retentionTakesTheOldest() {
+    Stream<DynamicTest> retentionDeletesTheOldestRecords() {
         String read = """
                 header retention=limited
                 1: send a 10 @ 0
@@ -260,12 +271,15 @@ class FaultAllowancesTest extends HistoryCases {
                 6: read a 2=12
                 """;
         return Stream.of(
-                historyCase("it and what is older", "valid legal-loss/allowed*2", read + "4: read a 2=12"),
-                historyCase("it, while something older stays", LOST, read + middle));
+                historyCase(
+                        "the record and all older ones are missing",
+                        "valid legal-loss/allowed*2",
+                        read + "4: read a 2=12"),
+                historyCase("the record is missing, but an older one remains", LOST, read + middle));
     }
 
     @TestFactory
-    Stream<DynamicTest> producersThatNeverSendAgain() {
+    Stream<DynamicTest> producersWithoutRetries() {
         String twice = "header idempotence=false retries=%s\n1: send a 10 @ 0\n2: read a 0=10 1=10\n";
         return Stream.of(
                 historyCase("a retry may write twice", "unknown duplicate/allowed*1", twice.formatted("true")),
@@ -276,7 +290,7 @@ class FaultAllowancesTest extends HistoryCases {
     }
 
     @TestFactory
-    Stream<DynamicTest> aReplicaThatWasTakenOffThePartition() {
+    Stream<DynamicTest> reassignedReplica() {
         String moved = """
                 observer: a 2 epoch=4 isr=2,3
                 1: send a 10 @ 0
@@ -293,30 +307,32 @@ class FaultAllowancesTest extends HistoryCases {
                 4: read a 0=10 1=11
                 """;
         return Stream.of(
-                historyCase("its log is recreated", "valid", moved.formatted("a")),
+                historyCase("the replica's log is recreated", "valid", moved.formatted("a")),
                 historyCase(
-                        "another partition's was",
+                        "another partition was reassigned",
                         "invalid high-watermark-regression/violation*1",
                         moved.formatted("b")));
     }
 
     @TestFactory
-    Stream<DynamicTest> aTopicThatIsGone() {
-        String gone = "1: send a 10 @ 0\n2: read a 0=10\n@9s\n%s@10s\n";
+    Stream<DynamicTest> deletedTopic() {
+        String history = "1: send a 10 @ 0\n2: read a 0=10\n@9s\n%s@10s\n";
         return Stream.of(
                 historyCase(
-                        "it is still missing after the heal", LOST, gone.formatted("observer: a -1 exists=false\n")),
-                historyCase("it is there", "valid", gone.formatted("observer: a 1 epoch=1 isr=1\n")));
+                        "the topic is still missing after the heal",
+                        LOST,
+                        history.formatted("observer: a -1 exists=false\n")),
+                historyCase("the topic exists", "valid", history.formatted("observer: a 1 epoch=1 isr=1\n")));
     }
 
     @TestFactory
-    Stream<DynamicTest> aHistoryWithoutTheProducersSide() {
+    Stream<DynamicTest> historyWithoutSends() {
         String read = "header sends=false\n2: assign a\n2: read a 5=1 6=2 %s\n%s";
         return Stream.of(
                 historyCase("the history has no sends: no phantoms", "valid", read.formatted("7=3", "")),
                 historyCase("a gap is noted", "valid int-poll-skip/note*1", read.formatted("9=3", "")),
                 historyCase(
-                        "what another found in it is a skip",
+                        "a gap in which another reader found a record is a skip",
                         "invalid int-poll-skip/violation*1",
                         read.formatted("8=3", "4: assign a\n4: read a 6=2 7=4 8=3\n")),
                 historyCase(
@@ -326,7 +342,7 @@ class FaultAllowancesTest extends HistoryCases {
     }
 
     @TestFactory
-    Stream<DynamicTest> whatAGroupCommittedLiesInATopicOfItsOwn() {
+    Stream<DynamicTest> commitsDependOnTheOffsetsTopic() {
         String lost = """
                 header unclean-leader-election=true
                 observer: a 2 epoch=4 isr=2,3
@@ -346,7 +362,13 @@ class FaultAllowancesTest extends HistoryCases {
                 9: read a 0=10 1=11
                 """;
         return Stream.of(
-                historyCase("it lost its end", "valid lost-commit/allowed*1", lost.formatted("__consumer_offsets-0")),
-                historyCase("the records' own topic did", "invalid lost-commit/violation*1", lost.formatted("a")));
+                historyCase(
+                        "the offsets topic had an unclean election",
+                        "valid lost-commit/allowed*1",
+                        lost.formatted("__consumer_offsets-0")),
+                historyCase(
+                        "only the data topic had an unclean election",
+                        "invalid lost-commit/violation*1",
+                        lost.formatted("a")));
     }
 }

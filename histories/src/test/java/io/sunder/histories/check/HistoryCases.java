@@ -16,16 +16,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** Base class for tests that check a small history written in the test notation. */
 abstract class HistoryCases {
     @TempDir
-    Path folder;
+    Path directory;
 
     /** Checks a history both in one pass and with {@link MultiPassCheck}, which must support every cross-partition lookup. */
     Verdict verdict(String history) {
-        Path file = HistoryText.write(folder, history);
+        Path file = HistoryText.write(directory, history);
         Verdict verdict = HistoryCheck.check(file);
         assertEquals(
                 verdict,
-                assertDoesNotThrow(() ->
-                        MultiPassCheck.check(HistorySource.of(file), Findings.DEFAULT_EXAMPLES, folder, 1, line -> {})),
+                assertDoesNotThrow(() -> MultiPassCheck.check(
+                        HistorySource.of(file), Findings.DEFAULT_EXAMPLES, directory, 1, line -> {})),
                 "in several passes");
         return verdict;
     }
@@ -37,8 +37,8 @@ abstract class HistoryCases {
     }
 
     /** Returns {@link #expect} as a named test. */
-    DynamicTest historyCase(String claim, String expected, String history) {
-        return DynamicTest.dynamicTest(claim, () -> expect(expected, history));
+    DynamicTest historyCase(String title, String expected, String history) {
+        return DynamicTest.dynamicTest(title, () -> expect(expected, history));
     }
 
     static String summary(Verdict verdict) {

@@ -41,7 +41,7 @@ class LongColumnTest {
 
     @ParameterizedTest
     @EnumSource(Numbers.class)
-    void aColumnHoldsWhatAListHolds(Numbers numbers) {
+    void columnMatchesAList(Numbers numbers) {
         Random random = new Random(numbers.name().hashCode());
         LongColumn column = new LongColumn();
         LongArrayList list = new LongArrayList();
@@ -61,7 +61,7 @@ class LongColumnTest {
 
     @ParameterizedTest
     @EnumSource(Numbers.class)
-    void aTableFindsWhatAMapFinds(Numbers numbers) {
+    void tableMatchesAMap(Numbers numbers) {
         Random random = new Random(numbers.name().hashCode());
         LongColumn column = new LongColumn();
         RowTable table = new RowTable(column);
@@ -73,8 +73,8 @@ class LongColumnTest {
             if (map.putIfAbsent(number, row) == Records.NONE) {
                 table.add(row);
             }
-            long asked = numbers.draw(random, random.nextInt(2 * ROWS));
-            assertEquals(map.get(asked), table.find(asked), numbers + ", number " + asked);
+            long query = numbers.draw(random, random.nextInt(2 * ROWS));
+            assertEquals(map.get(query), table.find(query), numbers + ", number " + query);
         }
     }
 }

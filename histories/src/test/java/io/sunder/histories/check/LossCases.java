@@ -23,7 +23,7 @@ abstract class LossCases extends HistoryCases {
     static final String LOST = "invalid lost-write/violation*1";
     static final String LEGAL = "valid legal-loss/allowed*1";
 
-    DynamicTest loss(String claim, String contract, String meanwhile, String expected) {
-        return historyCase(claim, expected, "header " + contract + "\n" + LOSS.formatted(meanwhile));
+    DynamicTest loss(String title, String contract, String eventsAfterAck, String expected) {
+        return historyCase(title, expected, "header " + contract + "\n" + LOSS.formatted(eventsAfterAck));
     }
 }

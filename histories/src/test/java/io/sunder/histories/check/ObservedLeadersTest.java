@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ObservedLeadersTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private List<LeaderChange> changes(String history) {
-        return HistoryIndex.of(HistoryText.write(folder, history)).leaders().of("a");
+        return HistoryIndex.of(HistoryText.write(directory, history)).leaders().of("a");
     }
 
     @Test
@@ -73,7 +73,7 @@ class ObservedLeadersTest {
     }
 
     @Test
-    void anOlderEpochComesFromABrokerThatIsBehind() {
+    void ignoresAnOlderEpochFromAStaleBroker() {
         assertEquals(1, changes("""
                 observer: a 1 epoch=3 isr=1,2
                 observer: a 2 epoch=4 isr=2
@@ -83,8 +83,8 @@ class ObservedLeadersTest {
     }
 
     @Test
-    void partitionsMayLieInAnObjectOfTheirOwn() throws Exception {
-        Path file = folder.resolve("nested.jsonl");
+    void readsANestedPartitionsObject() throws Exception {
+        Path file = directory.resolve("nested.jsonl");
         Files.writeString(file, """
                 {"index":0,"time":0,"process":"observer","type":"info","f":"cluster","value":{"reported-by":1,"partitions":{"a":{"leader":1,"epoch":3,"isr":[1,2]}}}}
                 {"index":1,"time":0,"process":"observer","type":"info","f":"cluster","value":{"reported-by":2,"partitions":{"a":{"leader":2,"epoch":4,"isr":[2]}}}}

@@ -10,7 +10,7 @@ class OrderCheckersTest extends HistoryCases {
     Stream<DynamicTest> readsThatVanishOrSkip() {
         return Stream.of(
                 historyCase(
-                        "a later reader from the beginning lacks what was read",
+                        "a later read from the beginning lacks a record that was read",
                         "invalid vanished-read/violation*1",
                         """
                         1: send a 10 @ 0
@@ -19,8 +19,7 @@ class OrderCheckersTest extends HistoryCases {
                         3: assign-beginning a
                         3: read a 1=11
                         """),
-                historyCase(
-                        "a later reader on both sides lacks what was read", "invalid vanished-read/violation*1", """
+                historyCase("two later readers skip a record that was read", "invalid vanished-read/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -28,7 +27,8 @@ class OrderCheckersTest extends HistoryCases {
                         3: read a 0=10 2=12
                         4: read a 0=10 2=12
                         """),
-                historyCase("the final read ends before what was read", "invalid vanished-read/violation*1", """
+                historyCase(
+                        "the final read ends before a record that was read", "invalid vanished-read/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: read a 0=10 1=11
@@ -36,7 +36,10 @@ class OrderCheckersTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                historyCase("another reader finds it again: only a skip", "invalid int-poll-skip/violation*1", """
+                historyCase(
+                        "only a skip if another reader finds the record again",
+                        "invalid int-poll-skip/violation*1",
+                        """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -44,7 +47,10 @@ class OrderCheckersTest extends HistoryCases {
                         3: read a 0=10 2=12
                         4: read a 0=10 1=11 2=12
                         """),
-                historyCase("a skip between polls of what a later reader sees", "invalid poll-skip/violation*1", """
+                historyCase(
+                        "a record skipped between polls is read by a later reader",
+                        "invalid poll-skip/violation*1",
+                        """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -61,7 +67,7 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 3=13
                         3: read a 0=10 1=11 2=12 3=13
                         """),
-                historyCase("an assignment between: no skip", "valid", """
+                historyCase("no skip if there is an assignment between the polls", "valid", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -78,7 +84,7 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 1=11
                         3: read a 0=10 1=11
                         """),
-                historyCase("a group member may be moved", "valid", """
+                historyCase("a rebalance may move a group member", "valid", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -89,7 +95,7 @@ class OrderCheckersTest extends HistoryCases {
                         3: read a 0=10 1=11 2=12
                         """),
                 historyCase(
-                        "not within one poll either where it reads again",
+                        "a group member skips within a poll of redelivered records",
                         "invalid int-poll-skip/violation*1 redelivery/note*1",
                         """
                         1: send a 10 @ 0
@@ -102,7 +108,7 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 0=10 2=12
                         3: read a 0=10 1=11 2=12
                         """),
-                historyCase("but not within one poll", "invalid int-poll-skip/violation*1", """
+                historyCase("a group member skips within a poll", "invalid int-poll-skip/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -110,7 +116,7 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 0=10 2=12
                         3: read a 0=10 1=11 2=12
                         """),
-                historyCase("an aborted transaction may have read on", "valid", """
+                historyCase("an aborted transaction may have read further records", "valid", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
@@ -131,9 +137,9 @@ class OrderCheckersTest extends HistoryCases {
     }
 
     @TestFactory
-    Stream<DynamicTest> orders() {
+    Stream<DynamicTest> ordering() {
         return Stream.of(
-                historyCase("back between polls", "invalid nonmonotonic-poll/violation*1", """
+                historyCase("the offset decreases between polls", "invalid nonmonotonic-poll/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: read a 0=10 1=11
@@ -144,34 +150,37 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 0=10
                         2: read a 0=10
                         """),
-                historyCase("back after it had been taken away and assigned again", "valid", """
+                historyCase("the offset may decrease after the partition is assigned again", "valid", """
                         1: send a 10 @ 0
                         2: read a 0=10
                         2: assign b
                         2: assign a
                         2: read a 0=10
                         """),
-                historyCase("what stays assigned keeps its position", "invalid nonmonotonic-poll/violation*1", """
+                historyCase(
+                        "a partition that stays assigned keeps its position",
+                        "invalid nonmonotonic-poll/violation*1",
+                        """
                         1: send a 10 @ 0
                         2: assign a
                         2: read a 0=10
                         2: assign a b
                         2: read a 0=10
                         """),
-                historyCase("back in a group is a redelivery", "valid redelivery/note*1", """
+                historyCase("a group member that moves back causes a redelivery", "valid redelivery/note*1", """
                         1: send a 10 @ 0
                         2: subscribe t
                         5: subscribe t
                         2: read a 0=10
                         2: read a 0=10
                         """),
-                historyCase("back within one poll", "invalid int-nonmonotonic-poll/violation*1", """
+                historyCase("the offset decreases within a poll", "invalid int-nonmonotonic-poll/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         2: read a 1=11 0=10
                         """),
                 historyCase(
-                        "two records the wrong way round are no skip, since the poll has both",
+                        "two swapped records are not a skip, since the poll has both",
                         "invalid int-nonmonotonic-poll/violation*1",
                         """
                         1: send a 10 @ 0
@@ -183,7 +192,7 @@ class OrderCheckersTest extends HistoryCases {
                         3: read a 0=10 1=11 2=12 3=13
                         """),
                 historyCase(
-                        "what a poll passes over on both sides of a record that comes late is a skip",
+                        "the gaps on both sides of a reordered record are skips",
                         "invalid int-poll-skip/violation*2 int-nonmonotonic-poll/violation*1",
                         """
                         1: send a 10 @ 0
@@ -200,7 +209,7 @@ class OrderCheckersTest extends HistoryCases {
                         1: send a 11 @ 1
                         2: read a 0=10 1=11, b 0=20
                         """),
-                historyCase("offsets of one process go back", "invalid nonmonotonic-send/violation*1", """
+                historyCase("the send offsets of one process decrease", "invalid nonmonotonic-send/violation*1", """
                         1: send a 10 @ 1
                         1: send a 11 @ 0
                         2: read a 0=11 1=10
@@ -221,7 +230,9 @@ class OrderCheckersTest extends HistoryCases {
                         3: read a 0=11 1=10
                         """),
                 historyCase(
-                        "with acks=0 a success says nothing of order", "invalid nonmonotonic-send/violation*1", """
+                        "with acks=0 a success proves nothing about order",
+                        "invalid nonmonotonic-send/violation*1",
+                        """
                         header acks=0
                         4: send a 20 @ 6
                         4: send a 21 @ 5
@@ -251,7 +262,7 @@ class OrderCheckersTest extends HistoryCases {
                         2: ok 0
                         3: read a 0=11 1=10
                         """),
-                historyCase("an end offset goes back", "invalid end-offset-regression/violation*1", """
+                historyCase("an end offset decreases", "invalid end-offset-regression/violation*1", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         3: end a=3

@@ -20,12 +20,12 @@ class ProcessingTest extends HistoryCases {
         String twice = "invalid twice-processed/violation*1";
         return Stream.of(
                 historyCase(
-                        "two commits of one record",
+                        "two committed transactions consume one record",
                         twice,
                         SENT + FIRST + "3: whole poll a 0=10 | b 21 @ 2 consumed a=0..1\n" + SOURCE
                                 + output("0=20 2=21")),
                 historyCase(
-                        "the first had aborted",
+                        "the first transaction aborted",
                         "valid",
                         SENT + "2: begin poll | b 20\n2: abort consumed a=0..1\n"
                                 + "3: whole poll a 0=10 | b 21 @ 2 consumed a=0..1\n" + SOURCE + output("2=21")),
@@ -40,12 +40,12 @@ class ProcessingTest extends HistoryCases {
                         SENT + "2: begin poll | b 20\n2: doubt consumed a=0..1\n"
                                 + "3: whole poll a 0=10 | b 21 @ 2 consumed a=0..1\n" + SOURCE + output("2=21")),
                 historyCase(
-                        "polls reveal it if members declare no ranges",
+                        "the polls reveal it if the members declare no ranges",
                         twice,
                         SENT + "2: subscribe t\n2: whole poll a 0=10 | b 20 @ 0\n3: subscribe t\n"
                                 + "3: whole poll a 0=10 | b 21 @ 2\n" + SOURCE + output("0=20 2=21")),
                 historyCase(
-                        "readers without a group may both read it",
+                        "readers without a group may read the same record",
                         "valid",
                         SENT + "2: whole poll a 0=10 | b 20 @ 0\n3: whole poll a 0=10 | b 21 @ 2\n" + SOURCE
                                 + output("0=20 2=21")),
@@ -55,12 +55,12 @@ class ProcessingTest extends HistoryCases {
                         SENT + FIRST + "5: commits a=0\n3: whole poll a 0=10 | b 21 @ 2 consumed a=0..1\n" + SOURCE
                                 + output("0=20 2=21")),
                 historyCase(
-                        "a member that goes back and leads to it is no finding of its own",
+                        "the position regression that causes it is not reported separately",
                         twice,
                         SENT + "2: subscribe t\n" + FIRST + "2: whole poll a 0=10 | b 21 @ 2 consumed a=0..1\n" + SOURCE
                                 + output("0=20 2=21")),
                 historyCase(
-                        "a lost commit that leads to it is no finding of its own",
+                        "the lost commit that causes it is not reported separately",
                         twice,
                         SENT + "2: subscribe t\n" + FIRST + "3: subscribe t\n"
                                 + "3: whole poll a 0=10 | b 21 @ 2 consumed a=0..1\n" + SOURCE + output("0=20 2=21")));
@@ -70,34 +70,35 @@ class ProcessingTest extends HistoryCases {
     Stream<DynamicTest> lost() {
         String lost = "invalid lost-processing/violation*1";
         return Stream.of(
-                historyCase("no transaction consumed it", lost, SENT + FIRST + LAST + SOURCE + output("0=20 9=22")),
                 historyCase(
-                        "only a transaction that aborted did",
+                        "no transaction consumed the record", lost, SENT + FIRST + LAST + SOURCE + output("0=20 9=22")),
+                historyCase(
+                        "only an aborted transaction consumed the record",
                         lost,
                         SENT + FIRST + "4: begin poll | b 21\n4: abort consumed a=1..2\n" + LAST + SOURCE
                                 + output("0=20 9=22")),
                 historyCase(
-                        "one of unknown outcome did, and left nothing",
+                        "the consuming transaction has an unknown outcome and no output",
                         lost,
                         SENT + FIRST + "4: begin poll | b 21\n4: doubt consumed a=1..2\n" + LAST + SOURCE
                                 + output("0=20 9=22")),
                 historyCase(
-                        "one of unknown outcome did, and its output partition was not read completely",
+                        "the outcome is unknown, and the output partition was not read completely",
                         "valid",
                         SENT + FIRST + "4: begin poll | b 21\n4: doubt consumed a=1..2\n" + LAST + SOURCE
                                 + "8: read b 0=20 9=22\n"),
                 historyCase(
-                        "one of unknown outcome did, and its output is there",
+                        "the consuming transaction has an unknown outcome and visible output",
                         "valid",
                         SENT + FIRST + "4: begin poll | b 21\n4: doubt consumed a=1..2\n" + LAST + SOURCE
                                 + output("0=20 2=21 9=22")),
                 historyCase(
-                        "the first transaction aborted, and the next went on behind it",
+                        "the first transaction aborted, and the next continued after its input",
                         lost,
                         SENT + "2: begin poll | b 20\n2: abort consumed a=0..1\n"
                                 + "3: whole poll a 1=11 2=12 | b 22 @ 9 consumed a=1..3\n" + SOURCE + output("9=22")),
                 historyCase(
-                        "a marker lies between two transactions' offsets",
+                        "a marker separates the offsets of two transactions",
                         "valid",
                         "1: txn a 10\n1: ok 0\n1: txn a 12\n1: ok 2\n" + FIRST + LAST
                                 + "9: assign-beginning a\n9: read a 0=10 2=12\n" + output("0=20 9=22")));

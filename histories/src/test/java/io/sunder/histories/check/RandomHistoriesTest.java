@@ -28,10 +28,10 @@ class RandomHistoriesTest {
     private static final Pattern PAIR = Pattern.compile(" (\\d+)=(\\d+)");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private Verdict verdict(List<String> lines) {
-        return HistoryCheck.check(HistoryText.write(folder, String.join("\n", lines)));
+        return HistoryCheck.check(HistoryText.write(directory, String.join("\n", lines)));
     }
 
     @ParameterizedTest
@@ -45,25 +45,25 @@ class RandomHistoriesTest {
     }
 
     /** A mutation of a history, and the anomalies of which one must be reported as a violation. */
-    enum Damage {
+    enum Mutation {
         LOSE_A_RECORD(AnomalyKind.LOST_WRITE),
         HIDE_FROM_FINAL_READ(AnomalyKind.VANISHED_READ),
-        READ_WHAT_NOBODY_SENT(AnomalyKind.PHANTOM),
+        READ_UNSENT_VALUE(AnomalyKind.PHANTOM),
         SWAP_WITHIN_A_POLL(AnomalyKind.INT_NONMONOTONIC_POLL),
         POLL_AGAIN(AnomalyKind.NONMONOTONIC_POLL),
         SECOND_COPY(AnomalyKind.DUPLICATE),
         OTHER_VALUE(AnomalyKind.INCONSISTENT_OFFSETS, AnomalyKind.VANISHED_READ),
-        FAIL_AFTER_ALL(AnomalyKind.G1A),
+        FAIL_ACKNOWLEDGED_SEND(AnomalyKind.G1A),
         SMALLER_END_OFFSET(AnomalyKind.END_OFFSET_REGRESSION, AnomalyKind.STALE_END_OFFSET);
 
         private final AnomalyKind expected;
         private final AnomalyKind orElse;
 
-        Damage(AnomalyKind expected) {
+        Mutation(AnomalyKind expected) {
             this(expected, expected);
         }
 
-        Damage(AnomalyKind expected, AnomalyKind orElse) {
+        Mutation(AnomalyKind expected, AnomalyKind orElse) {
             this.expected = expected;
             this.orElse = orElse;
         }
@@ -75,33 +75,33 @@ class RandomHistoriesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Damage.class)
-    void damageIsFound(Damage damage) {
+    @EnumSource(Mutation.class)
+    void mutationIsDetected(Mutation mutation) {
         int applied = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
             List<String> lines = new ArrayList<>(SimulatedLog.draw(seed));
-            if (apply(damage, lines, new Random(seed))) {
+            if (apply(mutation, lines, new Random(seed))) {
                 applied++;
                 Verdict verdict = verdict(lines);
-                String context = damage + ", seed " + seed + ": ";
+                String context = mutation + ", seed " + seed + ": ";
                 assertEquals("invalid", verdict.outcome().json(), () -> context + verdict.toPrettyJson());
-                assertTrue(damage.foundIn(verdict), () -> context + HistoryCases.summary(verdict));
+                assertTrue(mutation.foundIn(verdict), () -> context + HistoryCases.summary(verdict));
             }
         }
-        assertTrue(applied > SEEDS / 2, damage + " could be applied to " + applied + " histories only");
+        assertTrue(applied > SEEDS / 2, mutation + " could be applied to " + applied + " histories only");
     }
 
-    private static boolean apply(Damage damage, List<String> lines, Random random) {
-        return switch (damage) {
+    private static boolean apply(Mutation mutation, List<String> lines, Random random) {
+        return switch (mutation) {
             case LOSE_A_RECORD -> edit(lines, random, 0, true, pair -> "");
             case HIDE_FROM_FINAL_READ -> edit(lines, random, lastAssignment(lines), false, pair -> "");
-            case READ_WHAT_NOBODY_SENT ->
+            case READ_UNSENT_VALUE ->
                 edit(lines, random, lastAssignment(lines), false, pair -> pair.replaceAll("=.*", "=99999"));
             case SWAP_WITHIN_A_POLL -> replaceFirst(lines, " (\\d+=\\d+) (\\d+=\\d+)", " $2 $1");
             case POLL_AGAIN -> pollAgain(lines);
             case SECOND_COPY -> secondCopy(lines);
             case OTHER_VALUE -> otherValue(lines);
-            case FAIL_AFTER_ALL -> failAfterAll(lines);
+            case FAIL_ACKNOWLEDGED_SEND -> failAcknowledgedSend(lines);
             case SMALLER_END_OFFSET -> smallerEndOffset(lines);
         };
     }
@@ -202,7 +202,7 @@ class RandomHistoriesTest {
         return false;
     }
 
-    private static boolean failAfterAll(List<String> lines) {
+    private static boolean failAcknowledgedSend(List<String> lines) {
         for (int i = 0; i < lines.size(); i++) {
             Matcher ok = ACKED.matcher(lines.get(i));
             if (ok.matches()) {

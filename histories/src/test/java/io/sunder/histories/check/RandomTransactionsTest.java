@@ -25,10 +25,10 @@ class RandomTransactionsTest {
     private static final Pattern TWO_SENDS = Pattern.compile("commit\\S* (\\w) (\\d+) @ \\d+ \\| (\\w) (\\d+) @ \\d+");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private Verdict verdict(List<String> lines) {
-        return HistoryCheck.check(HistoryText.write(folder, String.join("\n", lines)));
+        return HistoryCheck.check(HistoryText.write(directory, String.join("\n", lines)));
     }
 
     @Test

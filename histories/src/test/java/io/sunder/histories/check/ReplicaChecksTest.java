@@ -28,7 +28,7 @@ class ReplicaChecksTest extends HistoryCases {
         String diverged = "invalid replica-divergence/violation*1";
         return Stream.of(
                 historyCase("another value below both high watermarks", diverged, SENT + other),
-                historyCase("a record missing on one", diverged, SENT + lacking),
+                historyCase("a record is missing on one replica", diverged, SENT + lacking),
                 historyCase(
                         "one divergent replica of three is one finding",
                         diverged,
@@ -38,29 +38,32 @@ class ReplicaChecksTest extends HistoryCases {
                         "valid",
                         SENT + "5: replica 1 a start=0 hw=2 0=10 1=11\n" + "5: replica 2 a start=0 hw=2 0=10 1=11\n"),
                 historyCase(
-                        "a tail that is not committed on one of them",
+                        "the logs differ above one replica's high watermark",
                         "valid",
                         SENT + "5: replica 1 a start=0 hw=1 0=10 1=98\n5: replica 2 a start=0 hw=2 0=10 1=11\n"),
                 historyCase(
                         "a log that starts later",
                         "valid",
                         SENT + "5: replica 1 a start=1 hw=2 1=11\n5: replica 2 a start=0 hw=2 0=10 1=11\n"),
-                historyCase("read while a fault lasts: not settled", "valid", SENT + fault + other + end),
+                historyCase("reads during a fault are not compared", "valid", SENT + fault + other + end),
                 historyCase("read after the last fault ended", diverged, SENT + fault + end + other),
                 historyCase(
                         "an unclean election that is allowed",
                         "valid replica-divergence/allowed*1",
                         UNCLEAN + ISR + SENT + UNCLEAN_ELECTION + other + FINAL),
-                historyCase("unclean allowed and none seen", diverged, UNCLEAN + SENT + other + FINAL),
-                historyCase("compaction keeps the newest", diverged, COMPACT + SENT + lacking + FINAL),
                 historyCase(
-                        "compaction removes",
+                        "unclean elections are enabled, but none was observed",
+                        diverged,
+                        UNCLEAN + SENT + other + FINAL),
+                historyCase("compaction cannot remove the newest record", diverged, COMPACT + SENT + lacking + FINAL),
+                historyCase(
+                        "compaction may remove an older record",
                         "valid",
                         COMPACT + SENT + "1: send a 12 @ 2\n" + lacking + "8: end a=3\n7: assign-beginning a\n"
                                 + "7: read a 0=10 1=11 2=12\n"),
-                historyCase("compaction changes nothing", diverged, COMPACT + SENT + other + FINAL),
+                historyCase("compaction cannot change a value", diverged, COMPACT + SENT + other + FINAL),
                 historyCase(
-                        "the only disk that had to have it was wiped",
+                        "the only required copy was wiped",
                         "valid replica-divergence/allowed*1",
                         "header min-insync-replicas=1\n" + SENT
                                 + "nemesis: wipe f1 begin 2\nnemesis: wipe f1 witness gone\nnemesis: wipe f1 end 2\n"
@@ -74,9 +77,9 @@ class ReplicaChecksTest extends HistoryCases {
         String kill = "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2\n";
         String back = "invalid high-watermark-regression/violation*1";
         return Stream.of(
-                historyCase("it goes back", back, SENT + before + after),
-                historyCase("it goes back once and stays: one finding", back, SENT + before + after + after),
-                historyCase("it goes forward", "valid", SENT + after + before),
+                historyCase("the high watermark decreases", back, SENT + before + after),
+                historyCase("one decrease is one finding", back, SENT + before + after + after),
+                historyCase("the high watermark increases", "valid", SENT + after + before),
                 historyCase("another replica lags", "valid", SENT + before + after.replace("replica 2", "replica 3")),
                 historyCase("after a restart of that node", "valid", SENT + before + kill + after),
                 historyCase(
@@ -101,15 +104,15 @@ class ReplicaChecksTest extends HistoryCases {
         String wipe = "nemesis: wipe f1 begin 2\nnemesis: wipe f1 witness gone\nnemesis: wipe f1 end 2\n";
         String truncated = "invalid committed-truncation/violation*1";
         return Stream.of(
-                historyCase("a committed record is gone", truncated, SENT + before + lacks),
+                historyCase("a committed record is missing", truncated, SENT + before + lacks),
                 historyCase("a committed record changed", truncated, SENT + before + changed),
-                historyCase("gone once is one finding", truncated, SENT + before + lacks + lacks),
+                historyCase("a record missing from two reads is one finding", truncated, SENT + before + lacks + lacks),
                 historyCase(
-                        "the replica that still has it adds nothing",
+                        "a replica that still has the record adds no finding",
                         truncated,
                         SENT + before + lacks + "5: replica 1 a start=0 hw=2 0=10 1=11\n"),
                 historyCase(
-                        "a restart excuses the high watermark, not the records",
+                        "a restart allows a lower high watermark, but no truncation",
                         truncated,
                         SENT + before
                                 + "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2\n"
@@ -118,9 +121,10 @@ class ReplicaChecksTest extends HistoryCases {
                         "an uncommitted tail is replaced",
                         "valid",
                         SENT + "5: replica 2 a start=0 hw=1 0=10 1=98\n" + before),
-                historyCase("the log's start moved", "valid", SENT + before + "5: replica 2 a start=1 hw=2 1=11\n"),
                 historyCase(
-                        "a read that ends earlier says nothing of the rest",
+                        "the log start offset advanced", "valid", SENT + before + "5: replica 2 a start=1 hw=2 1=11\n"),
+                historyCase(
+                        "a shorter read proves nothing about later offsets",
                         "valid",
                         SENT + before
                                 + "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2\n"
@@ -134,20 +138,25 @@ class ReplicaChecksTest extends HistoryCases {
                         truncated,
                         ISR + SENT + before + UNCLEAN_ELECTION + changed),
                 historyCase(
-                        "its own disk was wiped", "valid committed-truncation/allowed*1", SENT + before + wipe + lacks),
-                historyCase("a wiped disk brings no other value", truncated, SENT + before + wipe + changed),
-                historyCase("compaction keeps the newest", truncated, COMPACT + SENT + before + lacks + FINAL),
+                        "the replica's disk was wiped",
+                        "valid committed-truncation/allowed*1",
+                        SENT + before + wipe + lacks),
+                historyCase("a wipe cannot change a value", truncated, SENT + before + wipe + changed),
                 historyCase(
-                        "compaction removes",
+                        "compaction cannot remove the newest record",
+                        truncated,
+                        COMPACT + SENT + before + lacks + FINAL),
+                historyCase(
+                        "compaction may remove an older record",
                         "valid",
                         COMPACT + SENT + "1: send a 12 @ 2\n" + before + lacks + "8: end a=3\n7: assign-beginning a\n"
                                 + "7: read a 0=10 1=11 2=12\n"),
-                historyCase("compaction changes nothing", truncated, COMPACT + SENT + before + changed + FINAL));
+                historyCase("compaction cannot change a value", truncated, COMPACT + SENT + before + changed + FINAL));
     }
 
     /** Broker 2 has been deposed. It exposes its old log once more, and then follows the new leader. */
     @TestFactory
-    Stream<DynamicTest> aReplicaHearsOfAnUncleanElectionLate() {
+    Stream<DynamicTest> delayedTruncationAfterAnUncleanElection() {
         String history = ISR + """
                 1: send a 10 @ 0
                 %s
@@ -165,33 +174,34 @@ class ReplicaChecksTest extends HistoryCases {
         String invalid = "invalid " + found.replace("X", "violation");
         return Stream.of(
                 historyCase(
-                        "of a record from before",
+                        "the record was sent before the election",
                         "valid " + found.replace("X", "allowed"),
                         UNCLEAN + history.formatted(sent + elected)),
                 historyCase(
-                        "it has only cut its log so far",
+                        "the replica has truncated but not yet fetched",
                         "valid vanished-read/allowed*1 high-watermark-regression/allowed*1",
                         UNCLEAN + history.formatted(sent + elected).replace("hw=1 end=2 0=10 1=12", "hw=1 0=10")),
                 historyCase(
-                        "the record has outlived the election",
+                        "the record survived the election",
                         "invalid high-watermark-regression/violation*1",
                         UNCLEAN + ISR + SENT + elected
                                 + "5: replica 2 a start=0 hw=2 0=10 1=11\n5: replica 2 a start=0 hw=1 0=10" + FINAL),
                 historyCase(
-                        "it has, and the replica changes it",
+                        "the record survived the election, but the replica replaces it",
                         "invalid committed-truncation/violation*1",
                         UNCLEAN + ISR + SENT + elected
                                 + "5: replica 2 a start=0 hw=2 0=10 1=11\n5: replica 2 a start=0 hw=2 0=10 1=99"
                                 + FINAL),
-                historyCase("of one from afterwards", invalid, UNCLEAN + history.formatted(elected + sent)),
-                historyCase("where none is allowed", invalid, history.formatted(sent + elected)));
+                historyCase(
+                        "the record was sent after the election", invalid, UNCLEAN + history.formatted(elected + sent)),
+                historyCase("unclean elections are not allowed", invalid, history.formatted(sent + elected)));
     }
 
     /**
      * A consumer reads from the deposed broker. The new leader's log ends below its position, so the consumer resets.
      */
     @TestFactory
-    Stream<DynamicTest> aConsumerReadsFromAReplicaThatHearsOfItLate() {
+    Stream<DynamicTest> consumerReadsFromADeposedLeader() {
         String history = ISR + """
                 1: send a 10 @ 0
                 %s
@@ -206,17 +216,23 @@ class ReplicaChecksTest extends HistoryCases {
         String allowed = "valid " + found.replace("X", "allowed");
         String invalid = "invalid " + found.replace("X", "violation");
         return Stream.of(
-                historyCase("a record from before", allowed, UNCLEAN + history.formatted(sent + elected, lost)),
                 historyCase(
-                        "as a member of a group",
+                        "the record was sent before the election",
+                        allowed,
+                        UNCLEAN + history.formatted(sent + elected, lost)),
+                historyCase(
+                        "the consumer is a group member",
                         allowed,
                         UNCLEAN + history.formatted(sent + elected + "9: subscribe t\n", lost)),
                 historyCase(
-                        "the record has outlived the election",
+                        "the record survived the election",
                         "invalid nonmonotonic-poll/violation*1",
                         UNCLEAN + history.formatted(sent + elected, FINAL)),
-                historyCase("one from afterwards", invalid, UNCLEAN + history.formatted(elected + sent, lost)),
-                historyCase("where none is allowed", invalid, history.formatted(sent + elected, lost)));
+                historyCase(
+                        "the record was sent after the election",
+                        invalid,
+                        UNCLEAN + history.formatted(elected + sent, lost)),
+                historyCase("unclean elections are not allowed", invalid, history.formatted(sent + elected, lost)));
     }
 
     @TestFactory
@@ -225,20 +241,20 @@ class ReplicaChecksTest extends HistoryCases {
         String fork = "invalid epoch-fork/violation*1";
         return Stream.of(
                 historyCase(
-                        "epochs go back",
+                        "epochs decrease",
                         "invalid epoch-regression/violation*1",
                         SENT + log.formatted(1, 0, "5@0+4@1") + log.formatted(1, 0, "5@0+4@1")),
-                historyCase("epochs rise and leave some out", "valid", SENT + log.formatted(1, 0, "2@0+5@1")),
+                historyCase("epochs increase with gaps", "valid", SENT + log.formatted(1, 0, "2@0+5@1")),
                 historyCase(
-                        "two starts of one epoch",
+                        "two start offsets for one epoch",
                         fork,
                         SENT + log.formatted(1, 0, "4@0+5@1") + log.formatted(2, 0, "4@0+5@2")),
                 historyCase(
-                        "two starts beyond a high watermark",
+                        "two start offsets at or above the high watermark",
                         "valid",
                         SENT + log.formatted(1, 0, "4@0+5@2") + log.formatted(2, 0, "4@0+5@3")),
                 historyCase(
-                        "an epoch that left no record on one",
+                        "an epoch without records on one replica",
                         "valid",
                         SENT + log.formatted(1, 0, "3@0+4@0+5@1") + log.formatted(2, 0, "4@0+5@1")),
                 historyCase(
@@ -250,7 +266,7 @@ class ReplicaChecksTest extends HistoryCases {
                         fork,
                         "observer: a 2 epoch=5 isr=2\n" + SENT + "observer: a 3 epoch=5 isr=3\n"),
                 historyCase(
-                        "of a partition without traffic too",
+                        "one epoch, two leaders, in a partition without traffic",
                         fork,
                         "observer: z 2 epoch=5 isr=2\n" + SENT + "observer: z 3 epoch=5 isr=3\n"),
                 historyCase(

@@ -7,10 +7,10 @@ import org.junit.jupiter.api.TestFactory;
 /** Tests reused offsets and deposed leaders under different contracts. */
 class ReusedOffsetsTest extends HistoryCases {
     @TestFactory
-    Stream<DynamicTest> offsetsUsedAgain() {
+    Stream<DynamicTest> reusedOffsets() {
         return Stream.of(
                 historyCase(
-                        "acks=1: an acknowledged record gave way to another leader's",
+                        "acks=1: a record of the new leader replaces an acknowledged record",
                         "valid legal-loss/allowed*1",
                         """
                         header acks=1
@@ -33,7 +33,10 @@ class ReusedOffsetsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10 1=12
                         """),
-                historyCase("acks=1: what was read must stay, whoever leads", "invalid vanished-read/violation*1", """
+                historyCase(
+                        "acks=1: a record that was read must survive an election",
+                        "invalid vanished-read/violation*1",
+                        """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
                         1: send a 10 @ 0
@@ -46,7 +49,7 @@ class ReusedOffsetsTest extends HistoryCases {
                         4: read a 0=10 2=12
                         """),
                 historyCase(
-                        "a record may be read before its acknowledgement, and be gone by then",
+                        "a record may be read and lost before its acknowledgement",
                         "unknown inconsistent-offsets/allowed*1",
                         """
                         header unclean-leader-election=true
@@ -58,7 +61,8 @@ class ReusedOffsetsTest extends HistoryCases {
                         3: send a 11 @ 0
                         4: read a 0=11
                         """),
-                historyCase("an unclean election takes even what was read", "valid vanished-read/allowed*1", """
+                historyCase(
+                        "an unclean election may lose a record that was read", "valid vanished-read/allowed*1", """
                         header unclean-leader-election=true
                         observer: a 2 epoch=4 isr=2
                         1: send a 10 @ 0
@@ -71,7 +75,7 @@ class ReusedOffsetsTest extends HistoryCases {
                         4: read a 0=10 2=12
                         """),
                 historyCase(
-                        "an unclean election makes readers and end offsets go back",
+                        "an unclean election may lower end offsets",
                         "valid vanished-read/allowed*1 end-offset-regression/allowed*1",
                         """
                         header unclean-leader-election=true
@@ -101,7 +105,7 @@ class ReusedOffsetsTest extends HistoryCases {
                         6: read a 3=11
                         """),
                 historyCase(
-                        "one after the other, sends keep their order without idempotence too",
+                        "sequential sends keep their order even without idempotence",
                         "invalid nonmonotonic-send/violation*1",
                         """
                         header idempotence=false
@@ -126,7 +130,7 @@ class ReusedOffsetsTest extends HistoryCases {
     }
 
     @TestFactory
-    Stream<DynamicTest> oldLeadersThatDie() {
+    Stream<DynamicTest> killedOldLeaders() {
         String history = """
                 header min=1
                 observer: a 2 epoch=4 isr=2,3

@@ -9,7 +9,7 @@ abstract class RuleTest extends HistoryCases {
     static final String LOST = "invalid lost-write/violation*1";
 
     /** Value 11 at offset 1 is acknowledged and lost; the final read is complete. */
-    static String loss(String contract, String meanwhile) {
+    static String loss(String contract, String eventsAfterAck) {
         return """
                 header %s
                 @1s
@@ -23,6 +23,6 @@ abstract class RuleTest extends HistoryCases {
                 3: end a=3
                 4: assign-beginning a
                 4: read a 0=10 2=12
-                """.formatted(contract, meanwhile);
+                """.formatted(contract, eventsAfterAck);
     }
 }

@@ -12,7 +12,7 @@ class RulesOnLossTest extends RuleTest {
             "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2";
 
     @Test
-    void rule01Acks1MayLoseWithAChangeOfTheLeader() {
+    void rule01Acks1MayLoseRecordsInALeaderChange() {
         expect("valid legal-loss/allowed*1", loss("acks=1", CLEAN));
         expect("valid legal-loss/allowed*1", loss("acks=0", ""));
         expect(LOST, loss("acks=1", ""));
@@ -20,14 +20,14 @@ class RulesOnLossTest extends RuleTest {
     }
 
     @Test
-    void rule02ALastDiskThatWasWipedTakesAllCopiesAndAKillTakesNone() {
+    void rule02WipingTheLastCopyAllowsALossButAKillDoesNot() {
         expect("valid legal-loss/allowed*1", loss("min-insync-replicas=1", WIPE));
         expect(LOST, loss("min-insync-replicas=2", WIPE));
         expect(LOST, loss("min-insync-replicas=1", KILL));
     }
 
     @Test
-    void rule03AnUncleanElectionExcusesIfItIsAllowedAndWasSeen() {
+    void rule03AnUncleanElectionAllowsALossIfEnabledAndObserved() {
         expect("valid legal-loss/allowed*1", loss("unclean-leader-election=true", UNCLEAN));
         expect(LOST, loss("unclean-leader-election=true", CLEAN));
         expect(LOST, loss("unclean-leader-election=false", UNCLEAN));
@@ -55,7 +55,7 @@ class RulesOnLossTest extends RuleTest {
     }
 
     @Test
-    void rule12CompactionPutsNoOtherValueAtAnOffset() {
+    void rule12CompactionCannotChangeTheValueAtAnOffset() {
         expect("invalid inconsistent-offsets/violation*1", """
                 header cleanup-policy=compact
                 1: send a 10 @ 0

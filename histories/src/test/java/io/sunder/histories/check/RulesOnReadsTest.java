@@ -8,7 +8,7 @@ class RulesOnReadsTest extends RuleTest {
     private static final String ALL = "9: read a 0=10 1=11 2=12\n";
 
     @Test
-    void rule10GapsBetweenOffsetsAreNoSkips() {
+    void rule10OffsetGapsAreNotSkips() {
         expect("valid", """
                 1: txn a 10
                 1: ok 0
@@ -23,14 +23,14 @@ class RulesOnReadsTest extends RuleTest {
     }
 
     @Test
-    void rule13ANewLeaderMayLagButNotForTheClientThatKnewMore() {
+    void rule13EndOffsetsAreMonotonicOnlyPerClient() {
         expect("valid", THREE + "5: end a=3\n6: end a=3\n2: poll\n2: ok\n" + ALL);
         expect("invalid end-offset-regression/violation*1", "5: end a=3\n5: end a=2\n" + THREE + ALL);
         expect("valid", "5: end a=3\n6: end a=2\n" + THREE + ALL);
     }
 
     @Test
-    void rule14AnUncommittedTailMayGoAndAHighWatermarkIsOlderAfterARestart() {
+    void rule14ARestartMayDropAnUncommittedTailAndLowerTheHighWatermark() {
         String kill = "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2\n";
         expect(
                 "valid",
@@ -100,7 +100,7 @@ class RulesOnReadsTest extends RuleTest {
     }
 
     @Test
-    void rule21TransactionsMayAlternateInALog() {
+    void rule21TransactionsMayInterleaveInALog() {
         expect("valid", "1: txn a 10\n2: txn a 11\n2: ok 0\n1: ok 1\n3: read a 0=11 1=10\n");
         String aborted = """
                 header isolation=%s

@@ -26,7 +26,7 @@ class RulesOnSendsTest extends RuleTest {
     }
 
     @Test
-    void rule05OnlyWhatCertainlyFailedMustNotAppear() {
+    void rule05OnlyDefinitelyFailedSendsMustBeAbsent() {
         String history = "1: send a 10 @ 0\n2: send a 11\n2: %s\n3: read a 0=10 1=11\n";
         expect("valid", history.formatted("info"));
         expect("invalid G1a/violation*1", history.formatted("fail"));
@@ -70,7 +70,7 @@ class RulesOnSendsTest extends RuleTest {
     }
 
     @Test
-    void rule08AnApplicationThatSendsAgainSendsAnotherValue() {
+    void rule08AnApplicationRetryUsesANewValue() {
         expect("valid", """
                 1: send a 10
                 1: info
@@ -84,7 +84,7 @@ class RulesOnSendsTest extends RuleTest {
     }
 
     @Test
-    void rule08IdempotenceEndsForWhatIsInFlightBehindARecordThatWasGivenUp() {
+    void rule08SendsInFlightAfterAnAbandonedRecordMayBeDuplicated() {
         String read = """
                 3: end a=3
                 3: assign-beginning a
@@ -102,7 +102,7 @@ class RulesOnSendsTest extends RuleTest {
     }
 
     @Test
-    void rule09ASuccessWithoutOffsetIsNeitherOffset0NorAnOrder() {
+    void rule09ASuccessWithoutAnOffsetImpliesNoPosition() {
         expect("valid", """
                 1: send a 10 @ 0
                 1: send a 11
@@ -130,7 +130,7 @@ class RulesOnSendsTest extends RuleTest {
     }
 
     @Test
-    void rule24AFencedProducerProvesNoSecondProducer() {
+    void rule24FencingDoesNotProveASecondProducer() {
         expect("valid", """
                 2: txn a 11
                 2: info
@@ -142,7 +142,7 @@ class RulesOnSendsTest extends RuleTest {
     }
 
     @Test
-    void rule27OnlyASendThatBeganAfterAnotherWasAcknowledgedComesAfterIt() {
+    void rule27OnlyNonOverlappingSendsAreOrdered() {
         expect("valid", """
                 1: send a 10
                 2: send a 11
@@ -169,7 +169,7 @@ class RulesOnSendsTest extends RuleTest {
     }
 
     @Test
-    void rule31AndRule32SilenceIsReportedAndNeverInvalid() {
+    void rule31AndRule32UnavailabilityIsReportedButNeverInvalid() {
         String history = """
                 1: send a 10 @ 0
                 @1s
@@ -180,7 +180,7 @@ class RulesOnSendsTest extends RuleTest {
                 3: read a 0=10 1=12
                 """;
         expect("valid", history);
-        var verdict = HistoryCheck.check(HistoryText.write(folder, history));
+        var verdict = HistoryCheck.check(HistoryText.write(directory, history));
         assertEquals(1, verdict.availability().get("a").windows().size(), verdict::toPrettyJson);
     }
 
@@ -190,7 +190,7 @@ class RulesOnSendsTest extends RuleTest {
         String history =
                 "1: send a 10 @ 0\n@5s\n2: send a 11\n@%s\nnemesis: harness h note %s\n@40s\n2: info\n1: send a 12 @ 1\n"
                         .formatted(pause.replaceAll(".*to ", ""), pause);
-        var found = HistoryCheck.check(HistoryText.write(folder, history))
+        var found = HistoryCheck.check(HistoryText.write(directory, history))
                 .availability()
                 .get("a");
         assertEquals(windows, found.windows().size(), found::toString);

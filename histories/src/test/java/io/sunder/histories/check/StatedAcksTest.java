@@ -25,24 +25,24 @@ import org.junit.jupiter.api.io.TempDir;
 /** A send whose event specifies acks is checked against that setting, regardless of the contract. */
 class StatedAcksTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private Optional<Contract> claim = Optional.empty();
 
     @Test
-    void aLostRecordOfAnAcksAllProducerIsAViolationBesideProducersOfAcksOne() {
+    void anAcksAllLossIsAViolationUnderAnAcksOneContract() {
         Verdict verdict = lossAfterChangeOfLeader(Acks.LEADER, Acks.ALL);
         assertEquals(Outcome.INVALID, verdict.outcome());
         assertEquals(Map.of("lost-write", "violation"), kinds(verdict));
     }
 
     @Test
-    void aLostRecordOfAnAcksOneProducerIsAllowedBesideProducersOfAcksAll() {
+    void anAcksOneLossIsAllowedUnderAnAcksAllContract() {
         assertEquals(Map.of("legal-loss", "allowed"), kinds(lossAfterChangeOfLeader(Acks.ALL, Acks.LEADER)));
     }
 
     @Test
-    void acksZeroPromisesNothingWhateverTheContractSays() {
+    void anAcksZeroLossIsAllowedRegardlessOfTheContract() {
         assertEquals(Map.of("legal-loss", "allowed"), kinds(lossAfterChangeOfLeader(Acks.LEADER, Acks.NONE)));
     }
 
@@ -54,7 +54,7 @@ class StatedAcksTest {
 
     /** Value 10 is acknowledged, another leader is elected, and a reader skips the record. */
     private Verdict lossAfterChangeOfLeader(Acks contract, Acks stated) {
-        Path file = folder.resolve("history.jsonl");
+        Path file = directory.resolve("history.jsonl");
         HistoryHeader header = new HistoryHeader(
                 "run-1",
                 1,

@@ -42,23 +42,27 @@ class TransactionCheckersTest extends HistoryCases {
                         "valid precommitted-read/allowed*1",
                         UNCOMMITTED + "1: whole a 10 @ 0 | poll a 0=10\n" + FINAL.formatted(2, 0, "a 0=10")),
                 historyCase(
-                        "a poll is over before the commit is requested", "invalid precommitted-read/violation*1", """
+                        "a poll completes before the commit is requested",
+                        "invalid precommitted-read/violation*1",
+                        """
                         1: begin a 10
                         2: read a 0=10
                         1: commit[3] a 10 @ 0
                         """),
-                historyCase("a poll that ends after the request for the commit", "valid", """
+                historyCase("a poll completes after the commit is requested", "valid", """
                         1: begin a 10
                         2: read a 0=10
                         1: commit[2] a 10 @ 0
                         """),
-                historyCase("a poll during the transaction, whose commit is not timed", "valid", """
+                historyCase("the time of the commit request is not recorded", "valid", """
                         1: begin a 10
                         2: read a 0=10
                         1: commit a 10 @ 0
                         """),
                 historyCase(
-                        "read by one that requested its commit before", "invalid precommitted-read/violation*1", """
+                        "the reading transaction requests its commit first",
+                        "invalid precommitted-read/violation*1",
+                        """
                         1: begin a 10
                         2: begin poll
                         3: poll
@@ -66,7 +70,7 @@ class TransactionCheckersTest extends HistoryCases {
                         2: commit[2] poll a 0=10
                         1: commit[4] a 10 @ 0
                         """),
-                historyCase("read by one that requested its commit afterwards", "valid", """
+                historyCase("the reading transaction requests its commit later", "valid", """
                         1: begin a 10
                         2: begin poll
                         3: poll
@@ -75,20 +79,18 @@ class TransactionCheckersTest extends HistoryCases {
                         1: commit[3] a 10 @ 0
                         """),
                 historyCase(
-                        "read before the transaction began: a phantom, nothing else",
-                        "invalid phantom/violation*1",
-                        """
+                        "a read before the transaction started is only a phantom", "invalid phantom/violation*1", """
                         2: read a 0=10
                         1: begin a 10
                         1: commit[3] a 10 @ 0
                         """),
-                historyCase("an aborted value, read early: G1a, nothing else", "invalid G1a/violation*1", """
+                historyCase("an early read of an aborted value is only G1a", "invalid G1a/violation*1", """
                         1: send a 9 @ 0
                         1: begin a 10
                         2: read a 0=9 1=10
                         1: abort
                         """),
-                historyCase("another's value of the same transaction type", "valid", """
+                historyCase("a transaction reads another transaction's committed value", "valid", """
                         1: whole a 10 @ 0
                         2: whole a 11 @ 2 | poll a 0=10
                         3: read a 0=10 2=11
@@ -99,14 +101,12 @@ class TransactionCheckersTest extends HistoryCases {
     Stream<DynamicTest> tornTransactions() {
         return Stream.of(
                 historyCase(
-                        "one of two partitions is missing: torn, and not lost besides",
-                        "invalid torn-txn/violation*1",
-                        """
+                        "one of two records is missing: torn, and not also lost", "invalid torn-txn/violation*1", """
                         1: whole a 10 @ 0 | b 11 @ 0
                         1: whole b 12 @ 2
                         2: read a 0=10, b 2=12
                         """),
-                historyCase("two are missing: one finding", "invalid torn-txn/violation*1", """
+                historyCase("two missing records are one finding", "invalid torn-txn/violation*1", """
                         1: whole a 10 @ 0 | b 11 @ 0 | b 12 @ 1
                         1: whole b 13 @ 3
                         2: read a 0=10, b 3=13
@@ -115,17 +115,17 @@ class TransactionCheckersTest extends HistoryCases {
                         1: whole a 10 @ 0 | a 11 @ 1 | a 12 @ 2
                         2: read a 0=10 2=12
                         """),
-                historyCase("all is missing: lost, not torn", "invalid lost-write/violation*2", """
+                historyCase("all records are missing: lost, not torn", "invalid lost-write/violation*2", """
                         1: whole a 10 @ 0 | b 11 @ 0
                         1: whole a 13 @ 2 | b 12 @ 2
                         2: read a 2=13, b 2=12
                         """),
-                historyCase("not yet read, and no client went past it", "unknown unseen/note*1", """
+                historyCase("one record is unread, and no reader passed it", "unknown unseen/note*1", """
                         1: whole a 10 @ 0 | b 11 @ 0
                         2: read a 0=10
                         """),
                 historyCase(
-                        "other producers' acks=1 weakens no transaction",
+                        "acks=1 for other producers does not apply to transactions",
                         "invalid torn-txn/violation*1",
                         """
                         header acks=1
@@ -170,7 +170,7 @@ class TransactionCheckersTest extends HistoryCases {
                         2: send b 13 @ 2
                         """ + FINAL.formatted(2, 3, "a 0=10, b 2=13")),
                 historyCase(
-                        "one visible only in the final read itself proves nothing of when",
+                        "a record first seen in the final read proves nothing about the others",
                         "valid",
                         """
                         header
@@ -179,7 +179,7 @@ class TransactionCheckersTest extends HistoryCases {
                         2: send a 12 @ 2
                         """ + FINAL.formatted(3, 2, "a 0=10 2=12")),
                 historyCase(
-                        "one visible, and nothing lies beyond the rest: markers may be on their way",
+                        "one record is visible, and the other's marker may be pending",
                         "unknown unseen/note*1",
                         """
                         header
@@ -190,7 +190,7 @@ class TransactionCheckersTest extends HistoryCases {
                         3: read a 0=10
                         """ + FINAL.formatted(3, 2, "a 0=10 2=12")),
                 historyCase(
-                        "the same, and the final read reached what was sent later",
+                        "one record is visible, and the final read reached a later send",
                         "invalid torn-txn/violation*1",
                         """
                         header
@@ -220,7 +220,7 @@ class TransactionCheckersTest extends HistoryCases {
                         3: assign-beginning a b
                         3: read a 0=10, b 2=12
                         """),
-                historyCase("unknown outcome, a reader went past an offset, but nothing was seen", "valid", """
+                historyCase("unknown outcome, a reader passed an offset, but no record was read", "valid", """
                         1: begin a 10 | b 11
                         1: doubt a 10 @ 0 | b 11 @ 0
                         2: send b 12 @ 2
@@ -228,7 +228,7 @@ class TransactionCheckersTest extends HistoryCases {
                         3: read b 2=12
                         """),
                 historyCase(
-                        "compaction may have taken the rest",
+                        "compaction may have removed the other record",
                         "valid torn-txn/allowed*1",
                         """
                         header cleanup-policy=compact
@@ -240,35 +240,35 @@ class TransactionCheckersTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> orderWithinOneTransaction() {
         return Stream.of(
-                historyCase("offsets go back", "invalid int-nonmonotonic-send/violation*1", """
+                historyCase("offsets decrease", "invalid int-nonmonotonic-send/violation*1", """
                         1: whole a 10 @ 1 | a 11 @ 0
                         2: read a 0=11 1=10
                         """),
                 historyCase(
-                        "offsets go back where only other producers are not idempotent",
+                        "offsets decrease, and only other producers are not idempotent",
                         "invalid int-nonmonotonic-send/violation*1",
                         """
                         header idempotence=false
                         1: whole a 10 @ 1 | a 11 @ 0
                         """ + FINAL.formatted(2, 0, "a 0=11 1=10")),
-                historyCase("another's record lies between: a note", "valid int-send-skip/note*1", """
+                historyCase("an interleaved record is a note", "valid int-send-skip/note*1", """
                         1: begin a 10 | a 11
                         2: send a 20 @ 1
                         1: commit a 10 @ 0 | a 11 @ 2
                         3: read a 0=10 1=20 2=11
                         """),
-                historyCase("twice in one transaction: one note", "valid int-send-skip/note*1", """
+                historyCase("two interleaved records are one note", "valid int-send-skip/note*1", """
                         1: begin a 10 | a 11 | a 12
                         2: send a 20 @ 1
                         2: send a 21 @ 3
                         1: commit a 10 @ 0 | a 11 @ 2 | a 12 @ 4
                         3: read a 0=10 1=20 2=11 3=21 4=12
                         """),
-                historyCase("a gap with nothing known in it is no skip", "valid", """
+                historyCase("a gap without a known record is not a skip", "valid", """
                         1: whole a 10 @ 0 | a 11 @ 2
                         2: read a 0=10 2=11
                         """),
-                historyCase("an aborted transaction's record between is not there", "invalid G1a/violation*1", """
+                historyCase("an interleaved aborted record is only G1a", "invalid G1a/violation*1", """
                         1: begin a 10 | a 11
                         2: begin a 20
                         2: abort
@@ -276,7 +276,7 @@ class TransactionCheckersTest extends HistoryCases {
                         3: read a 0=10 1=20 2=11
                         """),
                 historyCase(
-                        "a record between that is out of order has its own finding",
+                        "an interleaved record that is out of order has its own finding",
                         "invalid nonmonotonic-send/violation*1",
                         """
                         1: begin a 10 | a 11
@@ -312,15 +312,15 @@ class TransactionCheckersTest extends HistoryCases {
                 """;
         return Stream.of(
                 historyCase(
-                        "considers the transaction open",
+                        "the deposed leader may consider the transaction open",
                         "valid stale-end-offset/allowed*1",
                         history.formatted("#", 2)),
                 historyCase(
-                        "unless it was read in its time",
+                        "the transaction was read before the election",
                         "invalid stale-end-offset/violation*1",
                         history.formatted("5: read a 0=10", 2)),
                 historyCase(
-                        "or no fault delayed its metadata",
+                        "no fault delayed the deposed leader's metadata",
                         "invalid stale-end-offset/violation*1",
                         history.formatted("#", 1)));
     }
@@ -335,7 +335,7 @@ class TransactionCheckersTest extends HistoryCases {
                         1: commit a 10 @ 0
                         4: read a 0=10 1=20
                         """),
-                historyCase("markers come after the commit", "valid stale-end-offset/allowed*1", """
+                historyCase("markers are written after the commit", "valid stale-end-offset/allowed*1", """
                         1: whole a 10 @ 0
                         3: end a=0
                         4: read a 0=10
@@ -346,13 +346,13 @@ class TransactionCheckersTest extends HistoryCases {
                         3: end a=0
                         4: read a 0=10
                         """),
-                historyCase("what was read is decided", "invalid stale-end-offset/violation*1", """
+                historyCase("a transaction that was read is closed", "invalid stale-end-offset/violation*1", """
                         1: whole a 10 @ 0
                         4: read a 0=10
                         3: end a=0
                         """),
                 historyCase(
-                        "a transaction that was over before the record below was sent",
+                        "the transaction ended before the preceding record was sent",
                         "invalid stale-end-offset/violation*1",
                         """
                         1: begin a 10
@@ -363,7 +363,7 @@ class TransactionCheckersTest extends HistoryCases {
                         4: read a 2=20 3=21
                         """),
                 historyCase(
-                        "under read_uncommitted nothing holds it back",
+                        "under read_uncommitted no transaction holds the end offset back",
                         "invalid stale-end-offset/violation*1",
                         UNCOMMITTED + """
                         1: begin a 10
@@ -372,7 +372,7 @@ class TransactionCheckersTest extends HistoryCases {
                         1: commit a 10 @ 0
                         """ + FINAL.formatted(3, 0, "a 0=10 1=20")),
                 historyCase(
-                        "a transaction that hangs to the end hides what lies beyond it",
+                        "a hanging transaction hides later records",
                         "unknown stale-end-offset/allowed*1 unseen/note*1",
                         """
                         header
@@ -382,7 +382,7 @@ class TransactionCheckersTest extends HistoryCases {
                         2: send a 21 @ 2
                         """ + FINAL.formatted(1, 0, "a 0=20")),
                 historyCase(
-                        "without transactions it may not be hidden",
+                        "without transactions, no record may be hidden",
                         "invalid unseen/violation*1",
                         """
                         header
@@ -394,7 +394,7 @@ class TransactionCheckersTest extends HistoryCases {
     @ParameterizedTest
     @ValueSource(strings = {"0", "3", "-1", "\"2\""})
     void aCommitIsRequestedBetweenInvocationAndCompletion(String index) {
-        Path file = HistoryText.write(folder, """
+        Path file = HistoryText.write(directory, """
                 1: begin a 10
                 2: poll
                 1: commit[%s] a 10 @ 0

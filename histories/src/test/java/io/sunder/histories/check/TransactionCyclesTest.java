@@ -25,14 +25,14 @@ class TransactionCyclesTest extends HistoryCases {
         return Stream.of(
                 historyCase("two transactions read each other's writes", "invalid G1c/violation*1", READ_OF_EACH_OTHER),
                 historyCase(
-                        "the same under read_uncommitted",
+                        "mutual reads under read_uncommitted",
                         "valid G1c/allowed*1",
                         "header isolation=read_uncommitted\n" + READ_OF_EACH_OTHER + """
                                 9: end a=1 b=1
                                 9: assign-beginning a b
                                 9: read a 0=10, b 0=20
                                 """),
-                historyCase("three in a cycle", "invalid G1c/violation*1", """
+                historyCase("a cycle of three transactions", "invalid G1c/violation*1", """
                         1: begin a 10 | poll
                         2: begin b 20 | poll
                         3: begin c 30 | poll
@@ -48,14 +48,14 @@ class TransactionCyclesTest extends HistoryCases {
                         5: commit d 20 @ 0 | poll c 0=10
                         6: read c 0=10, d 0=20
                         """),
-                historyCase("one reads the other", "valid", """
+                historyCase("only one transaction reads the other's write", "valid", """
                         1: begin a 10 | poll
                         2: begin b 20 | poll
                         1: commit a 10 @ 0 | poll
                         2: commit b 20 @ 0 | poll a 0=10
                         3: read a 0=10, b 0=20
                         """),
-                historyCase("one of them aborted: G1a, nothing else", "invalid G1a/violation*1", """
+                historyCase("only G1a if one transaction aborted", "invalid G1a/violation*1", """
                         1: begin a 10 | poll
                         2: begin b 20 | poll
                         1: commit a 10 @ 0 | poll b 0=20
@@ -70,7 +70,7 @@ class TransactionCyclesTest extends HistoryCases {
                         2: doubt
                         3: read a 0=10, b 0=20
                         """),
-                historyCase("one writes first what the other's read follows: legal", "valid G1c/note*1", """
+                historyCase("a cycle with a ww edge is only a note", "valid G1c/note*1", """
                         1: begin a 10 | poll
                         2: begin a 20 | b 21
                         2: commit a 20 @ 1 | b 21 @ 0
@@ -80,16 +80,19 @@ class TransactionCyclesTest extends HistoryCases {
     }
 
     @TestFactory
-    Stream<DynamicTest> readsInOrderOfProcessesAndTime() {
+    Stream<DynamicTest> readsWithProcessAndRealTimeOrder() {
         return Stream.of(
-                historyCase("a process read it, then wrote what it reads", "invalid G1c-process/violation*1", """
+                historyCase("a cycle through the order of one process", "invalid G1c-process/violation*1", """
                         1: begin a 10 | poll
                         2: whole poll a 0=10
                         2: whole b 20 @ 0
                         1: commit a 10 @ 0 | poll b 0=20
                         3: read a 0=10, b 0=20
                         """),
-                historyCase("one read it, then another wrote what it reads", "invalid G1c-realtime/violation*1", """
+                historyCase(
+                        "a cycle through the real-time order of two processes",
+                        "invalid G1c-realtime/violation*1",
+                        """
                         1: begin a 10 | poll
                         2: whole poll a 0=10
                         4: whole b 20 @ 0
@@ -97,7 +100,7 @@ class TransactionCyclesTest extends HistoryCases {
                         3: read a 0=10, b 0=20
                         """),
                 historyCase(
-                        "the same with a poll and a send outside transactions",
+                        "a real-time cycle through a non-transactional poll and send",
                         "invalid G1c-realtime/violation*1",
                         """
                         1: begin a 10 | poll
@@ -106,7 +109,7 @@ class TransactionCyclesTest extends HistoryCases {
                         1: commit a 10 @ 0 | poll b 0=20
                         3: read a 0=10, b 0=20
                         """),
-                historyCase("the poll was not over when the send began", "valid", """
+                historyCase("the poll overlaps the send", "valid", """
                         1: begin a 10 | poll
                         2: poll
                         4: send b 20
@@ -126,7 +129,7 @@ class TransactionCyclesTest extends HistoryCases {
                         9: read a 0=10, b 0=20
                         """),
                 historyCase(
-                        "a read before the request for the commit is that finding alone",
+                        "a read before the commit request is not also a cycle",
                         "invalid precommitted-read/violation*1",
                         """
                         1: begin a 10 | poll
@@ -140,50 +143,49 @@ class TransactionCyclesTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> writes() {
         return Stream.of(
-                historyCase("records alternate in two partitions", "valid G0/note*1", """
+                historyCase("records interleave in two partitions", "valid G0/note*1", """
                         1: begin a 10 | b 11
                         2: begin a 20 | b 21
                         1: commit a 10 @ 0 | b 11 @ 1
                         2: commit a 20 @ 1 | b 21 @ 0
                         3: read a 0=10 1=20, b 0=21 1=11
                         """),
-                historyCase("records alternate in one partition", "valid int-send-skip/note*1 G0/note*1", """
+                historyCase("records interleave in one partition", "valid int-send-skip/note*1 G0/note*1", """
                         1: begin a 10 | a 11
                         2: begin a 20
                         1: commit a 10 @ 0 | a 11 @ 2
                         2: commit a 20 @ 1
                         3: read a 0=10 1=20 2=11
                         """),
-                historyCase("one after the other in both partitions", "valid", """
+                historyCase("the order is the same in both partitions", "valid", """
                         1: begin a 10 | b 11
                         2: begin a 20 | b 21
                         1: commit a 10 @ 0 | b 11 @ 0
                         2: commit a 20 @ 1 | b 21 @ 1
                         3: read a 0=10 1=20, b 0=11 1=21
                         """),
-                historyCase("a third that spans two of one process", "valid G0-process/note*1", """
+                historyCase("a transaction spans two transactions of one process", "valid G0-process/note*1", """
                         2: begin a 20 | b 21
                         1: whole a 10 @ 1
                         1: whole b 11 @ 0
                         2: commit a 20 @ 0 | b 21 @ 1
                         3: read a 0=20 1=10, b 0=11 1=21
                         """),
-                historyCase("a third that spans two, one after the other", "valid G0-realtime/note*1", """
+                historyCase("a transaction spans two consecutive transactions", "valid G0-realtime/note*1", """
                         2: begin a 20 | b 21
                         1: whole a 10 @ 1
                         4: whole b 11 @ 0
                         2: commit a 20 @ 0 | b 21 @ 1
                         3: read a 0=20 1=10, b 0=11 1=21
                         """),
-                historyCase("single sends write, but are no transactions", "valid", """
+                historyCase("non-transactional sends form no cycle", "valid", """
                         2: begin a 20 | b 21
                         1: send a 10 @ 1
                         1: send b 11 @ 0
                         2: commit a 20 @ 0 | b 21 @ 1
                         3: read a 0=20 1=10, b 0=11 1=21
                         """),
-                historyCase(
-                        "offsets against time are that finding alone", "invalid realtime-reorder/violation*1", """
+                historyCase("a real-time reorder is not also a cycle", "invalid realtime-reorder/violation*1", """
                         1: begin a 10
                         1: commit a 10 @ 1
                         2: whole a 20 @ 0
@@ -201,21 +203,21 @@ class TransactionCyclesTest extends HistoryCases {
                         1: commit poll a 0=9 | poll b 0=21
                         3: read a 0=9 1=20, b 0=21
                         """),
-                historyCase("all of it is read", "valid", """
+                historyCase("the whole transaction is read", "valid", """
                         5: send a 9 @ 0
                         1: begin poll | poll
                         2: whole a 20 @ 1 | b 21 @ 0
                         1: commit poll a 0=9 1=20 | poll b 0=21
                         3: read a 0=9 1=20, b 0=21
                         """),
-                historyCase("a reader that lags behind missed nothing", "valid", """
+                historyCase("a lagging reader has not missed a write", "valid", """
                         5: send a 9 @ 0
                         2: whole a 20 @ 1 | b 21 @ 0
                         1: begin poll | poll
                         1: commit poll a 0=9 | poll b 0=21
                         3: read a 0=9 1=20, b 0=21
                         """),
-                historyCase("polls outside transactions are no snapshots", "valid", """
+                historyCase("non-transactional polls are not snapshots", "valid", """
                         5: send a 9 @ 0
                         1: poll
                         2: whole a 20 @ 1 | b 21 @ 0
@@ -223,7 +225,9 @@ class TransactionCyclesTest extends HistoryCases {
                         3: read a 0=9 1=20, b 0=21
                         """),
                 historyCase(
-                        "a process goes on while another's transaction is open", "valid G-single-process/note*1", """
+                        "one process writes and reads during an open transaction",
+                        "valid G-single-process/note*1",
+                        """
                         5: send a 9 @ 0
                         2: begin a 20 | c 21
                         1: whole c 30 @ 1
@@ -231,7 +235,10 @@ class TransactionCyclesTest extends HistoryCases {
                         2: commit a 20 @ 1 | c 21 @ 0
                         3: read a 0=9 1=20, c 0=21 1=30
                         """),
-                historyCase("the same with two processes", "valid G-single-realtime/note*1", """
+                historyCase(
+                        "two processes write and read during an open transaction",
+                        "valid G-single-realtime/note*1",
+                        """
                         5: send a 9 @ 0
                         2: begin a 20 | c 21
                         1: whole c 30 @ 1
@@ -239,7 +246,7 @@ class TransactionCyclesTest extends HistoryCases {
                         2: commit a 20 @ 1 | c 21 @ 0
                         3: read a 0=9 1=20, c 0=21 1=30
                         """),
-                historyCase("each misses the other's write", "valid G2/note*1", """
+                historyCase("each transaction misses the other's write", "valid G2/note*1", """
                         5: send a 9 @ 0
                         5: send b 8 @ 0
                         1: begin poll | a 12
@@ -248,7 +255,7 @@ class TransactionCyclesTest extends HistoryCases {
                         2: commit poll a 0=9 | b 13 @ 1
                         3: read a 0=9 1=12, b 0=8 1=13
                         """),
-                historyCase("two miss writes, one process between", "valid G2-process/note*1", """
+                historyCase("two missed writes, linked by process order", "valid G2-process/note*1", """
                         5: send a 9 @ 0
                         5: send b 8 @ 0
                         4: begin b 30 | c 31
@@ -259,7 +266,7 @@ class TransactionCyclesTest extends HistoryCases {
                         4: commit b 30 @ 1 | c 31 @ 0
                         3: read a 0=9 1=20, b 0=8 1=30, c 0=31
                         """),
-                historyCase("two miss writes, one after the other", "valid G2-realtime/note*1", """
+                historyCase("two missed writes, linked by real-time order", "valid G2-realtime/note*1", """
                         5: send a 9 @ 0
                         5: send b 8 @ 0
                         4: begin b 30 | c 31

@@ -60,7 +60,7 @@ class UnknownVerdictsTest extends HistoryCases {
 
     @Test
     void aCrashedCheckerIsAHarnessFailure() {
-        HistoryIndex history = HistoryIndex.of(HistoryText.write(folder, "1: send a 10 @ 0\n2: read a 0=10"));
+        HistoryIndex history = HistoryIndex.of(HistoryText.write(directory, "1: send a 10 @ 0\n2: read a 0=10"));
         CheckedPartitions crashed =
                 new CheckedPartitions(List.of(), List.of("the checker for cycles crashed"), List.of());
 
@@ -93,7 +93,7 @@ class UnknownVerdictsTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> unknowns() {
         return Stream.of(
-                historyCase("nothing happened", "unknown", ""),
+                historyCase("an empty history", "unknown", ""),
                 historyCase("no poll", "unknown unseen/note*1", "1: send a 10 @ 0"),
                 historyCase("too few acknowledgements", "unknown", """
                         header min=2
@@ -102,14 +102,14 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                historyCase("enough, and a complete final read", "valid", """
+                historyCase("enough acknowledgements and a complete final read", "valid", """
                         header min=1
                         1: send a 10 @ 0
                         3: end a=1
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                historyCase("no final read in a run of our own", "unknown", """
+                historyCase("a history with a header but no final read", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         4: read a 0=10
@@ -133,7 +133,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         5: assign-beginning a
                         5: read a 0=10 1=11
                         """),
-                historyCase("a final read before the heal is none", "unknown", """
+                historyCase("a read before the heal is not a final read", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         nemesis: kill f1 begin 1
@@ -159,7 +159,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         nemesis: cut f1 end 2>1
                         2: read a 0=10
                         """),
-                historyCase("optional faults may miss if half of them did not", "valid", """
+                historyCase("half of the optional faults may have no effect", "valid", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1 ?
                         nemesis: cut f1 witness 3 connections reset
@@ -168,7 +168,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         nemesis: cut f2 end 3>1
                         2: read a 0=10
                         """),
-                historyCase("the only optional fault may miss beside a fault that took effect", "valid", """
+                historyCase("a single optional fault may have no effect if another fault had one", "valid", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1
                         nemesis: cut f1 witness 3 connections reset
@@ -177,13 +177,13 @@ class UnknownVerdictsTest extends HistoryCases {
                         nemesis: cut f2 end 3>1
                         2: read a 0=10
                         """),
-                historyCase("the only fault is optional and missed", "unknown", """
+                historyCase("the only fault is optional and had no effect", "unknown", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 3>1 ?
                         nemesis: cut f1 end 3>1
                         2: read a 0=10
                         """),
-                historyCase("most optional faults missed", "unknown", """
+                historyCase("most optional faults had no effect", "unknown", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1 ?
                         nemesis: cut f1 witness 3 connections reset
@@ -194,7 +194,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         nemesis: cut f3 end 3>1
                         2: read a 0=10
                         """),
-                historyCase("an optional fault excuses no other one", "unknown", """
+                historyCase("a required fault needs a witness even if an optional one has one", "unknown", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1 ?
                         nemesis: cut f1 witness 3 connections reset
@@ -216,7 +216,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         nemesis: cut f1 witness 3 connections reset
                         2: read a 0=10
                         """),
-                historyCase("a violation outranks what is unknown", "invalid phantom/violation*1", """
+                historyCase("a violation takes precedence over unknown reasons", "invalid phantom/violation*1", """
                         1: send a 10 @ 0
                         nemesis: cut f1 begin 2>1
                         2: read a 0=10 1=11
@@ -241,7 +241,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                historyCase("an end with an error and no beginning", "unknown", """
+                historyCase("a failed end event without a begin event", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         nemesis: kill f1 end 1 ! no such broker
@@ -257,7 +257,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                historyCase("a note that all is well voids nothing, even after the final read", "valid", """
+                historyCase("a recovery note without problems does not invalidate the final read", "valid", """
                         header min=1
                         1: send a 10 @ 0
                         3: end a=1
@@ -286,7 +286,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         5: assign-beginning a
                         5: read a 0=10
                         """),
-                historyCase("not even one of the same reader", "valid", """
+                historyCase("an incomplete attempt of the same reader does not replace a complete one", "valid", """
                         header min=1
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -297,9 +297,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         4: read a 0=10
                         """),
                 historyCase(
-                        "a reader that asked itself and stopped early is not made up for by one that did not",
-                        "unknown",
-                        """
+                        "a reader with its own end offsets takes precedence even if it stops early", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -309,7 +307,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         5: assign-beginning a
                         5: read a 0=10 1=11
                         """),
-                historyCase("after another fault the complete read of before counts for nothing", "unknown", """
+                historyCase("a later fault invalidates a complete final read", "unknown", """
                         header min=1
                         1: send a 10 @ 0
                         4: end a=1
@@ -321,7 +319,7 @@ class UnknownVerdictsTest extends HistoryCases {
                         5: assign-beginning a
                         5: read a 0=10
                         """),
-                historyCase("and then a reader that did not ask itself will do again", "valid", """
+                historyCase("after a later fault, a reader may use another process's end offsets", "valid", """
                         header min=1
                         1: send a 10 @ 0
                         4: end a=1

@@ -19,14 +19,14 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tests the JSON and text forms of a verdict, and the availability report. */
 class VerdictRenderingTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private Verdict verdict(String history) {
-        return HistoryCheck.check(HistoryText.write(folder, history));
+        return HistoryCheck.check(HistoryText.write(directory, history));
     }
 
     @Test
-    void jsonHasTheShapeOfTheDesign() {
+    void jsonHasTheDocumentedFields() {
         Verdict verdict = verdict("""
                 header acks=1 claim.acks=all
                 1: send a 10 @ 0
@@ -90,7 +90,7 @@ class VerdictRenderingTest {
     }
 
     @Test
-    void coloursAreUsedOnlyWhenAskedFor() {
+    void usesColoursOnlyOnRequest() {
         Verdict verdict = verdict("1: send a 10 @ 0\n2: read a 0=10");
         assertTrue(VerdictText.render(verdict, true).startsWith("\u001B[1;32mVALID\u001B[0m"));
         assertTrue(VerdictText.render(verdict, false).startsWith("VALID"));
@@ -130,7 +130,7 @@ class VerdictRenderingTest {
     }
 
     @Test
-    void aSendThatHangsToTheEndIsUnavailabilityAndNoViolation() {
+    void aHangingSendIsUnavailabilityAndNotAViolation() {
         Verdict verdict = verdict("""
                 @1s
                 1: send a 10 @ 0

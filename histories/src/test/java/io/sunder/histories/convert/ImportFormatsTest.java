@@ -54,37 +54,46 @@ class ImportFormatsTest {
     @TempDir
     Path folder;
 
-    private static Stream<ImportFormat> told() {
+    private static Stream<ImportFormat> detectedFormats() {
         return ImportFormats.ALL.stream().filter(format -> !(format instanceof ValueList));
     }
 
     @TestFactory
     Stream<DynamicTest> aFileFitsItsOwnFormatOnly() {
-        return told().map(format -> DynamicTest.dynamicTest(format.name(), () -> {
-            List<String> start = EXAMPLES.get(format.name()).get(0).lines().toList();
-            assertEquals(
-                    List.of(format),
-                    ImportFormats.ALL.stream().filter(any -> any.matches(start)).toList());
-            assertFalse(format.description().isBlank() || format.source().isBlank());
-        }));
+        return detectedFormats()
+                .map(format -> DynamicTest.dynamicTest(format.name(), () -> {
+                    List<String> start =
+                            EXAMPLES.get(format.name()).get(0).lines().toList();
+                    assertEquals(
+                            List.of(format),
+                            ImportFormats.ALL.stream()
+                                    .filter(any -> any.matches(start))
+                                    .toList());
+                    assertFalse(
+                            format.description().isBlank() || format.source().isBlank());
+                }));
     }
 
     @TestFactory
     Stream<DynamicTest> whatCannotStandInAFileIsAnErrorThatNamesItsLine() {
-        return told().map(format -> DynamicTest.dynamicTest(format.name(), () -> {
-            String good = EXAMPLES.get(format.name()).get(0);
-            ImportedLogs.of(folder, "good", good);
-            HistoryException thrown = assertThrows(
-                    HistoryException.class,
-                    () -> ImportedLogs.of(
-                            folder, "bad", good + EXAMPLES.get(format.name()).get(1)));
-            assertEquals(good.lines().count() + 1, thrown.line(), thrown::getMessage);
-        }));
+        return detectedFormats()
+                .map(format -> DynamicTest.dynamicTest(format.name(), () -> {
+                    String good = EXAMPLES.get(format.name()).get(0);
+                    ImportedLogs.of(folder, "good", good);
+                    HistoryException thrown = assertThrows(
+                            HistoryException.class,
+                            () -> ImportedLogs.of(
+                                    folder,
+                                    "bad",
+                                    good + EXAMPLES.get(format.name()).get(1)));
+                    assertEquals(good.lines().count() + 1, thrown.line(), thrown::getMessage);
+                }));
     }
 
     @TestFactory
-    Stream<DynamicTest> aTornLastLineIsLeftOutAndTold() {
-        return told().filter(format -> format instanceof ClientLog)
+    Stream<DynamicTest> aTruncatedLastLineIsSkippedAndReported() {
+        return detectedFormats()
+                .filter(format -> format instanceof ClientLog)
                 .map(format -> DynamicTest.dynamicTest(format.name(), () -> {
                     List<String> example = EXAMPLES.get(format.name());
                     ImportedLogs whole = ImportedLogs.of(folder, "whole", example.get(0));

@@ -61,7 +61,7 @@ class ExplainerTest {
     Path folder;
 
     private static List<String> timeline(Explanation explanation) {
-        return explanation.timelineEntries().stream()
+        return explanation.timeline().stream()
                 .map(happening -> happening.event() + " " + happening.kind().json() + ": " + happening.text())
                 .toList();
     }

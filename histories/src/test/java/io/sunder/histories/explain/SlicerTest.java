@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.check.HistoryCheck;
-import io.sunder.histories.explain.SliceWriter.Projection;
 import io.sunder.histories.explain.Slicer.HistorySlice;
 import io.sunder.histories.explain.Slicer.SliceException;
 import io.sunder.histories.notation.HistoryText;
@@ -133,7 +132,7 @@ class SlicerTest {
                 assertTrue(index > last, about);
                 last = index;
                 JsonNode original = events.get(index);
-                if (!event.has(Projection.LEFT_OUT)) {
+                if (!event.has(SliceWriter.LEFT_OUT)) {
                     assertEquals(original, event, about);
                 }
                 assertEquals(original.get("process"), event.get("process"), about);

@@ -27,28 +27,28 @@ class ReplicaReadTest {
         @Override
         public void completed(Event event, OpenOperation operation) {
             ReplicaLogs logs = event.replicaLogs();
-            StringBuilder told = new StringBuilder(event.type().json() + " " + logs.replica());
+            StringBuilder text = new StringBuilder(event.type().json() + " " + logs.replica());
             for (int log = 0; log < logs.logs(); log++) {
-                told.append(' ')
+                text.append(' ')
                         .append(keys.name(logs.partition(log)))
                         .append(' ')
                         .append(logs.start(log));
-                told.append(' ').append(logs.highWatermark(log)).append(' ').append(logs.end(log));
+                text.append(' ').append(logs.highWatermark(log)).append(' ').append(logs.end(log));
                 for (int i = logs.recordStart(log); i < logs.recordEnd(log); i++) {
-                    told.append(' ').append(event.recordOffset(i)).append('=').append(event.recordValue(i));
+                    text.append(' ').append(event.recordOffset(i)).append('=').append(event.recordValue(i));
                 }
                 for (int i = logs.epochFirst(log); i < logs.epochEnd(log); i++) {
-                    told.append(' ').append(logs.epoch(i)).append('@').append(logs.epochStart(i));
+                    text.append(' ').append(logs.epoch(i)).append('@').append(logs.epochStart(i));
                 }
             }
-            completed.add(told.toString());
+            completed.add(text.toString());
         }
     }
 
     private List<String> read(Path file) {
-        ReplicaReadFormatter told = new ReplicaReadFormatter();
-        HistoryReader.read(file, told.keys, new ValueIds(), told);
-        return told.completed;
+        ReplicaReadFormatter text = new ReplicaReadFormatter();
+        HistoryReader.read(file, text.keys, new ValueIds(), text);
+        return text.completed;
     }
 
     @Test

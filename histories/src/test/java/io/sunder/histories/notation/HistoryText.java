@@ -360,9 +360,9 @@ public final class HistoryText {
         return targetsAlone(parts[0]) + (parts.length == 1 ? "" : effects(parts[1]));
     }
 
-    private static String effects(String told) {
+    private static String effects(String notation) {
         Map<String, List<String>> lists = new LinkedHashMap<>();
-        for (String one : told.isEmpty() ? new String[0] : told.split(",", -1)) {
+        for (String one : notation.isEmpty() ? new String[0] : notation.split(",", -1)) {
             String[] field = one.split("=", 2);
             lists.computeIfAbsent(field[0], name -> new ArrayList<>())
                     .add(field[1].matches("\\d+") ? field[1] : "\"" + field[1] + "\"");

@@ -135,10 +135,10 @@ public final class SimulatedTransactions {
     private void complete(int which, Transaction transaction) {
         int process = processes.get(which);
         open.remove(process);
-        String told = String.join(" | ", transaction.completed);
+        String reported = String.join(" | ", transaction.completed);
         if (!serial && random.nextInt(6) == 0) {
-            boolean silent = told.contains("poll") || random.nextBoolean();
-            event(1, process + (silent ? ": doubt" : ": doubt " + told));
+            boolean silent = reported.contains("poll") || random.nextBoolean();
+            event(1, process + (silent ? ": doubt" : ": doubt " + reported));
             if (random.nextBoolean() && !transaction.marked.containsValue(true) && unmarked.remove(transaction)) {
                 transaction.state = State.OPEN; // the coordinator decides the outcome later
                 undecided.add(transaction);
@@ -150,7 +150,7 @@ public final class SimulatedTransactions {
             assign(process);
         } else {
             String timed = random.nextBoolean() ? "[" + transaction.commitInvoked + "]" : "";
-            event(1, process + ": commit" + timed + " " + told);
+            event(1, process + ": commit" + timed + " " + reported);
         }
     }
 

@@ -197,7 +197,7 @@ public final class AdapterCheck implements AutoCloseable {
     private void reads() {
         ConsumerClient consumer = programs.consumer(reader());
         consumer.assignFromBeginning(records.ofFirstTopic().partitions());
-        expectEqual("the records of 'poll'", format(stored(input)), format(take(consumer, RECORDS)));
+        expectEqual("the records of 'poll'", format(stored(input)), format(pollAtLeast(consumer, RECORDS)));
         expectEqual(
                 "the number of records from a 'poll' at the end of the log",
                 0,
@@ -210,7 +210,7 @@ public final class AdapterCheck implements AutoCloseable {
         ConsumerClient first = programs.consumer(member("member-1", topic));
         AssignmentTracker tracker = new AssignmentTracker();
         first.subscribe(List.of(topic), tracker);
-        take(first, RECORDS);
+        pollAtLeast(first, RECORDS);
         expect(tracker.owned.contains(input), "records arrived without a preceding line {\"assigned\":[...]}");
         first.commitSync(Map.of(input, new OffsetAndMetadata(2)), TIMEOUT);
         expectEqual("the group's offset after 'commit'", "2", committed(topic));
@@ -250,14 +250,14 @@ public final class AdapterCheck implements AutoCloseable {
         expectEqual(
                 "the records of 'poll' after an aborted and a committed transaction (isolation.level)",
                 List.of(offset + ":" + hex(message(output, 1).value())),
-                format(take(consumer, 1)));
+                format(pollAtLeast(consumer, 1)));
         consumer.close(TIMEOUT);
     }
 
     /** Runs a transaction up to its commit or abort, and returns the offset of its record. */
     private long process(ClientPair pair, int n) throws InterruptedException, ExecutionException {
         pair.producer().beginTransaction();
-        take(pair.consumer(), RECORDS);
+        pollAtLeast(pair.consumer(), RECORDS);
         Future<RecordMetadata> sent = pair.producer().send(message(output, n), (response, error) -> {});
         pair.producer().sendOffsetsToTransaction(Map.of(input, new OffsetAndMetadata(RECORDS)), pair.consumer());
         return sent.get().offset();
@@ -280,7 +280,8 @@ public final class AdapterCheck implements AutoCloseable {
         ConsumerClient kafka = KafkaClients.network().consumer(reader());
         try {
             kafka.assignFromBeginning(List.of(partition));
-            return take(kafka, kafka.endOffsets(List.of(partition), TIMEOUT).get(partition));
+            return pollAtLeast(
+                    kafka, kafka.endOffsets(List.of(partition), TIMEOUT).get(partition));
         } finally {
             kafka.close(POLL_TIMEOUT);
         }
@@ -295,13 +296,13 @@ public final class AdapterCheck implements AutoCloseable {
         }
     }
 
-    private List<ConsumerRecord<byte[], byte[]>> take(ConsumerClient consumer, long count) {
-        List<ConsumerRecord<byte[], byte[]>> taken = new ArrayList<>();
+    private List<ConsumerRecord<byte[], byte[]>> pollAtLeast(ConsumerClient consumer, long count) {
+        List<ConsumerRecord<byte[], byte[]>> polled = new ArrayList<>();
         until("'poll' did not return the " + count + " record(s) starting at offset 0", () -> {
-            consumer.poll(POLL_TIMEOUT).forEach(taken::add);
-            return taken.size() >= count;
+            consumer.poll(POLL_TIMEOUT).forEach(polled::add);
+            return polled.size() >= count;
         });
-        return taken;
+        return polled;
     }
 
     private void until(String problem, BooleanSupplier done) {

@@ -64,11 +64,7 @@ public final class BrokerConnection implements Closeable {
     private NodeApiVersions versions = NodeApiVersions.create();
     private int correlation;
 
-    /**
-     * The address and security settings of a broker.
-     *
-     * @param security Kafka client properties for TLS and SASL
-     */
+    /** The address of a broker, and the Kafka client properties for its TLS and SASL. */
     public record BrokerEndpoint(InetSocketAddress address, Map<String, String> security) {
         public static BrokerEndpoint plain(InetSocketAddress address) {
             return new BrokerEndpoint(address, Map.of());
@@ -88,11 +84,7 @@ public final class BrokerConnection implements Closeable {
         this.timeout = timeout;
     }
 
-    /**
-     * Returns the APIs that the broker advertises.
-     *
-     * @throws IOException as {@link #send}
-     */
+    /** Returns the APIs that the broker advertises. Fails like {@link #send}. */
     public Set<ApiKeys> apis() throws IOException {
         return connected(open -> versions.allSupportedApiVersions().keySet());
     }

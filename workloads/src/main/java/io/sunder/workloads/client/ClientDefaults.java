@@ -152,11 +152,7 @@ public final class ClientDefaults {
         return producer(bootstrapServers, clientId, properties, Optional.of(Acks.ALL));
     }
 
-    /**
-     * Returns the properties of a producer. Overrides take precedence over the defaults.
-     *
-     * @param acks if present, takes precedence over the overrides
-     */
+    /** Returns the properties of a producer. Overrides take precedence, except over {@code acks} if it is present. */
     public static Map<String, Object> producer(
             String bootstrapServers, String clientId, Map<String, String> overrides, Optional<Acks> acks) {
         Map<String, Object> merged = merged(bootstrapServers, clientId, PRODUCER);
@@ -165,11 +161,7 @@ public final class ClientDefaults {
         return Collections.unmodifiableMap(merged);
     }
 
-    /**
-     * Returns the properties of a consumer. Overrides take precedence over the defaults.
-     *
-     * @param rack the consumer's {@code client.rack}, unless it is overridden
-     */
+    /** Returns the properties of a consumer. Overrides take precedence, even over {@code rack} (client.rack). */
     public static Map<String, Object> consumer(
             String bootstrapServers, String clientId, Map<String, String> overrides, Optional<String> rack) {
         Map<String, Object> merged = merged(bootstrapServers, clientId, CONSUMER);

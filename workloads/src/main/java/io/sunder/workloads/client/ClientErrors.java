@@ -2,8 +2,10 @@ package io.sunder.workloads.client;
 
 import io.sunder.histories.history.EventType;
 import java.util.List;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.InvalidPidMappingException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
@@ -23,6 +25,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedCompressionTypeException;
 import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.slf4j.Logger;
 
 /**
  * Classifies the exceptions of Kafka's clients: whether the failed operation definitely had no effect, and whether the
@@ -135,6 +138,20 @@ public final class ClientErrors {
                 ? String.valueOf(message)
                 : error.getClass().getSimpleName() + (message == null ? "" : ": " + message);
         return text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS) + "...";
+    }
+
+    /**
+     * Closes a client, and only logs its errors, except for an interrupt. They need no event in the history, because
+     * the outcome of each operation is recorded separately.
+     */
+    static void closeQuietly(Logger log, String client, Runnable close) {
+        try {
+            close.run();
+        } catch (InterruptException e) {
+            throw e;
+        } catch (KafkaException e) {
+            log.warn("A {} did not close cleanly", client, e);
+        }
     }
 
     private static boolean isAny(List<Class<? extends Throwable>> classes, Throwable error) {

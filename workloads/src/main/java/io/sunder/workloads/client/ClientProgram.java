@@ -150,9 +150,7 @@ final class ClientProgram {
         }
     }
 
-    /**
-     * Returns and clears the reported rebalances. Call it only while parsing a response, to get those that preceded it.
-     */
+    /** Returns and clears the rebalances that preceded a response. Call it only while parsing that response. */
     List<Rebalance> takeRebalances() {
         List<Rebalance> reported = List.copyOf(rebalances);
         rebalances.clear();
@@ -235,14 +233,14 @@ final class ClientProgram {
                 kinds.get(0),
                 message.path(kinds.get(0))
                         .valueStream()
-                        .map(key -> partition(key.asString("")))
+                        .map(name -> partition(name.asString("")))
                         .toList());
     }
 
-    static TopicPartition partition(String key) {
-        require(key.matches(".+-[0-9]{1,9}"), "a partition such as orders-0");
-        int dash = key.lastIndexOf('-');
-        return new TopicPartition(key.substring(0, dash), Integer.parseInt(key.substring(dash + 1)));
+    static TopicPartition partition(String name) {
+        require(name.matches(".+-[0-9]{1,9}"), "a partition such as orders-0");
+        int dash = name.lastIndexOf('-');
+        return new TopicPartition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
     }
 
     static long number(JsonNode value, String name) {
@@ -294,9 +292,7 @@ final class ClientProgram {
         return terminated.isDone();
     }
 
-    /**
-     * Requests a graceful close, which flushes sends and leaves the group. Kills the program afterwards. Idempotent.
-     */
+    /** Requests a close that flushes sends and leaves the group, and then kills the program. Idempotent. */
     void close(Duration timeout) {
         closing = true;
         try {

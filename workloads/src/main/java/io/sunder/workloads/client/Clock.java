@@ -13,9 +13,7 @@ public interface Clock {
     /** Sleeps for {@code nanos} nanoseconds, or not at all if that is zero or less. */
     void sleep(long nanos) throws InterruptedException;
 
-    /**
-     * Returns a generator determined by {@code seed} and {@code stream}. Different arguments give unrelated sequences.
-     */
+    /** Returns a generator determined by its arguments. Different arguments give unrelated sequences. */
     RandomGenerator random(long seed, int stream);
 
     /** Returns the system clock. */
@@ -34,8 +32,7 @@ public interface Clock {
             @Override
             public RandomGenerator random(long seed, int stream) {
                 // nextLong() is a bijective hash of the generator's seed. Hashing before and after adding the stream
-                // keeps
-                // neighbouring seeds and streams from yielding equal or shifted sequences.
+                // keeps neighbouring seeds and streams from yielding equal or shifted sequences.
                 long hashedSeed = new SplittableRandom(seed).nextLong();
                 return new SplittableRandom(new SplittableRandom(hashedSeed + stream).nextLong());
             }

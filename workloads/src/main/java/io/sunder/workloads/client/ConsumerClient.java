@@ -15,9 +15,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/**
- * The consumer operations that workloads use. Methods and exceptions have the semantics of Kafka's {@link Consumer}.
- */
+/** The consumer operations that workloads use. They behave and fail like those of Kafka's {@link Consumer}. */
 public interface ConsumerClient {
     void assignFromBeginning(List<TopicPartition> partitions);
 

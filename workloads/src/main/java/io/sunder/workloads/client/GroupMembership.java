@@ -46,12 +46,7 @@ final class GroupMembership implements ConsumerRebalanceListener {
     private boolean joined;
     private boolean ended;
 
-    /**
-     * The progress in one partition.
-     *
-     * @param from the group's committed position, as far as this member knows
-     * @param next one past the last delivered offset
-     */
+    /** The progress in one partition, from the last known committed offset to one past the last delivered one. */
     record Delivered(long from, long next) {}
 
     GroupMembership(ConsumerClient consumer, int process, HistoryRecorder history, WorkloadRecords records) {
@@ -76,11 +71,7 @@ final class GroupMembership implements ConsumerRebalanceListener {
         return consumer;
     }
 
-    /**
-     * Subscribes as a member of the group in the consumer's properties.
-     *
-     * @param deliberate the deliberate mistake that the member makes, if any
-     */
+    /** Subscribes as a member of the configured group, making the {@code deliberate} mistake if it is present. */
     void subscribe(List<String> topics, Optional<Mistake> deliberate) {
         mistake = deliberate;
         group = consumer.group();

@@ -57,12 +57,8 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
             if (verb.equals("send")) {
                 send(request);
             } else {
-                respond(
-                        request,
-                        perform(
-                                verb,
-                                request,
-                                Duration.ofMillis(request.path("ms").asLong())));
+                Duration timeout = Duration.ofMillis(request.path("ms").asLong());
+                respond(request, perform(verb, request, timeout));
             }
         } catch (CommitFailedException | RebalanceInProgressException e) {
             failed(request, e, verb.equals("commit"), false);
@@ -74,26 +70,17 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
     private void send(JsonNode request) {
         TopicPartition to = partition(request.path("key"));
         byte[] key = request.has("record-key") ? request.path("record-key").binaryValue() : null;
+        byte[] value = request.path("value").binaryValue();
         Thread caller = Thread.currentThread();
-        var unused = producer()
-                .send(
-                        new ProducerRecord<>(
-                                to.topic(),
-                                to.partition(),
-                                key,
-                                request.path("value").binaryValue()),
-                        (metadata, error) -> {
-                            if (error == null) {
-                                respond(request, Map.of("offset", metadata.offset()));
-                            } else {
-                                Attempts attempts = Thread.currentThread() == caller ? Attempts.NONE : Attempts.SEVERAL;
-                                failed(
-                                        request,
-                                        error,
-                                        ClientErrors.sendOutcome(error, attempts) == EventType.FAIL,
-                                        ClientErrors.isFatalForProducer(error));
-                            }
-                        });
+        var unused = producer().send(new ProducerRecord<>(to.topic(), to.partition(), key, value), (result, error) -> {
+            if (error == null) {
+                respond(request, Map.of("offset", result.offset()));
+            } else {
+                Attempts attempts = Thread.currentThread() == caller ? Attempts.NONE : Attempts.SEVERAL;
+                boolean definite = ClientErrors.sendOutcome(error, attempts) == EventType.FAIL;
+                failed(request, error, definite, ClientErrors.isFatalForProducer(error));
+            }
+        });
     }
 
     private Map<String, ?> perform(String verb, JsonNode request, Duration timeout) {
@@ -111,14 +98,7 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
                 consumer().assign(partitions);
                 consumer().seekToBeginning(partitions);
             }
-            case "subscribe" ->
-                consumer()
-                        .subscribe(
-                                request.path("topics")
-                                        .valueStream()
-                                        .map(JsonNode::asString)
-                                        .toList(),
-                                this);
+            case "subscribe" -> consumer().subscribe(strings(request.path("topics")), this);
             case "poll" -> {
                 return Map.of("records", poll(timeout));
             }
@@ -126,11 +106,10 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
                 return Map.of("offsets", consumer().endOffsets(partitions, timeout));
             }
             case "commit" -> consumer().commitSync(offsets(request), timeout);
-            case "seek" ->
-                consumer()
-                        .seek(
-                                partition(request.path("key")),
-                                request.path("offset").asLong());
+            case "seek" -> {
+                long offset = request.path("offset").asLong();
+                consumer().seek(partition(request.path("key")), offset);
+            }
             case "init-transactions" -> producer().initTransactions();
             case "begin" -> producer().beginTransaction();
             case "send-offsets" ->
@@ -184,8 +163,12 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
         writeLine(Map.of(kind, partitions.stream().map(TopicPartition::toString).toList()));
     }
 
-    private static TopicPartition partition(JsonNode key) {
-        return ClientProgram.partition(key.asString());
+    private static List<String> strings(JsonNode array) {
+        return array.valueStream().map(JsonNode::asString).toList();
+    }
+
+    private static TopicPartition partition(JsonNode name) {
+        return ClientProgram.partition(name.asString());
     }
 
     private static Map<String, Object> config(JsonNode request) {

@@ -10,9 +10,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/**
- * The producer operations that workloads use. Methods and exceptions have the semantics of Kafka's {@link Producer}.
- */
+/** The producer operations that workloads use. They behave and fail like those of Kafka's {@link Producer}. */
 public interface ProducerClient {
     Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> message, Callback callback);
 

@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +41,7 @@ public final class ProducerSession {
     private final Recording recording;
     private final WorkloadRecords records;
     private final Attempts attemptsOnceQueued;
-    private final ProducerInfo note;
+    private final ProducerInfo info;
     private final BlockingQueue<Integer> idle;
     private final Set<PendingSend> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicIntegerArray inFlightByPartition;
@@ -68,7 +67,7 @@ public final class ProducerSession {
         this.recording = recording;
         this.records = records;
         this.attemptsOnceQueued = attemptsOnceQueued;
-        this.note = new ProducerInfo(recording.newProducer(), acks);
+        this.info = new ProducerInfo(recording.newProducer(), acks);
         this.idle = new ArrayBlockingQueue<>(processes);
         this.inFlightByPartition = new AtomicIntegerArray(records.count());
         // Rounded up, so that an idle process always finds a partition below its share.
@@ -112,7 +111,7 @@ public final class ProducerSession {
         PendingSend send = new PendingSend(process, partition, value);
         inFlightByPartition.incrementAndGet(partition);
         inFlight.add(send);
-        recording.invokeSend(process, partition, value, note);
+        recording.invokeSend(process, partition, value, info);
         try {
             // The callback receives the same result as the future.
             Future<RecordMetadata> unused = producer.send(records.message(partition, value), send);
@@ -128,18 +127,10 @@ public final class ProducerSession {
         }
     }
 
-    /**
-     * Closes the producer, waiting up to the timeout for sends in flight. The rest are recorded with an unknown
-     * outcome.
-     */
+    /** Closes the producer. Sends that are still in flight after the timeout are recorded with an unknown outcome. */
     public void close(Duration timeout) {
         try {
-            producer.close(timeout);
-        } catch (InterruptException e) {
-            throw e;
-        } catch (KafkaException e) {
-            // The outcome of each send is recorded separately, so this error needs no event.
-            LOG.warn("A producer did not close cleanly", e);
+            ClientErrors.closeQuietly(LOG, "producer", () -> producer.close(timeout));
         } finally {
             inFlight.forEach(send -> send.complete(
                     EventType.INFO, HistoryRecorder.UNKNOWN_OFFSET, "producer closed before a response arrived"));

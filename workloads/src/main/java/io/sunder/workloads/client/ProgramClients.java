@@ -75,11 +75,7 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
         this.clock = clock;
     }
 
-    /**
-     * Verifies that the program starts and responds. Needs no cluster.
-     *
-     * @throws ProgramException if it does not
-     */
+    /** Verifies, without a cluster, that the program starts and responds. Throws {@link ProgramException} if not. */
     public void handshake() {
         ClientProgram program = start("first-start");
         try {
@@ -102,7 +98,7 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
 
     @Override
     public ProducerClient producer(Map<String, Object> properties) {
-        return producer(take(properties), properties);
+        return producer(programFor(properties), properties);
     }
 
     private ProducerClient producer(ClientProgram program, Map<String, Object> properties) {
@@ -113,7 +109,7 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
 
     @Override
     public ConsumerClient consumer(Map<String, Object> properties) {
-        return consumer(take(properties), properties);
+        return consumer(programFor(properties), properties);
     }
 
     private ConsumerClient consumer(ClientProgram program, Map<String, Object> properties) {
@@ -127,7 +123,7 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
     /** Uses one program for both: some libraries have a single client, and others cannot export group metadata. */
     @Override
     public ClientPair transactor(Map<String, Object> producer, Map<String, Object> consumer) {
-        ClientProgram program = take(producer);
+        ClientProgram program = programFor(producer);
         return new ClientPair(producer(program, producer), consumer(program, consumer));
     }
 
@@ -141,7 +137,7 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
         throw new ProgramException("client programs do not support share groups");
     }
 
-    private ClientProgram take(Map<String, Object> properties) {
+    private ClientProgram programFor(Map<String, Object> properties) {
         String name = String.valueOf(properties.get(CommonClientConfigs.CLIENT_ID_CONFIG))
                 .replace('/', '-');
         ClientProgram ready = prepared.poll();
@@ -199,10 +195,7 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
         }
     }
 
-    /**
-     * Kills all programs, and reports request types that never succeeded: the final read alone must not validate a
-     * client.
-     */
+    /** Kills all programs. Reports request types that never succeeded, so that no client passes untested. */
     @Override
     public synchronized void close() {
         closed = true;

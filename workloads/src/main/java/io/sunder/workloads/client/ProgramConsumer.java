@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -48,7 +48,7 @@ final class ProgramConsumer implements ConsumerClient {
     @Override
     public void assignFromBeginning(List<TopicPartition> partitions) {
         topics = partitions.stream().map(TopicPartition::topic).distinct().toList();
-        program.call("assign", keys(partitions), REQUEST_TIMEOUT);
+        program.call("assign", partitionsField(partitions), REQUEST_TIMEOUT);
     }
 
     @Override
@@ -132,15 +132,14 @@ final class ProgramConsumer implements ConsumerClient {
     @Override
     public Map<TopicPartition, Long> endOffsets(List<TopicPartition> partitions, Duration timeout) {
         try {
-            return await(program.send(
-                    "end-offsets",
-                    keys(partitions),
-                    timeout,
-                    response -> partitions.stream()
-                            .collect(Collectors.toMap(
-                                    key -> key,
-                                    key -> ClientProgram.number(
-                                            response.path("offsets").path(key.toString()), "offsets." + key)))));
+            return await(program.send("end-offsets", partitionsField(partitions), timeout, response -> {
+                Map<TopicPartition, Long> ends = new HashMap<>();
+                for (TopicPartition partition : partitions) {
+                    JsonNode end = response.path("offsets").path(partition.toString());
+                    ends.put(partition, ClientProgram.number(end, "offsets." + partition));
+                }
+                return ends;
+            }));
         } catch (ProgramException e) {
             // Retriable: the request changes no position, and a regression of end offsets is only visible within one
             // process.
@@ -164,7 +163,7 @@ final class ProgramConsumer implements ConsumerClient {
         program.close(timeout);
     }
 
-    private static Map<String, ?> keys(List<TopicPartition> partitions) {
+    private static Map<String, ?> partitionsField(List<TopicPartition> partitions) {
         return Map.of("keys", partitions.stream().map(TopicPartition::toString).toList());
     }
 

@@ -20,29 +20,15 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 public final class RecordedClients {
     /**
-     * A factory of clients with byte-array keys and values. Each call opens a new client, which the caller must close.
+     * A factory of clients with byte-array keys and values. Each call opens a new client, which may connect lazily and
+     * which the caller must close. Invalid properties cause a {@link org.apache.kafka.common.KafkaException}.
      */
     public interface KafkaClients {
 
-        /**
-         * Opens a producer, which may connect lazily.
-         *
-         * @throws org.apache.kafka.common.KafkaException if the properties are invalid
-         */
         ProducerClient producer(Map<String, Object> properties);
 
-        /**
-         * Opens a consumer, which may connect lazily.
-         *
-         * @throws org.apache.kafka.common.KafkaException if the properties are invalid
-         */
         ConsumerClient consumer(Map<String, Object> properties);
 
-        /**
-         * Opens a share consumer, which may connect lazily.
-         *
-         * @throws org.apache.kafka.common.KafkaException if the properties are invalid
-         */
         ShareConsumer<byte[], byte[]> shareConsumer(Map<String, Object> properties);
 
         /** Opens a transactional producer and the group member whose offsets it commits. */
@@ -147,12 +133,7 @@ public final class RecordedClients {
         return new RecordedConsumer(kafka.finalReader(properties), recording, read);
     }
 
-    /**
-     * Opens a consumer without a group.
-     *
-     * @param role part of the client id
-     * @param rack the consumer's {@code client.rack}
-     */
+    /** Opens a consumer without a group. {@code role} is part of its client id, and {@code rack} its client.rack. */
     public RecordedConsumer consumer(String role, Optional<String> rack, WorkloadRecords read) {
         return recorded(ClientDefaults.consumer(bootstrapServers, id(role), consumerProperties, rack), read);
     }

@@ -3,6 +3,7 @@ package io.sunder.workloads.client;
 import io.sunder.histories.history.EventType;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -28,19 +29,13 @@ public final class RecordedConsumer extends RecordedReader {
      */
     public enum Mistake {
         /** Commits offsets beyond the delivered records. */
-        COMMIT_AHEAD("commit-ahead"),
+        COMMIT_AHEAD,
         /** Starts each assigned partition from the beginning, ignoring the committed offset. */
-        FORGET_COMMIT("forget-commit"),
+        FORGET_COMMIT,
         /** Periodically consumes the input of the previous committed transaction again. */
-        PROCESS_TWICE("process-twice"),
+        PROCESS_TWICE,
         /** Does not rewind after an abort, and so skips the aborted transaction's input. */
-        SKIP_PROCESSING("skip-processing");
-
-        private final String scenarioName;
-
-        Mistake(String scenarioName) {
-            this.scenarioName = scenarioName;
-        }
+        SKIP_PROCESSING;
 
         /** Returns whether the mistake is a violation. Committing ahead is only reported as a note. */
         public boolean makesRunsInvalid() {
@@ -50,16 +45,11 @@ public final class RecordedConsumer extends RecordedReader {
         /** Returns the name used in scenarios. */
         @Override
         public String toString() {
-            return scenarioName;
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
-    /**
-     * Creates a consumer without an assignment.
-     *
-     * @param consumer a new consumer, which this object now owns
-     * @param records the partitions to read
-     */
+    /** Takes ownership of a new consumer, which has no assignment yet and reads the partitions of {@code records}. */
     public RecordedConsumer(ConsumerClient consumer, Recording recording, WorkloadRecords records) {
         super(recording, records);
         this.consumer = consumer;
@@ -73,11 +63,7 @@ public final class RecordedConsumer extends RecordedReader {
                 () -> consumer.assignFromBeginning(records.partitions()));
     }
 
-    /**
-     * Subscribes to all topics as a member of the group in the consumer's properties.
-     *
-     * @param mistake the deliberate mistake that the member makes, if any
-     */
+    /** Subscribes to all topics as a member of the configured group, making {@code mistake} if it is present. */
     public void subscribe(Optional<Mistake> mistake) {
         subscribe(consumer.group(), () -> membership.subscribe(records.topics(), mistake));
     }

@@ -8,7 +8,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,7 +75,7 @@ public abstract class RecordedReader {
     public final int poll(Duration timeout) {
         recording.invokePoll(process);
         try {
-            take(timeout);
+            pollUnrecorded(timeout);
         } catch (RuntimeException e) {
             recording.failedPoll(process, e);
             throw e;
@@ -86,7 +85,7 @@ public abstract class RecordedReader {
     }
 
     /** Polls once without recording, as part of a transaction or a recorded poll. The next poll reuses the result. */
-    final PolledRecords take(Duration timeout) {
+    final PolledRecords pollUnrecorded(Duration timeout) {
         ConsumerRecords<byte[], byte[]> received = receiveChecked(timeout);
         polled.clear();
         for (TopicPartition partition : received.partitions()) {
@@ -133,13 +132,6 @@ public abstract class RecordedReader {
 
     /** Closes the client. Errors other than an interrupt are only logged. */
     public final void close() {
-        try {
-            close(CLOSE_TIMEOUT);
-        } catch (InterruptException e) {
-            throw e;
-        } catch (KafkaException e) {
-            // All reads are already recorded, so this error needs no event.
-            LOG.warn("A consumer did not close cleanly", e);
-        }
+        ClientErrors.closeQuietly(LOG, "consumer", () -> close(CLOSE_TIMEOUT));
     }
 }

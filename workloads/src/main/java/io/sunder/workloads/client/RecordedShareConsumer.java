@@ -29,12 +29,7 @@ public final class RecordedShareConsumer extends RecordedReader {
     /** The records that were acquired and not yet acknowledged. */
     private final List<ConsumerRecord<byte[], byte[]>> acquired = new ArrayList<>();
 
-    /**
-     * Creates a member that has not joined yet.
-     *
-     * @param consumer a new consumer in explicit acknowledgement mode, which this object now owns
-     * @param group the group id in the consumer's properties
-     */
+    /** Takes ownership of a new consumer of {@code group}, which must be in explicit acknowledgement mode. */
     RecordedShareConsumer(ShareConsumer<byte[], byte[]> consumer, String group, Recording recording) {
         super(recording, recording.records());
         this.consumer = consumer;

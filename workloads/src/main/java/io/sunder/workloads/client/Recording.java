@@ -31,11 +31,7 @@ public final class Recording {
     private final AtomicLongArray lastAcknowledged;
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
-    /**
-     * A snapshot of a workload's progress.
-     *
-     * @param lastAcknowledged the highest acknowledged offset of each partition that has one
-     */
+    /** A snapshot of a workload's progress, with the highest acknowledged offset of each partition that has one. */
     public record WorkloadStats(Totals send, Totals poll, Map<String, Long> lastAcknowledged) {
         /** Returns the number of acknowledged sends. */
         public long acknowledged() {
@@ -43,14 +39,7 @@ public final class Recording {
         }
     }
 
-    /**
-     * The numbers of operations of one kind, by outcome.
-     *
-     * @param ok succeeded
-     * @param fail definitely had no effect
-     * @param info have an unknown outcome
-     * @param inFlight were invoked and have not completed
-     */
+    /** The numbers of operations that succeeded, definitely failed, have an unknown outcome, or are in flight. */
     public record Totals(long ok, long fail, long info, long inFlight) {}
 
     /** Counts the events of one kind of operation; cheap under contention. */
@@ -61,10 +50,6 @@ public final class Recording {
             for (EventType type : EventType.values()) {
                 events.put(type, new LongAdder());
             }
-        }
-
-        void count(EventType type) {
-            count(type, 1);
         }
 
         void count(EventType type, int times) {
@@ -130,20 +115,20 @@ public final class Recording {
     }
 
     void invokeSend(int process, int partition, long value, ProducerInfo producer) {
-        sends.count(EventType.INVOKE);
+        sends.count(EventType.INVOKE, 1);
         history.invokeSend(process, records.name(partition), value, producer, records.recordKey(partition, value));
     }
 
     void okSend(int process, int partition, long offset, long value) {
         history.completeSend(EventType.OK, process, records.name(partition), offset, value, null);
         acknowledged(partition, offset);
-        sends.count(EventType.OK);
+        sends.count(EventType.OK, 1);
     }
 
     void failedSend(EventType failOrInfo, int process, int partition, long value, String error) {
         history.completeSend(
                 failOrInfo, process, records.name(partition), HistoryRecorder.UNKNOWN_OFFSET, value, error);
-        sends.count(failOrInfo);
+        sends.count(failOrInfo, 1);
     }
 
     /** Updates the highest acknowledged offset. An unknown offset is lower than all others. */
@@ -183,13 +168,13 @@ public final class Recording {
     }
 
     void invokePoll(int process) {
-        polls.count(EventType.INVOKE);
+        polls.count(EventType.INVOKE, 1);
         history.invokePoll(process);
     }
 
     void okPoll(int process, PolledRecords polled) {
         history.okPoll(process, polled);
-        polls.count(EventType.OK);
+        polls.count(EventType.OK, 1);
     }
 
     /**
@@ -198,7 +183,7 @@ public final class Recording {
      */
     void failedPoll(int process, Throwable error) {
         history.completePoll(EventType.FAIL, process, ClientErrors.text(error));
-        polls.count(EventType.FAIL);
+        polls.count(EventType.FAIL, 1);
     }
 
     /** Returns the current counts; cheap. */

@@ -74,25 +74,18 @@ public class ReplicaConnection implements Closeable {
     public record BatchEpoch(int epoch, long start) {}
 
     /**
-     * Creates a connection that is opened by the first fetch.
-     *
-     * @param broker the broker's address
-     * @param rack the broker's rack, or an empty string
-     * @param timeout the timeout for connecting and for each response
+     * Creates a connection that the first fetch opens. {@code rack} is the broker's rack, or an empty string, and
+     * {@code timeout} applies to connecting and to each response.
      */
     public ReplicaConnection(BrokerEndpoint broker, String rack, Duration timeout) {
         this.connection = new BrokerConnection(broker, "sunder-replica-reader", timeout);
         this.rack = rack;
     }
 
-    /**
-     * Fetches records starting at an offset.
-     *
-     * @throws IOException if the request times out or the response is malformed
-     */
+    /** Fetches from an offset. Throws {@link IOException} if the request times out or the response is malformed. */
     public FetchResult fetch(TopicPartition partition, long offset) throws IOException {
         try {
-            return part(connection.send(request(partition, offset), FetchResponse.class), partition, offset);
+            return result(connection.send(request(partition, offset), FetchResponse.class), partition, offset);
         } catch (RuntimeException e) { // corrupt records are the broker's fault
 
             throw new IOException("malformed response: " + e, e);
@@ -100,19 +93,13 @@ public class ReplicaConnection implements Closeable {
     }
 
     private FetchRequest.Builder request(TopicPartition partition, long offset) {
-        return FetchRequest.Builder.forConsumer(
-                        VERSION,
-                        0,
-                        0,
-                        Map.of(
-                                partition,
-                                new FetchRequest.PartitionData(
-                                        Uuid.ZERO_UUID, offset, -1, PARTITION_BYTES, Optional.empty())))
+        var data = new FetchRequest.PartitionData(Uuid.ZERO_UUID, offset, -1, PARTITION_BYTES, Optional.empty());
+        return FetchRequest.Builder.forConsumer(VERSION, 0, 0, Map.of(partition, data))
                 .setMaxBytes(PARTITION_BYTES)
                 .rackId(rack);
     }
 
-    private static FetchResult part(FetchResponse response, TopicPartition partition, long fetchOffset)
+    private static FetchResult result(FetchResponse response, TopicPartition partition, long fetchOffset)
             throws IOException {
         if (response.error() != Errors.NONE) {
             return FetchResult.refused(response.error().name(), false, fetchOffset);

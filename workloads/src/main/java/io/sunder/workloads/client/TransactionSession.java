@@ -69,7 +69,7 @@ public final class TransactionSession {
     }
 
     /** Completes any transaction of an earlier session, and joins the group. Returns false if that fails. */
-    public boolean begin() {
+    public boolean start() {
         try {
             producer.initTransactions();
         } catch (InterruptException e) {
@@ -100,7 +100,7 @@ public final class TransactionSession {
         Attempt attempt = invoke(plan);
         try {
             producer.beginTransaction();
-            attempt.recorded().polled(consumer.take(membership.pollTimeout(POLL_TIMEOUT)));
+            attempt.recorded().polled(consumer.pollUnrecorded(membership.pollTimeout(POLL_TIMEOUT)));
             produceAndConsume(attempt);
         } catch (InterruptException e) {
             complete(EventType.FAIL, attempt, ClientErrors.text(e));
@@ -209,11 +209,7 @@ public final class TransactionSession {
     /** Closes both clients. An open transaction is left to the next session. */
     public void close() {
         try {
-            producer.close(CLOSE_TIMEOUT);
-        } catch (InterruptException e) {
-            throw e;
-        } catch (KafkaException e) {
-            LOG.warn("A transactional producer did not close cleanly", e);
+            ClientErrors.closeQuietly(LOG, "transactional producer", () -> producer.close(CLOSE_TIMEOUT));
         } finally {
             consumer.close();
         }

@@ -72,17 +72,15 @@ public final class WorkloadRecords {
     }
 
     /** Returns the mapping without the given partitions. The remaining ones are reindexed. */
-    public WorkloadRecords without(Set<String> gone) {
-        return only(entry -> !gone.contains(entry.name()));
+    public WorkloadRecords without(Set<String> excluded) {
+        return only(entry -> !excluded.contains(entry.name()));
     }
 
     private WorkloadRecords only(Predicate<PartitionEntry> kept) {
         return new WorkloadRecords(entries.stream().filter(kept).toList(), recordSize, firstOffsets);
     }
 
-    /**
-     * Returns a mapping that excludes records below the given offsets from the history, because they predate the run.
-     */
+    /** Returns a mapping that omits the records below the offsets from the history, because they predate the run. */
     public WorkloadRecords from(Map<String, Long> offsets) {
         return new WorkloadRecords(entries, recordSize, offsets);
     }
@@ -137,8 +135,8 @@ public final class WorkloadRecords {
     /** Returns the record key for a value sent to a partition, or null if records have no keys. */
     @Nullable
     String recordKey(int index, long value) {
-        List<String> own = entries.get(index).recordKeys();
-        return own.isEmpty() ? null : own.get((int) (value % own.size()));
+        List<String> keys = entries.get(index).recordKeys();
+        return keys.isEmpty() ? null : keys.get((int) (value % keys.size()));
     }
 
     /** Returns the producer record for a non-negative value. */

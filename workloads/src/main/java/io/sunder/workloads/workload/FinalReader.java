@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,7 +39,7 @@ public final class FinalReader {
     private final Supplier<Map<String, Long>> lastAcknowledged;
     private final Clock clock;
     private final BooleanSupplier stopping;
-    private final AtomicReference<Optional<RecordedConsumer>> current = new AtomicReference<>(Optional.empty());
+    private volatile Optional<RecordedConsumer> current = Optional.empty();
 
     /**
      * The result of the final read.
@@ -57,25 +56,14 @@ public final class FinalReader {
         }
     }
 
-    /**
-     * The progress of the final read in one partition.
-     *
-     * @param reached the offset up to which the partition was read, exclusive
-     * @param endOffset the end offset obtained before the read
-     */
+    /** The offset up to which a partition was read (exclusive), and its end offset before the read. */
     public record PartitionExtent(long reached, long endOffset) {
         boolean complete() {
             return reached >= endOffset;
         }
     }
 
-    /**
-     * Creates a reader.
-     *
-     * @param consumers opens a consumer for the given partitions
-     * @param records the partitions to read
-     * @param lastAcknowledged supplies the highest acknowledged offset of each partition
-     */
+    /** {@code lastAcknowledged} supplies the highest acknowledged offset of each partition. */
     FinalReader(
             Function<WorkloadRecords, RecordedConsumer> consumers,
             WorkloadRecords records,
@@ -91,7 +79,7 @@ public final class FinalReader {
 
     /** Aborts a read in another thread. {@code stopping} must already return true. */
     void wakeup() {
-        current.get().ifPresent(RecordedConsumer::wakeup);
+        current.ifPresent(RecordedConsumer::wakeup);
     }
 
     Extent read(Duration timeout) {
@@ -115,14 +103,11 @@ public final class FinalReader {
         return new Extent(partitions, complete(partitions), attempts, lastError);
     }
 
-    /**
-     * Makes one attempt with a new consumer. Updates the progress, and returns the error that ended the attempt, if
-     * any.
-     */
+    /** Makes one attempt with a new consumer. Updates the progress, and returns the error that ended it, if any. */
     private Optional<String> attempt(Map<String, PartitionExtent> partitions, long deadline)
             throws InterruptedException {
         RecordedConsumer consumer = consumers.apply(records);
-        current.set(Optional.of(consumer));
+        current = Optional.of(consumer);
         try {
             settledEndOffsets(consumer, deadline)
                     .forEach((partition, end) -> partitions.put(partition, new PartitionExtent(0, end)));
@@ -137,7 +122,7 @@ public final class FinalReader {
             consumer.crashed(e);
             return Optional.of(ClientErrors.text(e));
         } finally {
-            current.set(Optional.empty());
+            current = Optional.empty();
             consumer.close();
         }
     }

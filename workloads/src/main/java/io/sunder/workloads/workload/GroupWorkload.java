@@ -90,7 +90,7 @@ public final class GroupWorkload extends Workload {
         }
 
         @Override
-        public void begin(R consumer) {
+        public void start(R consumer) {
             stayNanos = (long) (stay.toNanos() * (0.5 + random.nextDouble()));
             restartTimer();
         }
@@ -118,8 +118,8 @@ public final class GroupWorkload extends Workload {
         }
 
         @Override
-        public void begin(RecordedConsumer consumer) {
-            super.begin(consumer);
+        public void start(RecordedConsumer consumer) {
+            super.start(consumer);
             uncommittedPolls = 0;
             consumer.subscribe(mistake);
         }

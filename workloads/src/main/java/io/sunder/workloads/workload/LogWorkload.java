@@ -18,8 +18,8 @@ class LogWorkload extends Workload {
     }
 
     /** Creates a workload that extends this one. */
-    LogWorkload(String name, String about, Setting<?>... own) {
-        super(name, about, own);
+    LogWorkload(String name, String description, Setting<?>... additional) {
+        super(name, description, additional);
     }
 
     @Override
@@ -37,7 +37,7 @@ class LogWorkload extends Workload {
         }
 
         @Override
-        public void begin(RecordedConsumer consumer) {
+        public void start(RecordedConsumer consumer) {
             consumer.assignFromBeginning();
         }
     }
@@ -49,7 +49,7 @@ class LogWorkload extends Workload {
         private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
         @Override
-        public void begin(RecordedConsumer consumer) {
+        public void start(RecordedConsumer consumer) {
             // Nothing to assign: an end-offset request names its partitions.
         }
 

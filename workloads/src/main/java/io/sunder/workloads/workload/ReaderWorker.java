@@ -4,8 +4,9 @@ import io.sunder.workloads.client.ClientErrors;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.RecordedReader;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
@@ -14,15 +15,13 @@ import org.apache.kafka.common.errors.WakeupException;
 /**
  * Reads repeatedly until it is stopped. After a fatal error, the consumer is recorded as crashed and replaced by a new
  * consumer and process, which starts from the beginning.
- *
- * @param <R> the type of consumer
  */
 final class ReaderWorker<R extends RecordedReader> implements Runnable {
 
     /** The read loop's behaviour for one type of consumer. */
     interface Reading<R extends RecordedReader> {
         /** Called once for each new consumer. */
-        void begin(R consumer);
+        void start(R consumer);
 
         /** Reads once and returns how long to pause before the next read. */
         Duration read(R consumer);
@@ -33,11 +32,7 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
         }
     }
 
-    /**
-     * Polls continuously, and pauses only after an empty poll.
-     *
-     * @param <R> the type of consumer
-     */
+    /** Polls continuously, and pauses only after an empty poll. */
     abstract static class Polling<R extends RecordedReader> implements Reading<R> {
         static final Duration POLL_TIMEOUT = Duration.ofMillis(250);
 
@@ -55,10 +50,10 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
 
         @Override
         public final Duration read(R consumer) {
-            long begin = clock.nanoTime();
+            long start = clock.nanoTime();
             int records = consumer.poll(POLL_TIMEOUT);
             polled(consumer, records);
-            return records > 0 ? Duration.ZERO : EMPTY_POLL_INTERVAL.minusNanos(clock.nanoTime() - begin);
+            return records > 0 ? Duration.ZERO : EMPTY_POLL_INTERVAL.minusNanos(clock.nanoTime() - start);
         }
 
         /** Called after each poll with the number of records returned. */
@@ -72,7 +67,7 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
     private final Supplier<R> consumers;
     private final Reading<R> reading;
     private final Clock clock;
-    private final AtomicReference<Optional<R>> current = new AtomicReference<>(Optional.empty());
+    private volatile Optional<R> current = Optional.empty();
     private volatile boolean stopping;
     private Duration reopenBackoff = INITIAL_BACKOFF;
 
@@ -89,7 +84,7 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
 
     /** Aborts the read in progress, which is recorded as failed. */
     void wakeup() {
-        current.get().ifPresent(RecordedReader::wakeup);
+        current.ifPresent(RecordedReader::wakeup);
     }
 
     @Override
@@ -97,11 +92,11 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
         try {
             while (!stopping) {
                 R consumer = consumers.get();
-                current.set(Optional.of(consumer));
+                current = Optional.of(consumer);
                 try {
                     readUntilFatal(consumer);
                 } finally {
-                    current.set(Optional.empty());
+                    current = Optional.empty();
                     consumer.close();
                 }
                 pause(reopenBackoff);
@@ -114,7 +109,7 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
     /** Reads until the worker is stopped or a fatal error occurs. The error is recorded. */
     private void readUntilFatal(R consumer) throws InterruptedException {
         try {
-            reading.begin(consumer);
+            reading.start(consumer);
             while (!stopping && !reading.shouldReplace()) {
                 pause(readOnce(consumer));
             }
@@ -124,7 +119,7 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
             throw e;
         } catch (KafkaException | IllegalStateException e) {
             consumer.crashed(e);
-            reopenBackoff = shorter(reopenBackoff.multipliedBy(2), MAX_BACKOFF);
+            reopenBackoff = Collections.min(List.of(reopenBackoff.multipliedBy(2), MAX_BACKOFF));
         }
     }
 
@@ -148,9 +143,5 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
             clock.sleep(Math.min(left, STOP_CHECK_INTERVAL.toNanos()));
             left = end - clock.nanoTime();
         }
-    }
-
-    private static Duration shorter(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
     }
 }

@@ -12,7 +12,6 @@ import io.sunder.workloads.client.ReplicaConnection.FetchResult;
 import io.sunder.workloads.client.ReplicaConnection.Message;
 import io.sunder.workloads.client.WorkloadRecords;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * Periodically reads one broker's local logs. Each read covers the new records and overlaps the previous read, so that
@@ -79,10 +78,10 @@ final class ReplicaReader implements Runnable {
     public void run() {
         try {
             while (!stopping && !complete) {
-                long begin = clock.nanoTime();
+                long start = clock.nanoTime();
                 readIncrement();
                 long now = clock.nanoTime();
-                long end = now + Math.max(interval.toNanos(), PAUSE_FACTOR * (now - begin));
+                long end = now + Math.max(interval.toNanos(), PAUSE_FACTOR * (now - start));
                 while (!stopping && !complete && end - clock.nanoTime() > 0) {
                     clock.sleep(Math.min(STOP_CHECK_INTERVAL.toNanos(), Math.max(1, end - clock.nanoTime())));
                 }
@@ -103,9 +102,7 @@ final class ReplicaReader implements Runnable {
         }
     }
 
-    /**
-     * Reads each log in full as a separate operation, and ends periodic reads. Gives up after two consecutive failures.
-     */
+    /** Reads each log in full as a separate operation, and ends periodic reads. Stops after two failures in a row. */
     synchronized void readFully() {
         complete = true;
         boolean responsive = true;
@@ -145,32 +142,32 @@ final class ReplicaReader implements Runnable {
         long maxOffsets = full ? MAX_FINAL_OFFSETS : MAX_PERIODIC_OFFSETS;
         long first = records.firstOffset(partition);
         long start = Math.max(first, full ? starts[index] : Math.max(starts[index], highWatermarks[index] - OVERLAP));
-        FetchResult part = connection.fetch(partition, start);
-        if (part.outOfRange()) {
+        FetchResult response = connection.fetch(partition, start);
+        if (response.outOfRange()) {
             // The offset was deleted or truncated away. A fetch at the last read position may show which.
             FetchResult last = connection.fetch(partition, highWatermarks[index]);
             start = Math.max(first, last.outOfRange() ? 0 : last.start());
-            part = connection.fetch(partition, start);
+            response = connection.fetch(partition, start);
         }
-        if (part.refusal().isPresent()) {
-            return part.refusal().map(error -> records.name(index) + " " + error);
+        if (response.refusal().isPresent()) {
+            return response.refusal().map(error -> records.name(index) + " " + error);
         }
-        long highWatermark = part.highWatermark();
+        long highWatermark = response.highWatermark();
         long covered = highWatermark - start;
         if (covered < 0 || covered > maxOffsets) {
-            start = Math.max(part.start(), highWatermark - (covered < 0 ? OVERLAP : maxOffsets));
-            part = connection.fetch(partition, start);
-            if (part.refusal().isPresent()) {
-                return part.refusal().map(error -> records.name(index) + " " + error);
+            start = Math.max(response.start(), highWatermark - (covered < 0 ? OVERLAP : maxOffsets));
+            response = connection.fetch(partition, start);
+            if (response.refusal().isPresent()) {
+                return response.refusal().map(error -> records.name(index) + " " + error);
             }
-            highWatermark = part.highWatermark();
+            highWatermark = response.highWatermark();
         }
         if (start < first) {
             return Optional.of(records.name(index) + " has not reached the run's first offset");
         }
         read.log(records.name(index), start, highWatermark, highWatermark);
-        records(index, part, start, highWatermark, read);
-        starts[index] = part.start();
+        records(index, response, start, highWatermark, read);
+        starts[index] = response.start();
         highWatermarks[index] = highWatermark;
         return Optional.empty();
     }
@@ -178,51 +175,44 @@ final class ReplicaReader implements Runnable {
     /** Adds the records from the first response up to that response's high watermark, fetching more as needed. */
     private void records(int index, FetchResult first, long start, long highWatermark, ReplicaLogRead read)
             throws IOException {
-        FetchResult part = first;
-        OptionalInt epoch = add(part, highWatermark, start == 0 ? OptionalInt.empty() : firstEpoch(part), read);
-        for (int fetches = 1; part.next() < highWatermark && fetches < MAX_FETCHES; fetches++) {
-            part = connection.fetch(records.partition(index), part.next());
-            if (part.refusal().isPresent() || part.epochs().isEmpty()) {
+        FetchResult response = first;
+        OptionalInt epoch = add(response, highWatermark, start == 0 ? OptionalInt.empty() : firstEpoch(response), read);
+        for (int fetches = 1; response.next() < highWatermark && fetches < MAX_FETCHES; fetches++) {
+            response = connection.fetch(records.partition(index), response.next());
+            if (response.refusal().isPresent() || response.epochs().isEmpty()) {
                 // The log no longer has records below the high watermark that it reported. Fail this read; the next one
                 // shows the new state.
-                throw new IOException(records.name(index) + " ended at " + part.next() + " while it was read, below "
+                throw new IOException(records.name(index) + " ended at " + response.next()
+                        + " while it was read, below "
                         + highWatermark
-                        + part.refusal().map(error -> " (" + error + ")").orElse(""));
+                        + response.refusal().map(error -> " (" + error + ")").orElse(""));
             }
-            epoch = add(part, highWatermark, epoch, read);
+            epoch = add(response, highWatermark, epoch, read);
         }
     }
 
     /** Returns the first epoch of a partial read. Its start offset is unknown, so it is not recorded. */
-    private static OptionalInt firstEpoch(FetchResult part) {
-        return part.epochs().isEmpty()
+    private static OptionalInt firstEpoch(FetchResult response) {
+        return response.epochs().isEmpty()
                 ? OptionalInt.empty()
-                : OptionalInt.of(part.epochs().get(0).epoch());
+                : OptionalInt.of(response.epochs().get(0).epoch());
     }
 
-    private OptionalInt add(FetchResult part, long below, OptionalInt epochBefore, ReplicaLogRead read) {
+    private OptionalInt add(FetchResult response, long below, OptionalInt epochBefore, ReplicaLogRead read) {
         OptionalInt epoch = epochBefore;
-        for (BatchEpoch batch : part.epochs()) {
+        for (BatchEpoch batch : response.epochs()) {
             // A broker without leader epochs leaves the producer's -1 in each batch.
             if (batch.epoch() >= 0 && batch.start() < below && !epoch.equals(OptionalInt.of(batch.epoch()))) {
                 read.epoch(batch.epoch(), batch.start());
                 epoch = OptionalInt.of(batch.epoch());
             }
         }
-        for (Message message : part.messages()) {
+        for (Message message : response.messages()) {
             if (message.offset() < below) {
-                read.record(message.offset(), records.decode(bytes(message.value())));
+                byte[] value = message.value().map(Utils::toArray).orElse(null);
+                read.record(message.offset(), records.decode(value));
             }
         }
         return epoch;
-    }
-
-    private static byte @Nullable [] bytes(Optional<ByteBuffer> value) {
-        if (value.isEmpty()) {
-            return null;
-        }
-        byte[] bytes = new byte[value.get().remaining()];
-        value.get().duplicate().get(bytes);
-        return bytes;
     }
 }

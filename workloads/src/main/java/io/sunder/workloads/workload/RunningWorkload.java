@@ -228,12 +228,12 @@ public final class RunningWorkload implements AutoCloseable {
      * interrupted; the interrupt flag stays set.
      *
      * @param timeout the maximum duration, including retries
-     * @param gone partitions that no longer exist; including one would fail the consumer's requests for all partitions
+     * @param deleted partitions that no longer exist; including one would fail the requests for all partitions
      */
-    public FinalReader.Extent finalRead(Duration timeout, Set<String> gone) {
+    public FinalReader.Extent finalRead(Duration timeout, Set<String> deleted) {
         FinalReader reader = new FinalReader(
                 clients::finalReader,
-                recording.records().without(gone),
+                recording.records().without(deleted),
                 () -> stats().lastAcknowledged(),
                 clock,
                 () -> closing);

@@ -7,9 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.errors.InterruptException;
 
-/**
- * A thread that sends unique values at a rate shared by all senders. When stopped, it has until a deadline to finish.
- */
+/** Sends unique values at a rate shared by all senders. When stopped, it has until a deadline to finish. */
 abstract class SendingWorker implements Runnable {
     static final Duration REOPEN_BACKOFF = Duration.ofMillis(250);
 
@@ -70,9 +68,7 @@ abstract class SendingWorker implements Runnable {
         this.nextValue = run.nextValue();
     }
 
-    /**
-     * Starts no further sends. Those in flight have until {@code deadline}, in the clock's nanoseconds, to complete.
-     */
+    /** Starts no further sends. Those in flight have until {@code deadline}, in the clock's nanoseconds. */
     final void stop(long deadline) {
         stopDeadline = deadline;
         stopping = true;

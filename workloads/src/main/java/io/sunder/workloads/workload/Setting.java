@@ -9,20 +9,19 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * A workload setting: its key in a scenario, default value, description, parser and formatter.
+ * A workload setting whose values have the type {@code T}.
  *
- * @param <T> the type of the value
+ * @param key the setting's key in a scenario
+ * @param formatter returns a value in its scenario form; see {@link WorkloadSettings#entries}
  */
-public final class Setting<T> {
-    private final String key;
-    private final T defaultValue;
-    private final String description;
-    private final Function<Source, T> parser;
-    private final Function<T, Optional<Object>> formatter;
+public record Setting<T>(
+        String key,
+        T defaultValue,
+        String description,
+        Function<Source, T> parser,
+        Function<T, Optional<Object>> formatter) {
 
-    /**
-     * The value of a setting in a scenario file. Each method rejects a value of another type, and reports its location.
-     */
+    /** The value of a setting in a scenario. Each method rejects a value of another type, and reports its location. */
     public interface Source {
         /** Returns an integer within the given inclusive bounds. */
         int number(int min, int max);
@@ -44,19 +43,6 @@ public final class Setting<T> {
 
         /** Returns Kafka consumer properties. */
         Map<String, String> consumerProperties();
-    }
-
-    private Setting(
-            String key,
-            T defaultValue,
-            String description,
-            Function<Source, T> parser,
-            Function<T, Optional<Object>> formatter) {
-        this.key = key;
-        this.defaultValue = defaultValue;
-        this.description = description;
-        this.parser = parser;
-        this.formatter = formatter;
     }
 
     static Setting<Integer> number(String key, int defaultValue, int min, int max, String description) {
@@ -121,9 +107,7 @@ public final class Setting<T> {
         return byName;
     }
 
-    /**
-     * Returns a setting of Kafka properties. They are written in sorted order, so that equal settings give equal text.
-     */
+    /** Returns a setting of Kafka properties. They are written sorted, so that equal settings give equal text. */
     static Setting<Map<String, String>> properties(
             String key, Function<Source, Map<String, String>> parser, String description) {
         return new Setting<>(
@@ -134,29 +118,9 @@ public final class Setting<T> {
                 configured -> configured.isEmpty() ? Optional.empty() : Optional.of(new TreeMap<>(configured)));
     }
 
-    /** Returns the key used in scenarios. */
-    public String key() {
-        return key;
-    }
-
-    /** Returns the default value. */
-    public T defaultValue() {
-        return defaultValue;
-    }
-
-    /** Returns a short description. */
-    public String description() {
-        return description;
-    }
-
     /** Parses the value from a scenario. */
     public T read(Source source) {
         return parser.apply(source);
-    }
-
-    /** Returns a value in its scenario form; see {@link WorkloadSettings#entries}. */
-    Optional<Object> written(T value) {
-        return formatter.apply(value);
     }
 
     @Override

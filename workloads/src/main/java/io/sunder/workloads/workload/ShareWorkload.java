@@ -65,8 +65,8 @@ final class ShareWorkload extends Workload {
         }
 
         @Override
-        public void begin(RecordedShareConsumer consumer) {
-            super.begin(consumer);
+        public void start(RecordedShareConsumer consumer) {
+            super.start(consumer);
             consumer.subscribe();
         }
 

@@ -111,7 +111,7 @@ public final class TxnWorkload extends LogWorkload {
         }
 
         private void perform(TransactionSession session) throws InterruptedException {
-            if (!session.begin()) {
+            if (!session.start()) {
                 return;
             }
             mayHaveOpenTransaction = false;

@@ -104,16 +104,11 @@ public abstract class Workload {
                 new FollowerReadWorkload());
     }
 
-    /**
-     * Creates a workload.
-     *
-     * @param description a one-line description
-     * @param own the settings in addition to the common ones
-     */
-    Workload(String name, String description, Setting<?>... own) {
+    /** Creates a workload that has the {@code additional} settings besides the common ones. */
+    Workload(String name, String description, Setting<?>... additional) {
         this.name = name;
         this.description = description;
-        this.settings = Stream.concat(COMMON.stream(), Stream.of(own)).toList();
+        this.settings = Stream.concat(COMMON.stream(), Stream.of(additional)).toList();
     }
 
     /** Returns all workloads. The first is the default. */
@@ -166,12 +161,7 @@ public abstract class Workload {
         return Assignment.ASSIGN;
     }
 
-    /**
-     * Returns the {@code client.rack} of a consumer.
-     *
-     * @param racks the rack of each broker, or an empty string if it has none
-     * @param consumer the consumer's index, counted from 0
-     */
+    /** Returns the {@code client.rack} of the consumer with an index, given each broker's rack or an empty string. */
     Optional<String> rack(List<String> racks, int consumer) {
         return Optional.empty();
     }

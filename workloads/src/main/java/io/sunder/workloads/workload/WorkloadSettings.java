@@ -62,7 +62,7 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
     }
 
     private <T> Optional<Object> written(Setting<T> setting) {
-        return setting.written(get(setting));
+        return setting.formatter().apply(get(setting));
     }
 
     /** Returns the acks setting of the producer with an index, if producers have different ones. */

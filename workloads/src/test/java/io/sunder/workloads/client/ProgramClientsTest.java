@@ -134,7 +134,7 @@ class ProgramClientsTest {
         List<String> events =
                 runScript("ok; ok; ok; ok; ok; ok '\"records\":[]'; ok '\"offset\":0'; " + commit, clients -> {
                     TransactionSession session = clients.transactor(0, RECORDS, Optional.empty());
-                    assertTrue(session.begin());
+                    assertTrue(session.start());
                     session.transact(new TransactionSession.Plan(List.of(0), 5, true), () -> true);
                 });
         assertEquals(end, events.get(events.size() - 1));

@@ -68,7 +68,7 @@ class TransactionSessionTest {
                 new RecordedConsumer(ConsumerClient.of(consumer), recording, records.ofFirstTopic()),
                 mistake,
                 recording);
-        assertTrue(session.begin());
+        assertTrue(session.start());
         consumer.updateBeginningOffsets(Map.of(INPUT, 0L));
         consumer.rebalance(List.of(INPUT));
         consumer.addRecord(new ConsumerRecord<>(

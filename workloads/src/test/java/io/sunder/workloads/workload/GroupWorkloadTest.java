@@ -211,7 +211,7 @@ class GroupWorkloadTest {
         Member member = new Member();
         RecordedConsumer consumer = consumer(member);
         GroupWorkload.Member waiting = reading(Duration.ofSeconds(2));
-        waiting.begin(consumer);
+        waiting.start(consumer);
         clock.advance(Duration.ofSeconds(10).toNanos());
         waiting.read(consumer);
         assertFalse(waiting.shouldReplace());
@@ -232,8 +232,8 @@ class GroupWorkloadTest {
         }
 
         @Override
-        public void begin(RecordedConsumer consumer) {
-            reading.begin(consumer);
+        public void start(RecordedConsumer consumer) {
+            reading.start(consumer);
             if (!member.closed()) {
                 member.updateBeginningOffsets(Map.of(ORDERS, 0L));
                 member.rebalance(List.of(ORDERS));
@@ -253,7 +253,7 @@ class GroupWorkloadTest {
         RecordedConsumer consumer = consumer(member);
         last = consumer;
         Joining joining = new Joining(reading, member);
-        joining.begin(consumer);
+        joining.start(consumer);
         for (int i = 0; i < times; i++) {
             assertEquals(Duration.ZERO, joining.read(consumer));
         }

@@ -200,8 +200,8 @@ class ReaderWorkerTest {
         AtomicReference<ReaderWorker<RecordedConsumer>> worker = new AtomicReference<>();
         worker.set(worker(new ReaderWorker.Reading<>() {
             @Override
-            public void begin(RecordedConsumer consumer) {
-                reading.begin(consumer);
+            public void start(RecordedConsumer consumer) {
+                reading.start(consumer);
             }
 
             @Override

@@ -46,7 +46,7 @@ class ReplicaReaderTest {
         private boolean serving = true;
 
         Log() {
-            super(BrokerEndpoint.plain(InetSocketAddress.createUnresolved("nobody", 1)), "", Duration.ZERO);
+            super(BrokerEndpoint.plain(InetSocketAddress.createUnresolved("unreachable", 1)), "", Duration.ZERO);
         }
 
         @Override

@@ -270,8 +270,8 @@ class RunningWorkloadTest {
     }
 
     private RunningWorkload workload(WorkloadSettings settings, long seed) {
-        ClusterAddresses nobody = new ClusterAddresses("127.0.0.1:1", RECORDS.partitions(), List.of());
-        return new RunningWorkload(settings, nobody, run.recorder(), seed, clients(), Clock.system());
+        ClusterAddresses unreachable = new ClusterAddresses("127.0.0.1:1", RECORDS.partitions(), List.of());
+        return new RunningWorkload(settings, unreachable, run.recorder(), seed, clients(), Clock.system());
     }
 
     private KafkaClients clients() {

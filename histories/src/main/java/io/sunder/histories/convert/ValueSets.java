@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** A set of values for each partition or topic. Numbers are stored as primitives, so that millions fit in memory. */
-final class KeyedValues {
+final class ValueSets {
     private static final int MAX_DIGITS = 18;
 
     private final Map<String, ValueSet> byKey = new TreeMap<>();
