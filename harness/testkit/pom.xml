@@ -32,7 +32,7 @@
   </dependencies>
 
   <profiles>
-    <!-- The harness has no test jar when tests are not compiled. -->
+    <!-- There are no test jars when tests are not compiled. -->
     <profile>
       <id>test-fixtures</id>
       <activation>
@@ -41,6 +41,13 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-histories</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.sunder</groupId>
           <artifactId>sunder-harness</artifactId>

@@ -1,7 +1,7 @@
 name: two-of-twenty
 about: >
   Twenty faults, of which a broker that shows consumers a record as soon as one replica has it (RP-14794) needs two:
-  fetches-stall, so that nobody else has the leader's newest records, and leader-dies, so that they are gone after they
+  fetches-stall, so that no follower has the leader's newest records, and leader-dies, so that they are gone after they
   were read. The others are the noise of a busy nemesis.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]

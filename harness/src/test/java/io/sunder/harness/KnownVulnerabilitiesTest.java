@@ -55,7 +55,7 @@ class KnownVulnerabilitiesTest {
     }
 
     private static List<String[]> vulnerabilities() throws IOException {
-        try (InputStream in = KnownVulnerabilitiesTest.class.getResourceAsStream("/known-holes.tsv")) {
+        try (InputStream in = KnownVulnerabilitiesTest.class.getResourceAsStream("/known-vulnerabilities.tsv")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.startsWith("#"))

@@ -5,8 +5,8 @@ import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.summary.CampaignTrend;
 import io.sunder.harness.summary.Comparison;
 import io.sunder.harness.trial.ResultFile;
-import io.sunder.harness.trial.SettingsException;
 import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.UsageException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -20,7 +20,7 @@ record Baseline(Path directory, List<TrialResult> results, List<String> differen
     static Baseline read(Path directory, CampaignPlan plan) {
         ResultFile file = new ResultFile(directory);
         if (!file.exists()) {
-            throw new SettingsException("--compare: " + directory + " has no results of a campaign");
+            throw new UsageException("--compare: " + directory + " has no results of a campaign");
         }
         return new Baseline(
                 directory,

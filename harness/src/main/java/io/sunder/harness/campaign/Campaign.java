@@ -8,10 +8,10 @@ import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.summary.CampaignTrend;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.RunStore;
-import io.sunder.harness.trial.SettingsException;
 import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.TrialListener;
 import io.sunder.harness.trial.TrialRunner;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,7 +130,7 @@ public final class Campaign {
      * Runs the missing cases until all have a result, the budget is used up or the runner is stopped.
      *
      * @throws ScenarioException if any scenario is invalid; nothing has run then
-     * @throws SettingsException if the directory is in use, or has results of other settings
+     * @throws UsageException if the directory is in use, or has results of other settings
      */
     public CampaignReport run(TrialRunner runner, TrialListener listener) throws InterruptedException {
         CampaignSources scenarios = new CampaignSources(sources, configurer, new RunStore(path).root());
@@ -156,7 +156,7 @@ public final class Campaign {
 
     private void prepare(CampaignDirectory directory, CampaignPlan all, Optional<Baseline> baseline) {
         SettingsFile settings = new SettingsFile(path);
-        directory.runs().requireOwn(directory.results().exists() || settings.exists());
+        directory.runs().requireOwnership(directory.results().exists() || settings.exists());
         if (fresh) {
             directory.results().clear();
             CampaignTrend.read(path).closed().write(path);

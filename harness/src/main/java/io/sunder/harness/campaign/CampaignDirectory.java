@@ -8,7 +8,7 @@ import io.sunder.harness.summary.JUnitXml;
 import io.sunder.harness.trial.DirectoryLock;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.RunStore;
-import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.UsageException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -27,12 +27,11 @@ public final class CampaignDirectory implements AutoCloseable {
     /**
      * Locks a directory for a campaign or hunt, and creates it if it does not exist.
      *
-     * @throws SettingsException if it is in use, or was written by a merge
+     * @throws UsageException if it is in use, or was written by a merge
      */
     public static CampaignDirectory lock(Path path) {
         if (Merge.isMerged(path)) {
-            throw new SettingsException(
-                    path + " was written by 'sunder merge'; choose another directory with --folder");
+            throw new UsageException(path + " was written by 'sunder merge'; choose another directory with --folder");
         }
         return new CampaignDirectory(path);
     }
@@ -49,7 +48,7 @@ public final class CampaignDirectory implements AutoCloseable {
      * Records the settings and the shard of the work that starts or resumes here.
      *
      * @param advice appended to the message of the exception
-     * @throws SettingsException if the directory has results of other settings or of another shard
+     * @throws UsageException if the directory has results of other settings or of another shard
      */
     public void register(ShardFile work, String advice) {
         SettingsFile settings = new SettingsFile(path);
@@ -58,7 +57,7 @@ public final class CampaignDirectory implements AutoCloseable {
                         .filter(earlier -> results.exists() && !earlier.shard().equals(work.shard()))
                         .map(earlier -> "they belong to shard " + earlier.shard() + ", not " + work.shard()));
         if (conflict.isPresent()) {
-            throw new SettingsException(path + " has results of other settings: " + conflict.get()
+            throw new UsageException(path + " has results of other settings: " + conflict.get()
                     + ". Choose another directory with --folder" + advice);
         }
         settings.add(work.plan().settings());

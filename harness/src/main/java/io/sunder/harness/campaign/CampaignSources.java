@@ -46,7 +46,7 @@ final class CampaignSources {
             String lines = problems.stream()
                     .map(problem -> "\n  " + problem.getMessage())
                     .collect(Collectors.joining());
-            throw new ScenarioException("campaign", 0, 0, problems.size() + " scenarios cannot be used:" + lines);
+            throw new ScenarioException("campaign", problems.size() + " scenarios cannot be used:" + lines);
         }
     }
 
@@ -101,8 +101,6 @@ final class CampaignSources {
         } else {
             throw new ScenarioException(
                     source,
-                    0,
-                    0,
                     "no such file or directory, and no scenario of that name in the library; "
                             + Suggestion.of(source, ScenarioLibrary.names()) + "'sunder list scenarios' shows all");
         }
@@ -112,7 +110,7 @@ final class CampaignSources {
         RunSettings settings = configurer.settings(location, text, store);
         String name = settings.scenario().name();
         if (byName.putIfAbsent(name, new Source(location, text, settings)) != null) {
-            throw new ScenarioException(location, 0, 0, "a second scenario with the name '" + name + "'");
+            throw new ScenarioException(location, "a second scenario with the name '" + name + "'");
         }
     }
 
@@ -122,11 +120,11 @@ final class CampaignSources {
                     .sorted()
                     .toList();
             if (files.isEmpty()) {
-                throw new ScenarioException(source, 0, 0, "no scenario file (*.yaml) in this directory");
+                throw new ScenarioException(source, "no scenario file (*.yaml) in this directory");
             }
             return files;
         } catch (IOException e) {
-            throw new ScenarioException(source, 0, 0, "the directory cannot be read: " + IoReason.of(e));
+            throw new ScenarioException(source, "the directory cannot be read: " + IoReason.of(e));
         }
     }
 }

@@ -7,9 +7,9 @@ import io.sunder.harness.summary.CampaignTrend;
 import io.sunder.harness.trial.JsonFile;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.RunStore;
-import io.sunder.harness.trial.SettingsException;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Category;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ public final class Merge {
             String problem = Files.isDirectory(path)
                     ? " is not the directory of a campaign or hunt: it has no " + ShardFile.NAME
                     : " is not a directory";
-            ShardFile file = ShardFile.read(path).orElseThrow(() -> new SettingsException(path + problem));
+            ShardFile file = ShardFile.read(path).orElseThrow(() -> new UsageException(path + problem));
             return new Shard(path, file, new ResultFile(path).latest());
         }
 
@@ -63,7 +63,7 @@ public final class Merge {
     /**
      * Reads at least one directory.
      *
-     * @throws SettingsException if the directories are not different shards of the same work
+     * @throws UsageException if the directories are not different shards of the same work
      */
     public Merge(List<Path> directories) {
         shards = directories.stream()
@@ -74,7 +74,7 @@ public final class Merge {
         for (int i = 1; i < shards.size(); i++) {
             Optional<String> mismatch = mismatch(shards.get(i - 1).file, shards.get(i).file);
             if (mismatch.isPresent()) {
-                throw new SettingsException(
+                throw new UsageException(
                         shards.get(i - 1).path + " and " + shards.get(i).path + " cannot be merged: " + mismatch.get());
             }
         }
@@ -129,7 +129,7 @@ public final class Merge {
      *
      * @param compareWith the directory of an earlier campaign to compare with, which may be the same directory
      * @param hunts called only if the work is a hunt
-     * @throws SettingsException if the directory is in use or has other files
+     * @throws UsageException if the directory is in use or has other files
      */
     public CampaignReport into(Path path, Optional<Path> compareWith, HuntReporter hunts) {
         try (CampaignDirectory directory = new CampaignDirectory(path)) {
@@ -161,7 +161,7 @@ public final class Merge {
     private void copyInto(Path path, CampaignDirectory directory) throws IOException {
         try (Stream<Path> files = Files.list(path)) {
             if (!isMerged(path) && files.anyMatch(file -> !file.endsWith("lock"))) {
-                throw new SettingsException(
+                throw new UsageException(
                         path + " has files that no merge wrote; choose another directory with --folder");
             }
         }
@@ -176,8 +176,7 @@ public final class Merge {
                 all.add(new RunStore(shard.path).copy(result, runs));
             }
         }
-        // Earlier calls with other seeds may have left a case in two shards. The last result counts, so failures go
-        // last.
+        // Earlier calls may have left a case in two shards. The last result counts, so failures go last.
         all.sort(Comparator.comparingLong((TrialResult result) -> result.key().seed())
                 .thenComparing(result -> result.category() == Category.FAILED));
         runs.unlink();

@@ -9,9 +9,7 @@ import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.SecretSettings;
-import io.sunder.histories.history.IoReason;
 import io.sunder.workloads.workload.Workload;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,25 +120,17 @@ final class SettingsFile {
     }
 
     void clear() {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            throw new RunException(file + " cannot be deleted: " + IoReason.of(e), e);
-        }
+        RunException.wrapIo(file + " cannot be deleted", () -> Files.deleteIfExists(file));
     }
 
     private Map<String, String> read() {
         Map<String, String> settings = new LinkedHashMap<>();
-        try {
-            for (String line : exists() ? Files.readAllLines(file) : List.<String>of()) {
-                String[] columns = line.split("\t", 2);
-                if (columns.length == 2) {
-                    settings.put(columns[0], columns[1]);
-                }
-            }
-            return settings;
-        } catch (IOException e) {
-            throw new RunException(file + " cannot be read: " + IoReason.of(e), e);
+        if (exists()) {
+            RunException.wrapIo(file + " cannot be read", () -> Files.readAllLines(file)).stream()
+                    .map(line -> line.split("\t", 2))
+                    .filter(columns -> columns.length == 2)
+                    .forEach(columns -> settings.put(columns[0], columns[1]));
         }
+        return settings;
     }
 }

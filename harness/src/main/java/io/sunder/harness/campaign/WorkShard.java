@@ -47,10 +47,10 @@ public record WorkShard(int number, int count) {
         List<CampaignCase> sorted = all.stream()
                 .sorted(Comparator.comparing(CampaignCase::scenario).thenComparingLong(CampaignCase::seed))
                 .toList();
-        Set<CampaignCase> own = IntStream.iterate(number - 1, i -> i < sorted.size(), i -> i + count)
+        Set<CampaignCase> assigned = IntStream.iterate(number - 1, i -> i < sorted.size(), i -> i + count)
                 .mapToObj(sorted::get)
                 .collect(Collectors.toSet());
-        return all.stream().filter(own::contains).toList();
+        return all.stream().filter(assigned::contains).toList();
     }
 
     /** Returns the number, in the entire hunt, of this shard's n-th episode. Both numbers start at 1. */

@@ -3,15 +3,14 @@ package io.sunder.harness.cli;
 import io.sunder.harness.campaign.Campaign;
 import io.sunder.harness.campaign.Seeds;
 import io.sunder.harness.campaign.WorkShard;
-import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.TrialRunner;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.SecretSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,16 +24,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code sunder campaign}: runs many scenarios with many seeds. */
 @Command(
         name = "campaign",
-        mixinStandardHelpOptions = true,
         description = {
-            "Runs every scenario with every seed, and reports how often each one failed.",
+            "Runs every scenario with every seed, and reports the failure rates.",
             "Results are saved in --folder. Repeat the command to resume an interrupted campaign.",
             ""
         },
@@ -65,19 +62,14 @@ final class CampaignCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "SEEDS",
-            defaultValue = "1..3",
-            description = "The seeds, such as 1..50 or 1..3,17 (default: ${DEFAULT-VALUE}).")
-    private Seeds seeds = Seeds.parse("1");
+            description = "The seeds, such as 1..50 or 1..3,17 (default: 1..3).")
+    private Seeds seeds = Seeds.parse("1..3");
 
     @Option(names = "--seed", hidden = true, description = "Rejected, because it is easily confused with --seeds.")
     private Optional<String> seed = Optional.empty();
 
-    @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = "Number of parallel runs (default: ${DEFAULT-VALUE}).")
-    private int jobs;
+    @Mixin
+    private SharedOptions.Jobs jobs = new SharedOptions.Jobs(1);
 
     @Option(names = "--budget", paramLabel = "TIME", description = "Start no new run after this time, such as 2h.")
     private Duration budget = TimeBudget.UNLIMITED;
@@ -85,9 +77,8 @@ final class CampaignCommand implements Callable<Integer> {
     @Option(
             names = "--folder",
             paramLabel = "DIR",
-            defaultValue = "store/campaign",
             description = "The directory for results, summaries and unexpected runs (default: ${DEFAULT-VALUE}).")
-    private Path folder = Path.of("");
+    private Path directory = Path.of("store/campaign");
 
     @Option(
             names = "--shard",
@@ -95,8 +86,8 @@ final class CampaignCommand implements Callable<Integer> {
             description = "Run the K-th of N shares of the cases, such as 3/10; 'sunder merge' joins the directories.")
     private WorkShard shard = WorkShard.ALL;
 
-    @Option(names = "--fresh", description = "Start again: delete the results and runs in the directory.")
-    private boolean fresh;
+    @Mixin
+    private SharedOptions.Fresh fresh = new SharedOptions.Fresh();
 
     @Option(names = "--keep-all", description = "Also keep the runs that ended as expected.")
     private boolean keepAll;
@@ -104,88 +95,55 @@ final class CampaignCommand implements Callable<Integer> {
     @Option(
             names = "--keep-nodes",
             paramLabel = "N",
-            defaultValue = "" + Campaign.DEFAULT_RUNS_WITH_NODES,
             description = "Keep the nodes' logs and data for the first N unexpected runs per scenario and verdict."
                     + " Later runs keep only their history and reports (default: ${DEFAULT-VALUE}).")
-    private int runsWithNodes;
+    private int runsWithNodes = Campaign.DEFAULT_RUNS_WITH_NODES;
 
-    @Option(
-            names = "--compare",
-            paramLabel = "DIR",
-            description = "Compare with the earlier campaign in this directory.")
-    private Optional<Path> compare = Optional.empty();
+    @Mixin
+    private SharedOptions.Compare compare = new SharedOptions.Compare();
 
-    @Option(
-            names = "--ready-timeout",
-            paramLabel = "TIME",
-            defaultValue = "60s",
-            description = "How long a cluster may take to start (default: ${DEFAULT-VALUE}).")
-    private Duration readyTimeout = Duration.ZERO;
-
-    @Option(
-            names = "--runtime",
-            paramLabel = "RUNTIME",
-            defaultValue = "process",
-            description = "process, docker or auto, as in 'sunder run' (default: ${DEFAULT-VALUE}).")
-    private RunSettings.RuntimeKind runtime = RunSettings.RuntimeKind.PROCESS;
+    @Mixin
+    private RuntimeOptions runtime = new RuntimeOptions();
 
     @Override
     public Integer call() throws InterruptedException {
-        if (jobs < 1) {
-            throw usage("--jobs must be at least 1, not " + jobs);
-        }
-        if (runsWithNodes < 0) {
-            throw usage("--keep-nodes must be at least 0, not " + runsWithNodes);
-        }
         if (seed.isPresent()) {
-            throw usage("--seed is for a single run; use --seeds in a campaign, such as --seeds 1..50");
+            throw new UsageException("--seed is for a single run; use --seeds in a campaign, such as --seeds 1..50");
         }
         CommandSpec run = command.parent().subcommands().get("run").getCommandSpec();
-        Campaign campaign = new Campaign(sources, seeds, folder)
-                .jobs(jobs)
+        Campaign campaign = new Campaign(sources, seeds, directory)
+                .jobs(jobs.count())
                 .budget(budget)
                 .shard(shard)
-                .fresh(fresh)
-                .keep(keepAll, runsWithNodes)
+                .fresh(fresh.enabled)
+                .keep(keepAll, UsageException.requireAtLeast(0, "--keep-nodes", runsWithNodes))
                 .configure(this::settings, sharedOptions(command, run));
-        compare.ifPresent(campaign::compareWith);
+        compare.directory.ifPresent(campaign::compareWith);
 
         Console console = StandardOutput.console();
         try (GracefulShutdown shutdown = new GracefulShutdown()) {
             CampaignReport report = campaign.run(
                     new TrialRunner(shutdown.runs()),
                     new CampaignOutput(console, new TimeBudget(budget), shutdown::exitWith));
-            CampaignOutput.print(folder, report, console);
-            return shutdown.exitWith(CampaignOutput.exitCode(
-                    report.results(), report.plan().cases().size()));
+            CampaignOutput.print(directory, report, console);
+            return shutdown.exitWith(CampaignOutput.exitCode(report));
         }
     }
 
     private RunSettings settings(String source, String text, Path store) {
-        Scenario scenario = overrides.applyTo(ScenarioFile.parse(source, text, overrides::applyTo));
-        ImageSettings images = ImageSettings.of(Map.of(), scenario.cluster().images(), System.getenv());
-        RunSettings settings = new RunSettings(
-                scenario,
-                text,
-                store,
-                new LinkEngine.Auto(),
-                readyTimeout,
-                new RunSettings.Containers(runtime, images));
+        Scenario scenario = overrides.applyTo(overrides.parse(source, text));
+        RunSettings settings = runtime.settings(scenario, text, store, new LinkEngine.Auto(), Map.of());
         try {
             settings.cluster();
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), source + ": " + e.getMessage(), e);
+            throw new UsageException(source + ": " + e.getMessage());
         }
         return settings;
     }
 
-    private ParameterException usage(String message) {
-        return new ParameterException(command.commandLine(), message);
-    }
-
     /** Returns the options given to one command that the other also has, with their values and without secrets. */
-    static List<String> sharedOptions(CommandSpec given, CommandSpec other) {
-        return given.commandLine().getParseResult().matchedOptions().stream()
+    static List<String> sharedOptions(CommandSpec command, CommandSpec other) {
+        return command.commandLine().getParseResult().matchedOptions().stream()
                 // A repeated option is matched once per occurrence, each time with all of its values.
                 .distinct()
                 .filter(option -> !option.inherited() && other.findOption(option.longestName()) != null)

@@ -118,6 +118,10 @@ final class CampaignOutput implements TrialListener {
         GitHubNotes.summarize(report, System.getenv());
     }
 
+    static int exitCode(CampaignReport report) {
+        return exitCode(report.results(), report.plan().cases().size());
+    }
+
     /** Returns the worst exit code. An expected verdict counts as valid, and a case that was not run as unknown. */
     static int exitCode(List<TrialResult> results, int planned) {
         return results.stream()

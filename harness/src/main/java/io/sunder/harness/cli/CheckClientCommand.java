@@ -8,7 +8,6 @@ import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.ScheduleFile;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.client.AdapterCheck;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
@@ -27,7 +26,6 @@ import picocli.CommandLine.Parameters;
 /** {@code sunder check client}: tests that a client adapter implements the adapter protocol. */
 @Command(
         name = "client",
-        mixinStandardHelpOptions = true,
         description = {"Tests a client adapter step by step against a healthy broker.", ""},
         footer = {
             "",
@@ -42,7 +40,7 @@ final class CheckClientCommand implements Callable<Integer> {
             "{name: client-check, brokers: 1, topics: [{name: unused, replication-factor: 1}]}";
 
     @Parameters(
-            paramLabel = "COMMAND",
+            paramLabel = "CLIENT",
             description = "The command that starts the adapter, as one argument; or java:VERSION.")
     private String client = "";
 
@@ -63,14 +61,14 @@ final class CheckClientCommand implements Callable<Integer> {
         Console console = StandardOutput.console();
         List<String> program = RunClients.command(client, console);
         String name = "sunder-check-" + Long.toHexString(Instant.now().toEpochMilli());
-        try (GracefulShutdown end = new GracefulShutdown()) {
+        try (GracefulShutdown shutdown = new GracefulShutdown()) {
             try (AdapterCheck check = new AdapterCheck(
                     program,
                     logs(),
-                    () -> bootstrap.orElseGet(() -> broker(end.runs(), console)),
+                    () -> bootstrap.orElseGet(() -> broker(shutdown.runs(), console)),
                     name,
                     Clock.system())) {
-                return end.exitWith(attempt(check, end.runs(), console));
+                return shutdown.exitWith(attempt(check, shutdown.runs(), console));
             } catch (IllegalArgumentException e) {
                 throw new RunException(String.valueOf(e.getMessage()), e);
             } finally {
@@ -88,16 +86,16 @@ final class CheckClientCommand implements Callable<Integer> {
         int code = ExitCode.VALID;
         for (AdapterCheck.CheckStep step : check.steps()) {
             console.screen(List.of(Console.Colour.PLAIN.of("running " + step.claim())));
-            Optional<String> wrong = check.attempt(step);
+            Optional<String> failure = check.attempt(step);
             if (runs.isStopped()) {
                 return ExitCode.UNKNOWN;
             }
-            if (wrong.isPresent()) {
+            if (failure.isPresent()) {
                 console.print(Console.Colour.RED.of("FAILED  " + step.claim()));
-                console.print("        " + wrong.get());
+                console.print("        " + failure.get());
                 console.print("        see its logs in " + logs() + ", and docs/reference/client-protocol.md");
                 ready.remove(step.workload());
-                code = ExitCode.of(Outcome.INVALID);
+                code = ExitCode.INVALID;
                 break;
             }
             console.print("ok      " + step.claim());

@@ -2,7 +2,9 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.HistoryFollower;
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistorySource;
@@ -23,18 +25,14 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code sunder check}: checks saved histories, without a cluster. */
 @Command(
         name = "check",
         subcommands = {CheckScenarioCommand.class, CheckClientCommand.class},
-        mixinStandardHelpOptions = true,
         description = {
             "Checks saved histories and prints their verdicts.",
             "Reads JSON Lines or Jepsen's EDN, plain or compressed with gzip or zstd. The verdict depends only on the file, so it equals that of the run.",
@@ -51,11 +49,6 @@ import tools.jackson.databind.node.JsonNodeFactory;
             "Exit code: the most severe of all files; 0 valid, 1 invalid, 2 unknown, 254 unreadable."
         })
 final class CheckCommand implements Callable<Integer> {
-    private static final String STANDARD_INPUT = "-";
-
-    @Spec
-    private CommandSpec command = CommandSpec.create();
-
     @Parameters(
             paramLabel = "HISTORY",
             arity = "0..*",
@@ -80,11 +73,8 @@ final class CheckCommand implements Callable<Integer> {
                     "Check a few partitions at a time, for a history that does not fit in memory. The verdict is the same. A file is checked this way automatically if memory runs out.")
     private boolean multiPass;
 
-    @Option(
-            names = "--scratch",
-            paramLabel = "DIR",
-            description = "Directory for the temporary file of a multi-pass check (default: the system's).")
-    private Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
+    @Mixin
+    private SharedOptions.Scratch scratch = new SharedOptions.Scratch();
 
     @Option(
             names = "--follow",
@@ -104,8 +94,7 @@ final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--interval",
             paramLabel = "TIME",
-            defaultValue = "1s",
-            description = "With --follow: minimum time between two checks (default: ${DEFAULT-VALUE}); extended so that"
+            description = "With --follow: minimum time between two checks (default: 1s); extended so that"
                     + " checking takes at most a tenth of the time.")
     private Duration interval = Duration.ofSeconds(1);
 
@@ -142,27 +131,19 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private void validateOptions(List<Path> files) {
-        String problem = "";
         if (files.isEmpty()) {
-            problem = "no history given; name a file, or a run such as latest";
-        } else if (Collections.frequency(files, Path.of(STANDARD_INPUT)) > 1) {
-            problem = "standard input can be read only once";
-        } else if (follow && (files.size() > 1 || isStandardInput(files.get(0)))) {
-            problem = "--follow takes one file";
+            throw new UsageException("no history given; name a file, or a run such as latest");
+        } else if (Collections.frequency(files, OutputFile.STANDARD) > 1) {
+            throw new UsageException("standard input can be read only once");
+        } else if (follow && (files.size() > 1 || files.contains(OutputFile.STANDARD))) {
+            throw new UsageException("--follow takes one file");
         } else if (follow && multiPass) {
-            problem = "--follow cannot be combined with --multi-pass";
+            throw new UsageException("--follow cannot be combined with --multi-pass");
         } else if (limit.filter(requested -> requested < 0).isPresent()) {
-            problem = "--limit must not be negative";
+            throw new UsageException("--limit must not be negative");
         } else if (!follow && (untilComplete || idleTimeout.isPresent())) {
-            problem = "--until-complete and --idle-timeout require --follow";
+            throw new UsageException("--until-complete and --idle-timeout require --follow");
         }
-        if (!problem.isEmpty()) {
-            throw new ParameterException(command.commandLine(), problem);
-        }
-    }
-
-    private static boolean isStandardInput(Path file) {
-        return file.toString().equals(STANDARD_INPUT);
     }
 
     /** Prints the verdict of one file, or its error, so that an unreadable file does not stop the others. */
@@ -177,7 +158,8 @@ final class CheckCommand implements Callable<Integer> {
         } catch (IOException e) {
             return failed(
                     source,
-                    "cannot write to " + scratch + ": " + IoReason.of(e) + "; choose another directory with --scratch",
+                    "cannot write to " + scratch.directory + ": " + IoReason.of(e)
+                            + "; choose another directory with --scratch",
                     ExitCode.HARNESS);
         } catch (RuntimeException e) {
             return failed(source, source.where() + ": unexpected error: " + e, ExitCode.HARNESS);
@@ -203,7 +185,7 @@ final class CheckCommand implements Callable<Integer> {
             }
         }
         return MultiPassCheck.check(
-                source, maxExamples(), scratch, Runtime.getRuntime().maxMemory() / 2, progress);
+                source, maxExamples(), scratch.directory, Runtime.getRuntime().maxMemory() / 2, progress);
     }
 
     private int maxExamples() {
@@ -237,31 +219,29 @@ final class CheckCommand implements Callable<Integer> {
     private int follow(Path file) throws InterruptedException {
         Console console = StandardOutput.console();
         Interruption stop = new Interruption();
-        try (GracefulShutdown end = new GracefulShutdown(stop)) {
-            Verdict verdict = new Follow(
+        try (GracefulShutdown shutdown = new GracefulShutdown(stop)) {
+            Verdict verdict = new HistoryFollower(
                             file,
                             () -> HistoryCheck.checkInterim(HistorySource.of(file), maxExamples()),
-                            new Follow.Limits(interval, idleTimeout, untilComplete),
+                            new HistoryFollower.Limits(interval, idleTimeout, untilComplete),
                             Clock.system()::nanoTime,
                             stop::await,
-                            soFar -> soFar(console, soFar.verdict()))
+                            interim -> printInterim(console, interim.verdict()))
                     .run()
                     .verdict();
             console.print(rendered(verdict));
-            return end.exitWith(ExitCode.of(verdict.outcome()));
+            return shutdown.exitWith(ExitCode.of(verdict.outcome()));
         } catch (HistoryException e) {
             return failed(HistorySource.of(file), e.getMessage(), ExitCode.USAGE);
         }
     }
 
     /** Shows an intermediate verdict: updated in place on a terminal, otherwise one line per check. */
-    private void soFar(Console console, Verdict verdict) {
-        if (json) {
-            console.print(verdict.toJson());
-        } else if (StandardOutput.isTerminal()) {
-            console.progress(Follow.line(verdict));
+    private void printInterim(Console console, Verdict verdict) {
+        if (!json && StandardOutput.isTerminal()) {
+            console.progress(HistoryFollower.line(verdict));
         } else {
-            console.print(Follow.line(verdict));
+            console.print(json ? verdict.toJson() : HistoryFollower.line(verdict));
         }
     }
 }

@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScheduleFile;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.verdict.Printable;
@@ -18,7 +19,6 @@ import picocli.CommandLine.Parameters;
 /** {@code sunder check scenario}: validates scenario files. An invalid file does not stop the others. */
 @Command(
         name = "scenario",
-        mixinStandardHelpOptions = true,
         description = "Reports errors in scenario files, with line and column, without running them.",
         footer = {
             "",
@@ -47,14 +47,14 @@ final class CheckScenarioCommand implements Callable<Integer> {
     }
 
     private static void check(String source) {
-        String text = RunCommand.text(source);
+        String text = ScenarioLibrary.resolve(source);
         RunSettings settings =
                 ScheduleFile.replaySettings(Map.of(), ScenarioFile.parse(source, text), text, Path.of("store"));
         try {
             ClusterSpec cluster = settings.cluster();
             cluster.target().requireControllers(cluster.controllers());
         } catch (IllegalArgumentException | ClusterException e) {
-            throw new ScenarioException(source, 0, 0, String.valueOf(e.getMessage()));
+            throw new ScenarioException(source, String.valueOf(e.getMessage()));
         }
         settings.requireRunnable();
     }

@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -30,7 +29,6 @@ import picocli.CommandLine.Spec;
  */
 @Command(
         name = "completion",
-        mixinStandardHelpOptions = true,
         description = "Prints a tab completion script for bash, zsh or fish.",
         footer = {
             "",
@@ -39,7 +37,7 @@ import picocli.CommandLine.Spec;
             "  zsh:   source <(sunder setup completion zsh)",
             "  fish:  sunder setup completion fish | source"
         })
-final class CompletionCommand implements Callable<Integer> {
+final class CompletionCommand implements Runnable {
     private static final Set<String> FILE_LABELS = Set.of("SCENARIO", "RUN", "HISTORY", "RUN|HISTORY");
 
     /** A line of picocli's script that stops bash from completing file names when no candidate matches. */
@@ -63,9 +61,8 @@ final class CompletionCommand implements Callable<Integer> {
     private Shell shell = Shell.BASH;
 
     @Override
-    public Integer call() {
+    public void run() {
         System.out.print(script(shell, command.root()));
-        return ExitCode.VALID;
     }
 
     static String script(Shell shell, CommandSpec root) {
@@ -78,9 +75,7 @@ final class CompletionCommand implements Callable<Integer> {
         };
     }
 
-    /**
-     * Returns a copy of the model with candidate values. On the original, every help text would load the defect list.
-     */
+    /** Returns a copy with candidate values. On the original, every help text would load the defect list. */
     private static CommandSpec withValues(CommandSpec original) {
         CommandSpec copy = CommandSpec.create().name(original.name());
         copy.usageMessage().description(original.usageMessage().description());
@@ -157,7 +152,7 @@ final class CompletionCommand implements Callable<Integer> {
         spec.subcommands().forEach((name, subcommand) -> {
             List<String> longer = new ArrayList<>(path);
             longer.add(name);
-            script.append(start + " -f -a " + name
+            script.append(start + (spec.positionalParameters().isEmpty() ? " -f" : "") + " -a " + name
                     + fishDescription(subcommand.getCommandSpec().usageMessage().description()));
             script.append(fish(subcommand.getCommandSpec(), longer));
         });

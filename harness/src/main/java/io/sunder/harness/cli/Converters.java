@@ -47,9 +47,7 @@ public final class Converters {
         command.registerConverter(WorkShard.class, of(WorkShard::parse));
     }
 
-    /**
-     * Wraps parse errors in {@link TypeConversionException}, the only exception whose message picocli prints unchanged.
-     */
+    /** Wraps errors in {@link TypeConversionException}, the only exception whose message picocli prints as is. */
     private static <T> ITypeConverter<T> of(Function<String, T> parse) {
         return text -> {
             try {
@@ -110,7 +108,8 @@ public final class Converters {
                 + " an address such as 127.0.0.1:8474, 'embedded' or 'container'");
     }
 
-    private static boolean isProgram(String text) {
+    /** Returns whether the text is the path of an executable file. */
+    static boolean isProgram(String text) {
         try {
             Path path = Path.of(text);
             return Files.isRegularFile(path) && Files.isExecutable(path);

@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import io.sunder.harness.evidence.ReplicaDump;
 import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.Extent.OffsetRange;
@@ -13,22 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code sunder explain dump}: prints the replicas' logs as they were on disk at the end of a run. */
 @Command(
         name = "dump",
-        mixinStandardHelpOptions = true,
         description = {
             "Shows a partition's log as each broker had it on disk at the end of a run.",
             "For a large log, a run keeps only the batches near anomalies, elections and both ends, unless it had --keep-data.",
@@ -40,27 +36,22 @@ import tools.jackson.databind.node.ObjectNode;
             "  sunder explain dump latest --partition orders-0 --node 2",
             "  sunder explain dump latest --partition orders-0 --offset 1009"
         })
-final class DumpCommand implements Callable<Integer> {
+final class DumpCommand implements Runnable {
     private static final String ROW = "%-15s %5s %10s %8s %10s  %-13s %s";
     private static final int NEIGHBOURS = 3;
     private static final int VALUES = 4;
 
-    @Spec
-    private CommandSpec command = CommandSpec.create();
-
-    @Parameters(index = "0", paramLabel = "RUN", description = "A run, such as latest.")
+    @Parameters(paramLabel = "RUN", description = "A run, such as latest.")
     private String run = "";
 
     @Mixin
     private StoreOption store = new StoreOption();
 
-    @Option(names = "--partition", paramLabel = "PARTITION", description = "A partition, such as orders-0.")
-    private Optional<String> partitionOption = Optional.empty();
-
-    /** The partition is also accepted as a second argument. */
-    @Parameters(index = "1", arity = "0..1", hidden = true)
-    private Optional<String> partitionArgument = Optional.empty();
-
+    @Option(
+            names = "--partition",
+            paramLabel = "PARTITION",
+            required = true,
+            description = "A partition, such as orders-0.")
     private String partition = "";
 
     @Option(names = "--node", paramLabel = "ID", description = "Show only the replica on this node.")
@@ -73,22 +64,18 @@ final class DumpCommand implements Callable<Integer> {
     private boolean json;
 
     @Override
-    public Integer call() {
-        partition = partitionOption
-                .or(() -> partitionArgument)
-                .orElseThrow(() -> usageError("Missing required option: '--partition=PARTITION'"));
+    public void run() {
         Path directory = RunDirectory.named(run, store.directory)
                 .filter(one -> Files.exists(one.scenario()))
                 .findFirst()
-                .orElseThrow(() -> usageError("there is no run " + run))
+                .orElseThrow(() -> new UsageException("there is no run " + run))
                 .path();
         try {
             for (Map.Entry<Integer, Path> file : replicas(directory).entrySet()) {
                 print(file.getKey(), ReplicaDump.read(file.getValue()));
             }
-            return ExitCode.VALID;
         } catch (IOException e) {
-            throw usageError(IoReason.of(e));
+            throw new UsageException(IoReason.of(e));
         }
     }
 
@@ -96,14 +83,14 @@ final class DumpCommand implements Callable<Integer> {
         Map<String, SortedMap<Integer, Path>> all = ReplicaDump.files(directory);
         Map<Integer, Path> replicas = all.get(partition);
         if (replicas == null) {
-            throw usageError(
+            throw new UsageException(
                     all.isEmpty()
                             ? directory + " has no replica logs; a run saves them when it ends"
                             : "the run has no partition " + partition + "; " + Suggestion.of(partition, all.keySet())
                                     + "it has " + String.join(", ", all.keySet()));
         }
         if (node.isPresent() && !replicas.containsKey(node.get())) {
-            throw usageError("node " + node.get() + " has no replica of " + partition + "; its replicas are on "
+            throw new UsageException("node " + node.get() + " has no replica of " + partition + "; its replicas are on "
                     + replicas.keySet());
         }
         return node.map(id -> Map.of(id, replicas.get(id))).orElse(replicas);
@@ -158,9 +145,5 @@ final class DumpCommand implements Callable<Integer> {
                 batch.crc(),
                 batch.transaction().isEmpty() ? "-" : batch.transaction(),
                 batch.intact() ? values : "(the CRC does not match)");
-    }
-
-    private ParameterException usageError(String message) {
-        return new ParameterException(command.commandLine(), message);
     }
 }

@@ -1,6 +1,7 @@
 package io.sunder.harness.cli;
 
 import io.sunder.histories.verdict.Verdict.Outcome;
+import java.util.List;
 
 /** Exit codes. As in Jepsen, they distinguish a violation by the target from a failure of the harness. */
 public final class ExitCode {
@@ -29,16 +30,7 @@ public final class ExitCode {
 
     /** Returns the more severe code, in the order invalid, usage error, harness error, unknown, valid. */
     static int worse(int one, int other) {
-        return rank(one) >= rank(other) ? one : other;
-    }
-
-    private static int rank(int code) {
-        return switch (code) {
-            case VALID -> 0;
-            case UNKNOWN -> 1;
-            case HARNESS -> 2;
-            case USAGE -> 3;
-            default -> 4;
-        };
+        List<Integer> ascending = List.of(VALID, UNKNOWN, HARNESS, USAGE, INVALID);
+        return ascending.indexOf(one) >= ascending.indexOf(other) ? one : other;
     }
 }

@@ -1,24 +1,22 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explainer.NoSuchRecordException;
 import io.sunder.histories.explain.Explainer.Query;
 import io.sunder.histories.explain.Explanation;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code sunder explain}: prints all events that concern one record. */
 @Command(
         name = "explain",
         subcommands = {DumpCommand.class, SliceCommand.class},
-        mixinStandardHelpOptions = true,
         description = {
             "Shows everything that happened to one record.",
             "Events are listed in time order, with the faults, elections and anomalies that concern the record.",
@@ -34,25 +32,14 @@ import picocli.CommandLine.Spec;
             "Exit code: 0 for any verdict; 254 if there is no such record or the file is unreadable."
         })
 final class ExplainCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec command = CommandSpec.create();
-
-    @Parameters(
-            index = "0",
-            arity = "0..1",
-            paramLabel = "HISTORY",
-            description = "A history file, or a run (default: latest).")
+    @Parameters(arity = "0..1", paramLabel = "HISTORY", description = "A history file, or a run (default: latest).")
     private String history = "latest";
 
     @Mixin
     private StoreOption store = new StoreOption();
 
     @Option(names = "--partition", paramLabel = "PARTITION", description = "A partition, such as orders-0.")
-    private Optional<String> partitionOption = Optional.empty();
-
-    /** The partition is also accepted as a second argument. */
-    @Parameters(index = "1", arity = "0..1", hidden = true)
-    private Optional<String> partitionArgument = Optional.empty();
+    private Optional<String> partition = Optional.empty();
 
     @Option(names = "--offset", paramLabel = "N", description = "The record's offset; requires --partition.")
     private Optional<Long> offset = Optional.empty();
@@ -74,9 +61,9 @@ final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Query question = question();
+        Query query = UsageException.wrapInvalid(this::query);
         try {
-            Explanation explanation = Explainer.explain(store.history(history), question);
+            Explanation explanation = Explainer.explain(store.history(history), query);
             System.out.print(json ? explanation.toJson() + "\n" : explanation.toText());
             return ExitCode.VALID;
         } catch (NoSuchRecordException e) {
@@ -85,32 +72,22 @@ final class ExplainCommand implements Callable<Integer> {
         }
     }
 
-    private Query question() {
-        Optional<String> partition = partitionOption.or(() -> partitionArgument);
-        int selectors = (offset.isPresent() ? 1 : 0) + (value.isPresent() ? 1 : 0) + (event.isPresent() ? 1 : 0);
-        if (selectors != 1) {
-            throw usageError("select the record with exactly one of --offset (with --partition), --value or --event");
+    private Query query() {
+        if (Stream.of(offset, value, event).filter(Optional::isPresent).count() != 1) {
+            throw new UsageException(
+                    "select the record with exactly one of --offset (with --partition), --value or --event");
         }
-        try {
-            if (event.isPresent()) {
-                if (partition.isPresent()) {
-                    throw usageError("--event cannot be combined with --partition");
-                }
-                return new Query.OfEvent(event.get());
-            }
-            if (value.isPresent()) {
-                return new Query.OfValue(value.get(), partition);
-            }
-            return new Query.AtOffset(
-                    partition.orElseThrow(
-                            () -> usageError("--offset needs --partition, since offsets are per partition")),
-                    offset.get());
-        } catch (IllegalArgumentException e) {
-            throw usageError(e.getMessage());
+        if (event.isPresent() && partition.isPresent()) {
+            throw new UsageException("--event cannot be combined with --partition");
         }
-    }
-
-    private ParameterException usageError(String message) {
-        return new ParameterException(command.commandLine(), message);
+        if (offset.isPresent() && partition.isEmpty()) {
+            throw new UsageException("--offset needs --partition, since offsets are per partition");
+        }
+        if (event.isPresent()) {
+            return new Query.OfEvent(event.get());
+        }
+        return value.isPresent()
+                ? new Query.OfValue(value.get(), partition)
+                : new Query.AtOffset(partition.get(), offset.get());
     }
 }

@@ -3,8 +3,6 @@ package io.sunder.harness.cli;
 import io.sunder.histories.convert.HistoryExport;
 import io.sunder.histories.convert.HistoryExport.ExportFormat;
 import io.sunder.histories.history.HistorySource;
-import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -13,7 +11,6 @@ import picocli.CommandLine.Parameters;
 /** {@code sunder export}: converts a history to another format. */
 @Command(
         name = "export",
-        mixinStandardHelpOptions = true,
         description = {
             "Converts a history to JSON Lines, EDN or CSV.",
             "The formats are jsonl (decompressed), edn (Jepsen's format) and csv (one line per record that was sent or read).",
@@ -27,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "",
             "jsonl and edn keep every field. docs/reference/import-export.md lists the columns of csv."
         })
-final class ExportCommand implements Callable<Integer> {
+final class ExportCommand implements Runnable {
     @Parameters(paramLabel = "HISTORY", description = "A history file, or a run such as latest; - is standard input.")
     private String history = "-";
 
@@ -41,21 +38,16 @@ final class ExportCommand implements Callable<Integer> {
             description = "One of ${COMPLETION-CANDIDATES}.")
     private ExportFormat format = ExportFormat.JSONL;
 
-    @Option(
-            names = {"-o", "--output"},
-            paramLabel = "FILE",
-            defaultValue = "-",
-            description = "The file to write, compressed if it ends in .gz or .zst (default: standard output).")
-    private Path output = Path.of("-");
+    @Mixin
+    private SharedOptions.Output output = new SharedOptions.Output();
 
     @Override
-    public Integer call() {
+    public void run() {
         HistorySource source = StoreOption.source(store.history(history));
         OutputFile.write(
-                output,
+                output.file,
                 out -> HistoryExport.export(source, format, out)
                         .ifPresent(
                                 reason -> System.err.println("sunder: warning: the history is truncated: " + reason)));
-        return ExitCode.VALID;
     }
 }

@@ -1,6 +1,7 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.run.RunException;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.up.ControlCommands;
 import io.sunder.harness.up.ControlSocket;
 import java.io.IOException;
@@ -9,16 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code sunder fault}: sends a command to a {@code sunder up} that runs in another process. */
 @Command(
         name = "fault",
-        mixinStandardHelpOptions = true,
         description = {"Injects or heals a fault in a cluster started with 'sunder up'.", ""},
         footer = {
             "",
@@ -28,24 +25,19 @@ import picocli.CommandLine.Spec;
             "  sunder fault delay '{links: client, latency: 200ms}'",
             "  sunder fault heal",
             "  sunder fault status",
-            "  sunder fault quit"
+            "  sunder fault quit",
+            "",
+            "--store may also be the run directory of the cluster. If SUNDER_RUN is set, it is the default."
         })
 final class FaultCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec command = CommandSpec.create();
-
     @Parameters(
             arity = "1..*",
             paramLabel = "COMMAND",
             description = "A fault (see 'sunder list faults'), heal [ID], status [TOPIC] or quit.")
     private List<String> arguments = new ArrayList<>();
 
-    @Option(
-            names = "--store",
-            paramLabel = "DIR",
-            description =
-                    "The store with one running cluster, or that cluster's run directory (default: SUNDER_RUN, otherwise 'store').")
-    private Path directory = Path.of(System.getenv().getOrDefault("SUNDER_RUN", "store"));
+    @Mixin
+    private StoreOption store = new StoreOption(Path.of(System.getenv().getOrDefault("SUNDER_RUN", "store")));
 
     @Override
     public Integer call() {
@@ -58,17 +50,16 @@ final class FaultCommand implements Callable<Integer> {
             System.err.println("sunder: " + reply.text());
             return reply.status() == ControlCommands.Status.FAILED ? ExitCode.HARNESS : ExitCode.USAGE;
         } catch (IOException e) {
-            throw new RunException("the run in " + directory + " does not accept commands: " + e.getMessage(), e);
+            throw new RunException("the run in " + store.directory + " does not accept commands: " + e.getMessage(), e);
         }
     }
 
     private Path run() throws IOException {
-        List<Path> runs = ControlSocket.runsIn(directory);
+        List<Path> runs = ControlSocket.runsIn(store.directory);
         if (runs.size() != 1) {
-            throw new ParameterException(
-                    command.commandLine(),
+            throw new UsageException(
                     runs.isEmpty()
-                            ? "no cluster is up in " + directory
+                            ? "no cluster is up in " + store.directory
                                     + "; start one with 'sunder up', or give its directory with --store"
                             : "several clusters are up; choose one with --store: " + runs);
         }

@@ -53,15 +53,15 @@ public final class GracefulShutdown implements AutoCloseable {
     private void shutDown() {
         runs.stop();
         single.ifPresent(Interruption::request);
-        boolean staging = single.filter(Interruption::isStarting).isPresent();
-        if (staging) {
+        boolean starting = single.filter(Interruption::isStarting).isPresent();
+        if (starting) {
             single.ifPresent(Interruption::force);
         }
         try {
-            if (!done.await(staging ? STARTUP_ABORT_TIMEOUT_SECONDS : SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+            if (!done.await(starting ? STARTUP_ABORT_TIMEOUT_SECONDS : SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     && !awaitCleanUp()) {
                 runs.force();
-                single.ifPresent(stop -> giveUp(stop, staging));
+                single.ifPresent(stop -> forceStop(stop, starting));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -70,18 +70,15 @@ public final class GracefulShutdown implements AutoCloseable {
         Runtime.getRuntime().halt(exitCode.get());
     }
 
-    /**
-     * Waits for cleanup on an existing cluster, where killing Sunder heals nothing. Returns whether the command
-     * finished.
-     */
+    /** Waits for cleanup on an existing cluster, which a kill would not heal. Returns whether the command ended. */
     private boolean awaitCleanUp() throws InterruptedException {
-        if (!hasToCleanUp()) {
+        if (!isCleanupRequired()) {
             return false;
         }
         System.err.println("sunder: still healing and cleaning up, for at most " + CLEANUP_TIMEOUT_MINUTES
                 + " min; if you kill it now, run the faults' heal commands and delete the run's topics by hand");
         for (long waited = 0;
-                waited < TimeUnit.MINUTES.toSeconds(CLEANUP_TIMEOUT_MINUTES) && hasToCleanUp();
+                waited < TimeUnit.MINUTES.toSeconds(CLEANUP_TIMEOUT_MINUTES) && isCleanupRequired();
                 waited++) {
             if (done.await(1, TimeUnit.SECONDS)) {
                 return true;
@@ -90,16 +87,16 @@ public final class GracefulShutdown implements AutoCloseable {
         return done.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    private boolean hasToCleanUp() {
+    private boolean isCleanupRequired() {
         return runs.isCleanupRequired()
                 || single.filter(Interruption::isCleanupRequired).isPresent();
     }
 
-    private static void giveUp(Interruption stop, boolean staging) {
+    private static void forceStop(Interruption stop, boolean starting) {
         try {
             stop.force();
         } finally {
-            if (!staging) {
+            if (!starting) {
                 System.err.println("sunder: graceful shutdown timed out");
                 Runtime.getRuntime().halt(ExitCode.HARNESS);
             }

@@ -18,15 +18,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code sunder hunt}: a search for bugs that have no scenario. */
 @Command(
         name = "hunt",
-        mixinStandardHelpOptions = true,
         description = {
-            "Searches for unknown bugs: runs many short episodes with random faults on reused clusters.",
-            "It prefers faults that led to new situations. Run the command again to resume.",
+            "Searches for unknown bugs with many short episodes of random faults.",
+            "It reuses clusters, and prefers faults that led to new situations. Run the command again to resume.",
+            "Each job has its own cluster, and needs about one CPU.",
             ""
         },
         footer = {
@@ -47,7 +48,7 @@ final class HuntCommand implements Callable<Integer> {
 
     @Option(
             names = "--defect",
-            paramLabel = "ID",
+            paramLabel = "DEFECT",
             description = "Plant this bug in the built-in broker; may be repeated.")
     private List<String> defects = new ArrayList<>();
 
@@ -67,12 +68,8 @@ final class HuntCommand implements Callable<Integer> {
             description = "Start no episode after this time (default: ${DEFAULT-VALUE}).")
     private Duration budget = Duration.ofHours(1);
 
-    @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            defaultValue = "2",
-            description = "Number of clusters; each needs about one CPU (default: ${DEFAULT-VALUE}).")
-    private int jobs;
+    @Mixin
+    private SharedOptions.Jobs jobs = new SharedOptions.Jobs(2);
 
     @Option(
             names = "--seed",
@@ -122,7 +119,7 @@ final class HuntCommand implements Callable<Integer> {
                 NameValue.map(properties),
                 faults,
                 budget,
-                jobs,
+                jobs.count(),
                 seed,
                 !unguided,
                 Set.copyOf(known),

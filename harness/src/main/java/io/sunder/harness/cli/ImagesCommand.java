@@ -4,30 +4,22 @@ import io.sunder.harness.docker.DockerDaemon;
 import io.sunder.harness.docker.ImageBuilder;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.JvmTarget;
-import java.nio.file.Files;
+import io.sunder.harness.trial.UsageException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code sunder setup images}: builds the container images for {@code --runtime docker}. */
 @Command(
         name = "images",
-        mixinStandardHelpOptions = true,
         description = {
             "Builds the container images for --runtime docker, without a registry.",
             "Builds a Java runtime image from this machine's Java, and on it Kafka, the built-in broker and the embedded link engine.",
             ""
         })
-final class ImagesCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec command = CommandSpec.create();
-
+final class ImagesCommand implements Runnable {
     @Option(
             names = "--target",
             paramLabel = "TARGET",
@@ -53,29 +45,14 @@ final class ImagesCommand implements Callable<Integer> {
     private boolean fresh;
 
     @Override
-    public Integer call() {
-        List<JvmTarget> selected = targets();
-        Optional<Path> program = program();
+    public void run() {
+        List<JvmTarget> selected = UsageException.wrapInvalid(
+                () -> targets.stream().map(JvmTarget::parse).toList());
+        if (toxiproxy.isPresent() && !Converters.isProgram(toxiproxy.get().toString())) {
+            throw new UsageException(toxiproxy.get() + " is not an executable file");
+        }
         DockerDaemon daemon = DockerDaemon.connect();
         ImageBuilder builder = new ImageBuilder(daemon, CacheDirectory.find(), System.out::println);
-        builder.build(selected, base, program, fresh).forEach(name -> System.out.println("built " + name));
-        return ExitCode.VALID;
-    }
-
-    private Optional<Path> program() {
-        toxiproxy
-                .filter(path -> !Files.isExecutable(path) || Files.isDirectory(path))
-                .ifPresent(path -> {
-                    throw new ParameterException(command.commandLine(), path + " is not an executable file");
-                });
-        return toxiproxy;
-    }
-
-    private List<JvmTarget> targets() {
-        try {
-            return targets.stream().map(JvmTarget::parse).toList();
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), e.getMessage(), e);
-        }
+        builder.build(selected, base, toxiproxy, fresh).forEach(name -> System.out.println("built " + name));
     }
 }

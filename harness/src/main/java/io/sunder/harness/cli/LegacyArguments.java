@@ -3,6 +3,8 @@ package io.sunder.harness.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Translates the command and option names of earlier versions, which still work but do not appear in the help. */
 final class LegacyArguments {
@@ -21,13 +23,23 @@ final class LegacyArguments {
             Map.entry("images", "setup images"),
             Map.entry("completion", "setup completion"));
 
-    private static final Map<String, String> OPTIONS = Map.of(
-            "--around", "--event",
-            "--concurrency", "--producers",
-            "--in-turns", "--multi-pass",
-            "--key", "--partition",
-            "--run", "--store",
-            "--whole-runs", "--keep-nodes");
+    /** Old and current option names. A name that is old only in one command is preceded by that command. */
+    private static final Map<String, String> OPTIONS = Map.ofEntries(
+            Map.entry("--around", "--event"),
+            Map.entry("--concurrency", "--producers"),
+            Map.entry("--in-turns", "--multi-pass"),
+            Map.entry("--key", "--partition"),
+            Map.entry("--only", "--defect"),
+            Map.entry("--rounds", "--times"),
+            Map.entry("--run", "--store"),
+            Map.entry("--whole-runs", "--keep-nodes"),
+            Map.entry("selftest --keep", "--folder"),
+            Map.entry("bench brokers --folder", "--scratch"),
+            Map.entry("bench check --folder", "--scratch"),
+            Map.entry("bench recorder --folder", "--scratch"));
+
+    /** The options of {@code explain} and {@code report serve} that have no value. */
+    private static final Set<String> FLAGS = Set.of("--debug", "--help", "--json", "--version");
 
     private LegacyArguments() {}
 
@@ -37,17 +49,50 @@ final class LegacyArguments {
         int command = (int) arguments.stream().takeWhile("--debug"::equals).count();
         for (Map.Entry<String, String> alias : COMMANDS) {
             List<String> old = List.of(alias.getKey().split(" ", -1));
-            List<String> given = arguments.subList(command, Math.min(command + old.size(), arguments.size()));
-            if (given.equals(old)) {
-                given.clear();
-                given.addAll(List.of(alias.getValue().split(" ", -1)));
+            List<String> actual = arguments.subList(command, Math.min(command + old.size(), arguments.size()));
+            if (actual.equals(old)) {
+                actual.clear();
+                actual.addAll(List.of(alias.getValue().split(" ", -1)));
                 break;
             }
         }
+        String commandName = arguments.stream()
+                .skip(command)
+                .takeWhile(argument -> !argument.startsWith("-"))
+                .map(argument -> argument + " ")
+                .collect(Collectors.joining());
         for (int i = 0; i < arguments.size() && !arguments.get(i).equals("--"); i++) {
             String name = arguments.get(i).split("=", 2)[0];
-            arguments.set(i, OPTIONS.getOrDefault(name, name) + arguments.get(i).substring(name.length()));
+            if (name.startsWith("--")) {
+                String current = OPTIONS.getOrDefault(commandName + name, OPTIONS.getOrDefault(name, name));
+                arguments.set(i, current + arguments.get(i).substring(name.length()));
+            }
         }
+        translatePositional(arguments);
         return arguments.toArray(String[]::new);
+    }
+
+    /** Translates {@code explain [dump] RUN PARTITION} and {@code report serve STORE}, which now use options. */
+    private static void translatePositional(List<String> arguments) {
+        List<String> positionals = new ArrayList<>();
+        int last = 0;
+        for (int i = 0; i < arguments.size(); i++) {
+            String argument = arguments.get(i);
+            if (!argument.startsWith("-")) {
+                positionals.add(argument);
+                last = i;
+            } else if (argument.matches("--[a-z-]+") && !FLAGS.contains(argument)) {
+                i++; // skips the option's value
+            }
+        }
+        String command = String.join(" ", positionals);
+        int count = positionals.size();
+        if (count == 3 && command.startsWith("report serve ")) {
+            arguments.add(last, "--store");
+        } else if (command.startsWith("explain dump ")
+                ? count == 4
+                : count == 3 && command.matches("explain (?!slice ).*")) {
+            arguments.add(last, "--partition");
+        }
     }
 }

@@ -8,31 +8,25 @@ import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.workloads.workload.Workload;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.TextTable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code sunder list}: lists the available scenarios, faults, workloads and so on, one per line. */
-@Command(
-        name = "list",
-        mixinStandardHelpOptions = true,
-        description = "Lists the available scenarios, faults, workloads and more.")
-public final class ListCommand implements Callable<Integer> {
+@Command(name = "list", description = "Lists the available scenarios, faults, workloads and more.")
+public final class ListCommand implements Runnable {
     enum Subject {
         SCENARIOS,
         FAULTS,
@@ -48,9 +42,6 @@ public final class ListCommand implements Callable<Integer> {
         }
     }
 
-    @Spec
-    private CommandSpec command = CommandSpec.create();
-
     @Parameters(
             paramLabel = "SUBJECT",
             arity = "0..*",
@@ -58,15 +49,14 @@ public final class ListCommand implements Callable<Integer> {
     private List<String> subjectNames = new ArrayList<>();
 
     @Override
-    public Integer call() {
+    public void run() {
         List<Subject> subjects = subjectNames.isEmpty()
                 ? List.of(Subject.values())
-                : subjectNames.stream().map(this::subject).toList();
+                : subjectNames.stream().map(ListCommand::subject).toList();
         for (Subject subject : subjects) {
             System.out.println(subject);
             print(lines(subject));
         }
-        return ExitCode.VALID;
     }
 
     /** Prints a table. Long lines wrap on a terminal; otherwise each entry stays on one line, for grep. */
@@ -75,7 +65,7 @@ public final class ListCommand implements Callable<Integer> {
         int screen = Integer.getInteger("sunder.columns", 0);
         int rest = screen > 2 * names ? screen - names : widest(lines.values()) + 1;
         TextTable table = TextTable.forColumnWidths(Help.defaultColorScheme(Help.Ansi.OFF), names, rest);
-        lines.forEach((name, about) -> table.addRowValues("  " + name, about));
+        lines.forEach((name, description) -> table.addRowValues("  " + name, description));
         System.out.print(table);
     }
 
@@ -83,91 +73,50 @@ public final class ListCommand implements Callable<Integer> {
         return texts.stream().mapToInt(String::length).max().orElse(0);
     }
 
-    private Subject subject(String word) {
-        return Arrays.stream(Subject.values())
-                .filter(subject -> subject.toString().equals(word))
-                .findFirst()
-                .orElseThrow(() -> new ParameterException(
-                        command.commandLine(),
-                        "'" + word + "' cannot be listed; "
-                                + Suggestion.orAll(
-                                        word,
-                                        Arrays.stream(Subject.values())
-                                                .map(Subject::toString)
-                                                .toList())));
+    private static Subject subject(String name) {
+        List<String> names = Stream.of(Subject.values()).map(Subject::toString).toList();
+        if (!names.contains(name)) {
+            throw new UsageException("'" + name + "' cannot be listed; " + Suggestion.orAll(name, names));
+        }
+        return Subject.valueOf(name.toUpperCase(Locale.ROOT));
     }
 
+    /** Returns the description of each entry by its name. */
     private static Map<String, String> lines(Subject subject) {
-        return switch (subject) {
-            case SCENARIOS -> scenarios();
-            case FAULTS -> faults();
-            case NEMESES -> nemeses();
-            case WORKLOADS -> workloads();
-            case ANOMALIES -> anomalies();
-            case TARGETS -> targets();
-            case DEFECTS -> defects();
-        };
-    }
-
-    private static Map<String, String> workloads() {
         Map<String, String> lines = new LinkedHashMap<>();
-        Workload.all().forEach(workload -> lines.put(workload.name(), workload.description()));
-        return lines;
-    }
-
-    private static Map<String, String> targets() {
-        Map<String, String> lines = new LinkedHashMap<>();
-        lines.put("kafka[:VERSION]", "Apache Kafka in KRaft mode, 3.9 or later; --kafka-home for a build of your own");
-        lines.put("target-broker", "The built-in broker, with planted defects that --defect enables");
-        return lines;
-    }
-
-    private static Map<String, String> defects() {
-        Map<String, String> lines = new LinkedHashMap<>();
-        for (PlantedDefect defect : DefectCatalogue.ofBuiltInBroker().defects()) {
-            lines.put(
-                    defect.id(),
-                    String.format(Locale.ROOT, "%-8s %-22s %s", defect.era(), defect.anomaly(), defect.description()));
+        switch (subject) {
+            case SCENARIOS -> ScenarioLibrary.names().forEach(name -> lines.put(name, describeScenario(name)));
+            case FAULTS -> {
+                FaultKinds.ALL.forEach(kind -> lines.put(kind.name(), kind.description()));
+                lines.put("(targets)", Selector.FORMS);
+            }
+            case NEMESES -> List.of(NemesisKind.values()).forEach(kind -> lines.put(kind.label(), kind.description()));
+            case WORKLOADS -> Workload.all().forEach(workload -> lines.put(workload.name(), workload.description()));
+            case ANOMALIES -> List.of(AnomalyKind.values()).forEach(kind -> lines.put(kind.json(), kind.description()));
+            case TARGETS -> {
+                lines.put(
+                        "kafka[:VERSION]",
+                        "Apache Kafka in KRaft mode, 3.9 or later; --kafka-home for a build of your own");
+                lines.put("target-broker", "The built-in broker, with planted defects that --defect enables");
+            }
+            case DEFECTS ->
+                DefectCatalogue.ofBuiltInBroker().defects().forEach(defect -> lines.put(defect.id(), describe(defect)));
         }
         return lines;
     }
 
-    private static Map<String, String> scenarios() {
-        Map<String, String> lines = new LinkedHashMap<>();
-        for (String name : ScenarioLibrary.names()) {
-            Scenario scenario =
-                    ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
-            lines.put(name, firstSentence(scenario.about()) + " Expected: " + scenario.expect() + ".");
-        }
-        return lines;
+    private static String describe(PlantedDefect defect) {
+        return String.format(Locale.ROOT, "%-8s %-22s %s", defect.era(), defect.anomaly(), defect.description());
+    }
+
+    private static String describeScenario(String name) {
+        Scenario scenario = ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
+        return firstSentence(scenario.about()) + " Expected: " + scenario.expect() + ".";
     }
 
     /** Returns the first sentence. A period inside a word, as in a version number, does not end a sentence. */
     public static String firstSentence(String text) {
         int end = text.indexOf(". ");
         return end < 0 ? text.strip() : text.substring(0, end + 1);
-    }
-
-    private static Map<String, String> faults() {
-        Map<String, String> lines = new LinkedHashMap<>();
-        FaultKinds.ALL.forEach(kind -> lines.put(kind.name(), kind.description()));
-        lines.put("(targets)", Selector.FORMS);
-        return lines;
-    }
-
-    private static Map<String, String> nemeses() {
-        Map<String, String> lines = new LinkedHashMap<>();
-        for (NemesisKind kind : NemesisKind.values()) {
-            lines.put(kind.label(), kind.description());
-        }
-        return lines;
-    }
-
-    private static Map<String, String> anomalies() {
-        Map<String, String> lines = new LinkedHashMap<>();
-        for (AnomalyKind kind : AnomalyKind.values()) {
-            lines.put(kind.json(), kind.description());
-        }
-        return lines;
     }
 }

@@ -2,7 +2,7 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.target.CacheDirectory;
-import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.SunderException;
@@ -25,28 +25,28 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The {@code sunder} command. */
+/** The {@code sunder} command. All subcommands inherit its help options. */
 @Command(
         name = "sunder",
+        scope = ScopeType.INHERIT,
         mixinStandardHelpOptions = true,
         versionProvider = Main.JarVersion.class,
         description = {"Tests whether Kafka keeps its guarantees when networks, nodes and disks fail.", ""},
-        commandListHeading = "",
-        subcommands = CommandLine.HelpCommand.class,
-        footer = {
-            "",
-            "'sunder help COMMAND' shows the options and subcommands of a command.",
-            "'sunder selftest' and 'sunder bench' test and measure Sunder itself.",
-            "",
-            "First steps:",
-            "  sunder run             run the quickstart on a real Kafka cluster",
-            "  sunder report open     open the HTML report of the latest run",
-            "  sunder list scenarios  choose another scenario for 'sunder run'",
-            "",
-            "Exit codes: 0 valid, 1 invalid (a guarantee was violated), 2 unknown,",
-            "            254 invalid arguments or input, 255 harness error."
-        })
+        subcommands = CommandLine.HelpCommand.class)
 public final class Main implements Runnable {
+    private static final String FOOTER = """
+
+            'sunder help COMMAND' shows the options and subcommands of a command.
+            'sunder selftest' and 'sunder bench' test and measure Sunder itself.
+
+            First steps:
+              sunder run             run the quickstart on a real Kafka cluster
+              sunder report open     open the HTML report of the latest run
+              sunder list scenarios  choose another scenario for 'sunder run'
+
+            Exit codes: 0 valid, 1 invalid (a guarantee was violated), 2 unknown,
+                        254 invalid arguments or input, 255 harness error.""";
+
     private static final List<CommandGroup> GROUPS = List.of(
             new CommandGroup(
                     "Run", List.of(RunCommand.class, UpCommand.class, FaultCommand.class, BrokerCommand.class)),
@@ -101,7 +101,6 @@ public final class Main implements Runnable {
 
     @Command(
             name = "setup",
-            mixinStandardHelpOptions = true,
             description = "Downloads Kafka, builds images, or sets up tab completion.",
             subcommands = {FetchCommand.class, ImagesCommand.class, CompletionCommand.class})
     static final class SetupCommand implements Runnable {
@@ -154,16 +153,16 @@ public final class Main implements Runnable {
         CommandLine command = new CommandLine(main);
         GROUPS.forEach(group -> group.commands().forEach(command::addSubcommand));
         ServiceLoader.load(Subcommand.class).forEach(command::addSubcommand);
-        command.setExecutionExceptionHandler((error, line, parsed) -> main.report(error));
-        command.setParameterExceptionHandler(Main::usage);
+        command.setExecutionExceptionHandler((error, line, parsed) -> main.report(error, line));
+        command.setParameterExceptionHandler((error, arguments) -> usage(error));
         Converters.register(command);
         command.setUsageHelpAutoWidth(true);
         command.setCaseInsensitiveEnumValuesAllowed(true);
-        // Set last and on the root only: subcommands keep picocli's plain list.
+        // Set last and on the root only, so that subcommands inherit neither the footer nor the grouped list.
         UsageMessageSpec usage = command.getCommandSpec().usageMessage();
         Map<String, IHelpSectionRenderer> sections = new HashMap<>(usage.sectionMap());
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Main::groupedCommands);
-        usage.sectionMap(sections);
+        usage.sectionMap(sections).commandListHeading("").footer(FOOTER.split("\n", -1));
         return command;
     }
 
@@ -173,12 +172,9 @@ public final class Main implements Runnable {
             text.append(help.createHeading("%n%s:%n", group.title()));
             for (Class<?> type : group.commands()) {
                 String name = type.getAnnotation(Command.class).name();
-                String[] description = help.subcommands()
-                        .get(name)
-                        .commandSpec()
-                        .usageMessage()
-                        .description();
-                text.append(String.format("  %-9s %s%n", name, description[0]));
+                CommandSpec subcommand = help.subcommands().get(name).commandSpec();
+                text.append(String.format(
+                        "  %-9s %s%n", name, subcommand.usageMessage().description()[0]));
             }
         }
         return text.toString();
@@ -189,15 +185,16 @@ public final class Main implements Runnable {
         command.commandLine().usage(System.out);
     }
 
-    private int report(Exception error) {
+    private int report(Exception error, CommandLine line) {
         if (debug) {
             error.printStackTrace(System.err);
         }
+        if (error instanceof UsageException) {
+            return usage(new ParameterException(line, error.getMessage()));
+        }
         if (error instanceof SunderException) {
             System.err.println("sunder: " + error.getMessage());
-            boolean invalidInput = error instanceof ScenarioException
-                    || error instanceof HistoryException
-                    || error instanceof SettingsException;
+            boolean invalidInput = error instanceof ScenarioException || error instanceof HistoryException;
             return invalidInput ? ExitCode.USAGE : ExitCode.HARNESS;
         }
         System.err.println("sunder: unexpected error: " + error);
@@ -207,7 +204,7 @@ public final class Main implements Runnable {
         return ExitCode.HARNESS;
     }
 
-    private static int usage(ParameterException error, String[] arguments) {
+    private static int usage(ParameterException error) {
         CommandLine line = error.getCommandLine();
         System.err.println("sunder: " + error.getMessage());
         if (!UnmatchedArgumentException.printSuggestions(error, System.err)) {

@@ -4,7 +4,7 @@ import io.sunder.harness.campaign.Merge;
 import io.sunder.harness.hunt.HuntShards;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.summary.CampaignReport;
-import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code sunder merge}: joins the results of several machines. */
 @Command(
         name = "merge",
-        mixinStandardHelpOptions = true,
         description = {
-            "Joins the shards of a campaign or a hunt: results, runs, summaries and corpus.",
-            "The shards' directories are not changed.",
+            "Joins the shards of a campaign or a hunt.",
+            "Merges their results, runs, summaries and corpus. The shards' directories are not changed.",
             ""
         },
         footer = {
@@ -39,9 +39,8 @@ final class MergeCommand implements Callable<Integer> {
     @Option(
             names = "--folder",
             paramLabel = "DIR",
-            defaultValue = "store/merged",
             description = "The output directory; an earlier merge there is replaced (default: ${DEFAULT-VALUE}).")
-    private Path folder = Path.of("");
+    private Path directory = Path.of("store/merged");
 
     @Option(
             names = "--corpus",
@@ -49,29 +48,27 @@ final class MergeCommand implements Callable<Integer> {
             description = "Add the corpora of a hunt's shards to this corpus (default: corpus in --folder).")
     private Optional<Path> corpus = Optional.empty();
 
-    @Option(
-            names = "--compare",
-            paramLabel = "DIR",
-            description = "Compare with the earlier campaign in this directory.")
-    private Optional<Path> compare = Optional.empty();
+    @Mixin
+    private SharedOptions.Compare compare = new SharedOptions.Compare();
 
     @Override
     public Integer call() {
         Merge merge = new Merge(shards);
         if (corpus.isPresent() && merge.hunted().isEmpty()) {
-            throw new SettingsException("--corpus is for hunts, but these are the shards of a campaign");
+            throw new UsageException("--corpus is for hunts, but these are the shards of a campaign");
         }
         Console console = StandardOutput.console();
-        CampaignReport report = merge.into(folder, compare, hunt -> mergeHunt(hunt, console));
-        CampaignOutput.print(folder, report, console);
-        return CampaignOutput.exitCode(report.results(), report.plan().cases().size());
+        CampaignReport report = merge.into(directory, compare.directory, hunt -> mergeHunt(hunt, console));
+        CampaignOutput.print(directory, report, console);
+        return CampaignOutput.exitCode(report);
     }
 
     private CampaignReport mergeHunt(Merge merge, Console console) throws IOException {
         try {
-            return HuntShards.merge(merge, shards, folder, corpus.orElse(folder.resolve(HuntShards.CORPUS)), console);
+            return HuntShards.merge(
+                    merge, shards, directory, corpus.orElse(directory.resolve(HuntShards.CORPUS)), console);
         } catch (IllegalArgumentException e) {
-            throw new SettingsException(String.valueOf(e.getMessage()));
+            throw new UsageException(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.run.ReportFile;
+import io.sunder.harness.summary.CampaignHtml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +15,6 @@ import picocli.CommandLine.Parameters;
 /** {@code sunder report open}: opens an HTML report in the user's browser. */
 @Command(
         name = "open",
-        mixinStandardHelpOptions = true,
         description = {
             "Opens the HTML report of a run, a campaign or a history in your browser.",
             "Uses $BROWSER, or the desktop's default browser. A missing report is generated first.",
@@ -24,7 +25,6 @@ final class OpenCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "RUN",
-            defaultValue = "latest",
             description = "A run, a campaign directory or a history file (default: ${DEFAULT-VALUE}).")
     private String name = "latest";
 
@@ -42,17 +42,10 @@ final class OpenCommand implements Callable<Integer> {
     }
 
     private Path report() {
-        return Stream.of(Path.of(name, "summary.html"), store.directory.resolve(Path.of(name, "summary.html")))
+        return Stream.of(Path.of(name, CampaignHtml.FILE), store.directory.resolve(Path.of(name, CampaignHtml.FILE)))
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .orElseGet(() -> {
-                    Path history = store.history(name);
-                    Path report = ReportCommand.reportOf(history);
-                    // A history outside a run directory may have changed since its report was written.
-                    return Files.exists(report) && ReportCommand.runOf(history).isPresent()
-                            ? report
-                            : ReportCommand.write(history, report);
-                });
+                .orElseGet(() -> ReportFile.upToDate(store.history(name)));
     }
 
     /** Starts a browser and returns whether that succeeded. One that still runs after two seconds counts as started. */

@@ -14,35 +14,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import org.apache.commons.io.function.IOConsumer;
 
 /**
  * Writes a command's output to a regular file (replaced atomically), a device, a pipe, or standard output ({@code -}).
  */
 final class OutputFile {
-    private static final Path STANDARD = Path.of("-");
+    static final Path STANDARD = Path.of("-");
 
     private OutputFile() {}
-
-    /** Produces the text of a file. */
-    interface Content {
-        void write(Writer out) throws IOException;
-    }
-
-    private interface Bytes {
-        void write(OutputStream out) throws IOException;
-    }
 
     /**
      * Writes text, compressed according to the file's extension ({@code .gz}, {@code .zst}).
      *
      * @throws HistoryException if the file cannot be written; its previous content is kept
      */
-    static void write(Path file, Content content) {
+    static void write(Path file, IOConsumer<Writer> content) {
         deliver(file, out -> {
             OutputStream compressed =
                     file.equals(STANDARD) ? out : Compression.of(file).compress(out);
             Writer text = new OutputStreamWriter(compressed, StandardCharsets.UTF_8);
-            content.write(text);
+            content.accept(text);
             text.close(); // writes the compressor's trailer
         });
     }
@@ -52,16 +44,16 @@ final class OutputFile {
         deliver(file, out -> Files.copy(finished, out));
     }
 
-    private static void deliver(Path file, Bytes content) {
+    private static void deliver(Path file, IOConsumer<OutputStream> content) {
         try {
             if (file.equals(STANDARD)) {
                 OutputStream out = StandardOutput.stream();
-                content.write(out);
+                content.accept(out);
                 out.flush();
             } else if (Files.isDirectory(file)) {
                 throw new IOException("it is a directory");
             } else if (Files.exists(file) && !Files.isRegularFile(file)) {
-                writeTo(file, content, StandardOpenOption.WRITE);
+                writeTo(file, content);
             } else {
                 // replaces the target of a symbolic link, not the link
                 replace(Files.exists(file) ? file.toRealPath() : file, content);
@@ -73,16 +65,16 @@ final class OutputFile {
         }
     }
 
-    private static void writeTo(Path file, Bytes content, StandardOpenOption how) throws IOException {
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file, how))) {
-            content.write(out);
+    private static void writeTo(Path file, IOConsumer<OutputStream> content) throws IOException {
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.WRITE))) {
+            content.accept(out);
         }
     }
 
-    private static void replace(Path file, Bytes content) throws IOException {
+    private static void replace(Path file, IOConsumer<OutputStream> content) throws IOException {
         Path temporary = temporary(file);
         try {
-            writeTo(temporary, content, StandardOpenOption.WRITE);
+            writeTo(temporary, content);
             Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(temporary);

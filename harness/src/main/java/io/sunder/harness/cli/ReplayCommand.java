@@ -2,28 +2,23 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.report.Console;
-import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.trial.Reproduction;
 import io.sunder.harness.trial.SavedRun;
 import io.sunder.harness.trial.Trial;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
-import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.harness.trial.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code sunder replay}: repeats a run, and measures how often it has the same result. */
 @Command(
         name = "replay",
-        mixinStandardHelpOptions = true,
         description = {
             "Repeats a run, and reports how often the same anomalies appear.",
             "It uses the run's schedule.yaml: the same target, defects and settings, replicas on the same brokers, and",
@@ -42,18 +37,14 @@ import picocli.CommandLine.Spec;
             "           254 if there is no such run."
         })
 final class ReplayCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec command = CommandSpec.create();
-
     @Mixin
     private ReplayOptions options = new ReplayOptions();
 
     @Option(
             names = "--times",
             paramLabel = "N",
-            defaultValue = "1",
             description = "Number of replays, which run one after another (default: ${DEFAULT-VALUE}).")
-    private int times;
+    private int times = 1;
 
     @Option(
             names = "--keep-all",
@@ -65,14 +56,12 @@ final class ReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (times < 1) {
-            throw new ParameterException(command.commandLine(), "--times must be at least 1, not " + times);
-        }
+        UsageException.requireAtLeast(1, "--times", times);
         SavedRun saved = options.open();
-        Reproduction reproduction = new Reproduction(saved.outcome(), options.anomalies(saved), keepAll);
+        Reproduction reproduction = new Reproduction(saved.outcome(), saved.select(options.anomalyNames), keepAll);
         Trial trial = saved.trial(saved.scenario(options.exact), options.store.directory);
         Console console = StandardOutput.console(json ? System.err : System.out);
-        console.print("replay    " + saved.folder() + "  (" + saved.outcome().json() + "; looking for "
+        console.print("replay    " + saved.directory() + "  (" + saved.outcome().json() + "; looking for "
                 + reproduction.symptom() + ")");
         try (GracefulShutdown shutdown = new GracefulShutdown()) {
             TrialRunner runner = new TrialRunner(shutdown.runs());
@@ -81,9 +70,9 @@ final class ReplayCommand implements Callable<Integer> {
                 console.print(reproduction.replay(runner, trial).isPresent() ? reproduction.lastRow(times) : "stopped");
             }
             console.print(reproduction.summary());
-            reproduction.kept().forEach(replay -> console.print("see        " + replay.folder()));
+            reproduction.kept().forEach(replay -> console.print("see        " + replay.runPath()));
             if (json) {
-                System.out.println(reproduction.json(saved.folder(), times));
+                System.out.println(reproduction.json(saved.directory(), times));
             }
             return shutdown.exitWith(reproduction.replays().stream()
                     .map(ReplayCommand::exitCode)
@@ -104,9 +93,6 @@ final class ReplayCommand implements Callable<Integer> {
 
     /** The arguments that {@code replay} and {@code shrink} share. */
     static final class ReplayOptions {
-        @Spec(Spec.Target.MIXEE)
-        private CommandSpec command = CommandSpec.create();
-
         @Parameters(paramLabel = "RUN", description = "The run, such as latest.")
         private String run = "latest";
 
@@ -132,27 +118,7 @@ final class ReplayCommand implements Callable<Integer> {
         private List<NameValue> properties = new ArrayList<>();
 
         SavedRun open() {
-            SavedRun saved = SavedRun.open(run, store.directory);
-            RecordedSchedule schedule = saved.schedule().withProperties(NameValue.map(properties));
-            schedule.concrete().requireSecrets();
-            return new SavedRun(saved.folder(), schedule, saved.outcome(), saved.anomalies());
-        }
-
-        /** Returns the anomalies to look for. The list is empty if the run had none. */
-        List<AnomalyKind> anomalies(SavedRun saved) {
-            List<String> found =
-                    saved.anomalies().stream().map(AnomalyKind::json).toList();
-            for (String name : anomalyNames) {
-                if (!found.contains(name)) {
-                    throw new ParameterException(
-                            command.commandLine(),
-                            "the run has no violation '" + name + "'; it has: "
-                                    + (found.isEmpty() ? "none" : String.join(", ", found)));
-                }
-            }
-            return saved.anomalies().stream()
-                    .filter(kind -> anomalyNames.isEmpty() || anomalyNames.contains(kind.json()))
-                    .toList();
+            return SavedRun.open(run, store.directory).withProperties(NameValue.map(properties));
         }
     }
 }

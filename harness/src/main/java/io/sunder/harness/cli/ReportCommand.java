@@ -1,18 +1,8 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.report.RunReport;
-import io.sunder.harness.run.RunDirectory;
-import io.sunder.harness.run.RunException;
-import io.sunder.harness.target.AtomicFile;
-import io.sunder.histories.check.HistoryCheck;
-import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.histories.history.HistoryException;
-import io.sunder.histories.history.IoReason;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.sunder.harness.run.ReportFile;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,7 +12,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "report",
         subcommands = {OpenCommand.class, ServeCommand.class},
-        mixinStandardHelpOptions = true,
         description = {"Generates the HTML report of a run or of any history.", ""},
         footer = {
             "",
@@ -32,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Prints the report's path. Exit code: 0 for any verdict; 254 if the history is unreadable."
         })
-final class ReportCommand implements Callable<Integer> {
+final class ReportCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "HISTORY", description = "A history file, or a run (default: latest).")
     private String name = "latest";
 
@@ -46,45 +35,8 @@ final class ReportCommand implements Callable<Integer> {
     private Optional<Path> output = Optional.empty();
 
     @Override
-    public Integer call() {
+    public void run() {
         Path history = store.history(name);
-        System.out.println(write(history, output.orElse(reportOf(history))));
-        return ExitCode.VALID;
-    }
-
-    /** Returns the run directory that contains a history, if any. */
-    static Optional<RunDirectory> runOf(Path history) {
-        return Optional.of(RunDirectory.of(history.resolveSibling("")))
-                .filter(run ->
-                        run.history().endsWith(String.valueOf(history.getFileName())) && Files.exists(run.scenario()));
-    }
-
-    /** Returns the default path of a history's report. */
-    static Path reportOf(Path history) {
-        return runOf(history).map(RunDirectory::report).orElse(Path.of(history + ".html"));
-    }
-
-    /** Checks a history, writes its report, and returns the report's path. */
-    static Path write(Path history, Path report) {
-        if (Files.exists(history) && !Files.isRegularFile(history)) {
-            throw new HistoryException(history.toString(), 0, "is neither a history file nor a run directory");
-        }
-        CheckedHistory checked = HistoryCheck.examine(history);
-        try {
-            if (Files.exists(report) && (!Files.isRegularFile(report) || Files.isSameFile(report, history))) {
-                throw new HistoryException(
-                        report.toString(), 0, "cannot be replaced by the report; choose another file with -o");
-            }
-            AtomicFile.write(
-                    report,
-                    RunReport.of(
-                            checked,
-                            history,
-                            runOf(history).map(RunDirectory::path),
-                            report.toAbsolutePath().resolveSibling("")));
-            return report.toRealPath();
-        } catch (IOException e) {
-            throw new RunException(report + " cannot be written: " + IoReason.of(e), e);
-        }
+        System.out.println(ReportFile.write(history, output.orElse(ReportFile.of(history))));
     }
 }

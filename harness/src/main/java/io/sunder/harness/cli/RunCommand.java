@@ -5,36 +5,34 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption;
 import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.run.LinkEngine;
+import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
-import io.sunder.harness.yaml.Suggestion;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code sunder run}: runs one scenario on a new cluster and prints the verdict. */
 @Command(
         name = "run",
-        mixinStandardHelpOptions = true,
         description = {
             "Runs a scenario on a cluster and checks its history.",
             "Starts the cluster, injects faults while clients write and read, and prints the verdict.",
@@ -57,15 +55,10 @@ final class RunCommand implements Callable<Integer> {
     private CommandSpec command = CommandSpec.create();
 
     @Parameters(
-            index = "0",
             arity = "0..1",
             paramLabel = "SCENARIO",
-            defaultValue = "quickstart",
             description = "A scenario file, or a name from the library (default: ${DEFAULT-VALUE}).")
     private String scenario = "quickstart";
-
-    @Mixin
-    private ScenarioOverrides overrides = new ScenarioOverrides();
 
     @Mixin
     private RunOptions options = new RunOptions();
@@ -100,9 +93,9 @@ final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        String text = text(scenario);
-        Scenario asWritten = ScenarioFile.parse(scenario, text, overrides::applyTo);
-        Scenario effective = overrides.applyTo(asWritten).withSeed(options.seed.orElse(asWritten.seed()));
+        String text = ScenarioLibrary.resolve(scenario);
+        Scenario asWritten = options.overrides.parse(scenario, text);
+        Scenario effective = options.applyTo(asWritten);
         requireEngineFitsRuntime();
         RunSettings settings = options.settings(effective, asRun(text), toxiproxy, NameValue.map(images));
         if (print) {
@@ -114,7 +107,7 @@ final class RunCommand implements Callable<Integer> {
         Console console = StandardOutput.console();
         console.print(
                 "scenario  " + effective.name() + " on " + settings.cluster().target() + ", seed " + effective.seed());
-        overrides
+        options.overrides
                 .tooLate(asWritten)
                 .forEach(fault -> console.print("skipped   " + fault.id() + ": it would start after the time limit"));
         Interruption stop = new Interruption();
@@ -134,15 +127,13 @@ final class RunCommand implements Callable<Integer> {
 
     private void requireEngineFitsRuntime() {
         boolean server = toxiproxy instanceof LinkEngine.Program || toxiproxy instanceof LinkEngine.Running;
-        if (options.runtime == RunSettings.RuntimeKind.PROCESS && toxiproxy instanceof LinkEngine.Container) {
-            throw new ParameterException(
-                    command.commandLine(),
+        if (options.runtime.kind == RunSettings.RuntimeKind.PROCESS && toxiproxy instanceof LinkEngine.Container) {
+            throw new UsageException(
                     "--toxiproxy container requires nodes in containers; add --runtime docker, or give a"
                             + " toxiproxy-server executable");
         }
-        if (options.runtime != RunSettings.RuntimeKind.PROCESS && server) {
-            throw new ParameterException(
-                    command.commandLine(),
+        if (options.runtime.kind != RunSettings.RuntimeKind.PROCESS && server) {
+            throw new UsageException(
                     "--toxiproxy names a server on this machine, which containers cannot reach; give its image with"
                             + " --image toxiproxy=IMAGE");
         }
@@ -155,18 +146,16 @@ final class RunCommand implements Callable<Integer> {
             ScenarioRun.Result result = new ScenarioRun(settings, console, stop, Clock.system())
                     .keepingData(keepData)
                     .execute(Instant.now());
+            Outcome outcome = result.verdict().outcome();
             console.print("");
             console.print(VerdictText.render(result.verdict(), StandardOutput.colours()));
             String expected = settings.scenario().expect();
-            if (!result.verdict().outcome().json().equals(expected)) {
-                console.print("expected   " + expected + " (for a correct broker); actual: "
-                        + result.verdict().outcome().json());
+            if (!outcome.json().equals(expected)) {
+                console.print("expected   " + expected + " (for a correct broker); actual: " + outcome.json());
             }
-            console.print("see        "
-                    + (Files.exists(result.directory().report())
-                            ? result.directory().report()
-                            : result.directory().path()));
-            return shutdown.exitWith(ExitCode.of(result.verdict().outcome()));
+            RunDirectory run = result.directory();
+            console.print("see        " + (Files.exists(run.report()) ? run.report() : run.path()));
+            return shutdown.exitWith(ExitCode.of(outcome));
         } catch (StoppedException e) {
             console.print("sunder: " + e.getMessage());
             return shutdown.exitWith(ExitCode.UNKNOWN);
@@ -185,21 +174,5 @@ final class RunCommand implements Callable<Integer> {
                 .map(SecretSettings::masked)
                 .toList();
         return arguments.isEmpty() ? text : "# as run by: sunder " + String.join(" ", arguments) + "\n" + text;
-    }
-
-    /** Returns the text of a scenario file or, if no such file exists, of the library scenario with that name. */
-    static String text(String scenario) {
-        Path file = Path.of(scenario);
-        Optional<String> ofLibrary = ScenarioLibrary.text(scenario);
-        if (Files.isRegularFile(file) || (Files.exists(file) && ofLibrary.isEmpty())) {
-            return ScenarioFile.text(file);
-        }
-        return ofLibrary.orElseThrow(() -> new ScenarioException(
-                scenario,
-                0,
-                0,
-                "no such file, and no scenario of that name; "
-                        + Suggestion.of(scenario, ScenarioLibrary.names())
-                        + "'sunder list scenarios' shows all"));
     }
 }

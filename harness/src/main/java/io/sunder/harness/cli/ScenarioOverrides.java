@@ -7,8 +7,10 @@ import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.run.TargetFit;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.trial.DefectCatalogue;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.nio.file.Path;
@@ -20,16 +22,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options that override parts of a scenario. */
 final class ScenarioOverrides {
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command = CommandSpec.create();
-
     @Option(
             names = "--target",
             paramLabel = "TARGET",
@@ -103,8 +99,12 @@ final class ScenarioOverrides {
             description = "Mean time between random faults (default: 5s).")
     private Optional<Duration> nemesisInterval = Optional.empty();
 
-    /** Applies the cluster options. They are applied during parsing, since faults are validated against the cluster. */
-    ClusterSettings applyTo(ClusterSettings settings) {
+    /** Parses a scenario with the cluster options applied, since its faults are validated against the cluster. */
+    Scenario parse(String source, String text) {
+        return ScenarioFile.parse(source, text, this::cluster);
+    }
+
+    private ClusterSettings cluster(ClusterSettings settings) {
         Map<String, String> merged = new LinkedHashMap<>(settings.properties());
         merged.putAll(NameValue.map(properties));
         return DefectCatalogue.plant(
@@ -123,28 +123,22 @@ final class ScenarioOverrides {
             return List.of();
         }
         DefectCatalogue catalogue = DefectCatalogue.ofBuiltInBroker();
-        try {
-            return defects.stream().map(id -> catalogue.find(id).id()).toList();
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), e.getMessage(), e);
-        }
+        return UsageException.wrapInvalid(
+                () -> defects.stream().map(id -> catalogue.find(id).id()).toList());
     }
 
     /** Applies all options other than the cluster options. */
     Scenario applyTo(Scenario scenario) {
         Scenario changed = changed(scenario);
-        try {
-            return adapt
-                    ? new TargetFit(changed).adapted(change -> System.err.println("adapted   " + change))
-                    : changed;
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), e.getMessage(), e);
-        }
+        return adapt
+                ? UsageException.wrapInvalid(
+                        () -> new TargetFit(changed).adapted(change -> System.err.println("adapted   " + change)))
+                : changed;
     }
 
     private Scenario changed(Scenario scenario) {
         if (target.isPresent() && kafkaHome.isPresent()) {
-            throw new ParameterException(command.commandLine(), "--target cannot be combined with --kafka-home");
+            throw new UsageException("--target cannot be combined with --kafka-home");
         }
         Scenario changed = scenario.withWorkload(workload(scenario.workload()));
         if (timeLimit.isPresent()) {
@@ -154,8 +148,7 @@ final class ScenarioOverrides {
                             .toList())
                     .withTimeLimit(timeLimit.get());
             if (changed.faults().isEmpty() && !scenario.faults().isEmpty()) {
-                throw new ParameterException(
-                        command.commandLine(), "--time-limit is too short for any of the scenario's faults to start");
+                throw new UsageException("--time-limit is too short for any of the scenario's faults to start");
             }
         }
         changed = withNemesis(changed);
@@ -171,43 +164,36 @@ final class ScenarioOverrides {
 
     /** Applies {@code --nemesis} and {@code --nemesis-interval}. */
     private Scenario withNemesis(Scenario scenario) {
-        Optional<NemesisSpec> own = scenario.nemesis();
+        Optional<NemesisSpec> current = scenario.nemesis();
         if (nemesis.isEmpty() && nemesisInterval.isEmpty()) {
             return scenario;
         }
-        if (nemesis.isEmpty() && own.isEmpty()) {
-            throw new ParameterException(
-                    command.commandLine(),
-                    "--nemesis-interval requires --nemesis, since the scenario has no random faults");
+        if (nemesis.isEmpty() && current.isEmpty()) {
+            throw new UsageException("--nemesis-interval requires --nemesis, since the scenario has no random faults");
         }
         Duration interval =
-                nemesisInterval.orElse(own.map(NemesisSpec::interval).orElse(NemesisSpec.DEFAULT_INTERVAL));
-        try {
-            return nemesis.isEmpty()
-                    ? scenario.withNemesis(new NemesisSpec(own.orElseThrow().kinds(), interval))
-                    : scenario.withFaults(List.of()).withNemesis(new NemesisSpec(nemesis, interval));
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), e.getMessage(), e);
-        }
+                nemesisInterval.orElse(current.map(NemesisSpec::interval).orElse(NemesisSpec.DEFAULT_INTERVAL));
+        return UsageException.wrapInvalid(() -> nemesis.isEmpty()
+                ? scenario.withNemesis(new NemesisSpec(current.orElseThrow().kinds(), interval))
+                : scenario.withFaults(List.of()).withNemesis(new NemesisSpec(nemesis, interval)));
     }
 
     private void requireTimeForNemesis(Scenario scenario) {
         scenario.nemesis()
                 .flatMap(random -> random.timeLimitProblem(scenario.limits().time()))
                 .ifPresent(problem -> {
-                    throw new ParameterException(command.commandLine(), problem);
+                    throw new UsageException(problem);
                 });
     }
 
     /** Returns the built-in broker, the only target with planted defects, whatever target the scenario names. */
     private String targetWithDefects() {
-        String own = BuiltInBroker.NAME;
-        if (kafkaHome.isPresent() || !target.orElse(own).equals(own)) {
-            throw new ParameterException(
-                    command.commandLine(),
-                    "--defect needs --target " + own + ": only the built-in broker has planted defects");
+        String builtIn = BuiltInBroker.NAME;
+        if (kafkaHome.isPresent() || !target.orElse(builtIn).equals(builtIn)) {
+            throw new UsageException(
+                    "--defect needs --target " + builtIn + ": only the built-in broker has planted defects");
         }
-        return own;
+        return builtIn;
     }
 
     /** Returns the faults that would start after {@code --time-limit}. */
@@ -217,18 +203,14 @@ final class ScenarioOverrides {
                 .orElse(List.of());
     }
 
-    private WorkloadSettings workload(WorkloadSettings given) {
-        return given.with(Workload.CLIENT, client.orElse(given.get(Workload.CLIENT)))
-                .with(Workload.RATE, atLeast(0, "--rate", rate).orElse(given.get(Workload.RATE)))
-                .with(Workload.PRODUCERS, atLeast(1, "--producers", producers).orElse(given.get(Workload.PRODUCERS)));
+    private WorkloadSettings workload(WorkloadSettings load) {
+        return load.with(Workload.CLIENT, client.orElse(load.get(Workload.CLIENT)))
+                .with(Workload.RATE, atLeast(0, "--rate", rate).orElse(load.get(Workload.RATE)))
+                .with(Workload.PRODUCERS, atLeast(1, "--producers", producers).orElse(load.get(Workload.PRODUCERS)));
     }
 
-    private Optional<Integer> atLeast(int min, String option, Optional<Integer> value) {
-        if (value.isPresent() && value.get() < min) {
-            throw new ParameterException(
-                    command.commandLine(), option + " must be at least " + min + ", not " + value.get());
-        }
-        return value;
+    private static Optional<Integer> atLeast(int min, String option, Optional<Integer> value) {
+        return value.map(number -> UsageException.requireAtLeast(min, option, number));
     }
 
     /** The nemesis names for help and completion. */

@@ -13,6 +13,7 @@ import io.sunder.harness.trial.SavedRun;
 import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,17 +23,13 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code sunder shrink}: finds the smallest scenario that reproduces the anomaly of a run. */
 @Command(
         name = "shrink",
-        mixinStandardHelpOptions = true,
         description = {
-            "Finds the smallest scenario that still reproduces the anomaly of a run.",
+            "Finds the smallest scenario that reproduces the anomaly of a run.",
             "It removes faults, clients, topics and operations, and shortens the run. It writes a scenario file, a short",
             "history and a summary. Repeat the command to resume.",
             ""
@@ -51,26 +48,18 @@ import picocli.CommandLine.Spec;
 final class ShrinkCommand implements Callable<Integer> {
     private static final int MIN_TIMES = 3;
 
-    @Spec
-    private CommandSpec command = CommandSpec.create();
-
     @Mixin
     private ReplayOptions options = new ReplayOptions();
 
-    @Option(
-            names = "--budget",
-            paramLabel = "TIME",
-            defaultValue = "30m",
-            description = "Maximum duration of this call (default: ${DEFAULT-VALUE}).")
-    private Duration budget = Duration.ZERO;
+    @Option(names = "--budget", paramLabel = "TIME", description = "Maximum duration of this call (default: 30m).")
+    private Duration budget = Duration.ofMinutes(30);
 
     @Option(
             names = "--times",
             paramLabel = "N",
-            defaultValue = "5",
             description = "Number of trials of the original, and the maximum per candidate. The result is confirmed by"
                     + " up to twice as many (default: ${DEFAULT-VALUE}).")
-    private int times;
+    private int times = 5;
 
     @Option(
             names = "--folder",
@@ -78,22 +67,22 @@ final class ShrinkCommand implements Callable<Integer> {
             description = "The directory for trials and results (default: shrink-ANOMALY in the run directory).")
     private Optional<Path> folder = Optional.empty();
 
-    @Option(names = "--fresh", description = "Start again: delete the results and runs in the directory.")
-    private boolean fresh;
+    @Mixin
+    private SharedOptions.Fresh fresh = new SharedOptions.Fresh();
 
     @Override
     public Integer call() throws InterruptedException {
         ShrinkTask task = task();
         ShrinkDirectory directory = new ShrinkDirectory(folder.orElse(
-                task.run().folder().resolve("shrink-" + task.anomaly().json())));
+                task.run().directory().resolve("shrink-" + task.anomaly().json())));
         Console console = StandardOutput.console();
-        console.print("shrink    " + task.run().folder());
+        console.print("shrink    " + task.run().directory());
         console.print("          minimizing for " + task.anomaly().json());
         try (GracefulShutdown shutdown = new GracefulShutdown()) {
             ShrinkReport report = task.shrink(
                     new TrialRunner(shutdown.runs()),
                     directory,
-                    fresh,
+                    fresh.enabled,
                     new TimeBudget(budget),
                     new ShrinkProgress(console));
             ShrinkResult result = report.result();
@@ -114,22 +103,19 @@ final class ShrinkCommand implements Callable<Integer> {
 
     private ShrinkTask task() {
         if (times < MIN_TIMES) {
-            throw usage(
+            throw new UsageException(
                     "--times must be at least " + MIN_TIMES + ", not " + times + ": fewer trials cannot compare rates");
         }
         if (options.anomalyNames.size() > 1) {
-            throw usage("shrink takes only one --anomaly");
+            throw new UsageException("shrink takes only one --anomaly");
         }
         SavedRun saved = options.open();
-        List<AnomalyKind> anomalies = options.anomalies(saved);
+        List<AnomalyKind> anomalies = saved.select(options.anomalyNames);
         if (anomalies.isEmpty()) {
-            throw usage(saved.folder() + " is " + saved.outcome().json() + ": there is no anomaly to reproduce");
+            throw new UsageException(
+                    saved.directory() + " is " + saved.outcome().json() + ": there is no anomaly to reproduce");
         }
         return new ShrinkTask(saved, anomalies.get(0), options.exact, times);
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(command.commandLine(), message);
     }
 
     private record ShrinkProgress(Console console) implements ShrinkListener {

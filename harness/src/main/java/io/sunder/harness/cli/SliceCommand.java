@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.explain.Slicer.HistorySlice;
@@ -10,21 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code sunder explain slice}: extracts a small history that still shows one anomaly. */
 @Command(
         name = "slice",
-        mixinStandardHelpOptions = true,
         description = {
-            "Extracts a small history that still shows one anomaly, such as for a bug report.",
+            "Extracts a small history that still shows one anomaly.",
             "The slice is verified to show the same anomaly for the same record. Events keep their indexes.",
             ""
         },
@@ -38,9 +36,6 @@ import picocli.CommandLine.Spec;
             "Exit code: 0 success, 2 no small slice shows the anomaly, 254 no such finding or an unreadable file."
         })
 final class SliceCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec command = CommandSpec.create();
-
     @Parameters(paramLabel = "HISTORY", description = "A history file, or a run such as latest.")
     private String history = "";
 
@@ -56,21 +51,17 @@ final class SliceCommand implements Callable<Integer> {
             description = "The first finding of a kind, or the I-th; violations come first.")
     private Optional<String> anomaly = Optional.empty();
 
-    @Option(
-            names = {"-o", "--output"},
-            paramLabel = "FILE",
-            description = "The file to write, compressed if it ends in .gz or .zst (default: standard output).")
-    private Optional<Path> output = Optional.empty();
+    @Mixin
+    private SharedOptions.Output output = new SharedOptions.Output();
 
     @Override
     public Integer call() throws IOException {
         FindingChoice choice = choice();
         Path directory = Files.createTempDirectory("sunder-slice");
-        String name = output.map(path -> String.valueOf(path.getFileName())).orElse("slice.jsonl");
-        Path slice = directory.resolve(name);
+        Path slice = directory.resolve(isStandard() ? "slice.jsonl" : String.valueOf(output.file.getFileName()));
         try {
             HistorySlice cut = Slicer.cut(store.history(history), choice, slice);
-            OutputFile.copy(slice, output.orElse(Path.of("-")));
+            OutputFile.copy(slice, output.file);
             System.err.print(describe(cut));
             return ExitCode.VALID;
         } catch (SliceException e) {
@@ -82,16 +73,19 @@ final class SliceCommand implements Callable<Integer> {
         }
     }
 
+    private boolean isStandard() {
+        return output.file.equals(OutputFile.STANDARD);
+    }
+
     private String describe(HistorySlice cut) {
+        OptionalLong offset = cut.reproduced().example().offset();
         return String.format(
                 Locale.ROOT,
                 "%s shows %s of %s%s in %,d of %,d events (%,d bytes, the whole file has %,d)%n  %s%n",
-                output.map(Path::toString).orElse("the slice"),
+                isStandard() ? "the slice" : output.file,
                 cut.reproduced().kind().json(),
                 cut.reproduced().example().partition(),
-                cut.reproduced().example().offset().isPresent()
-                        ? " at offset " + cut.reproduced().example().offset().getAsLong()
-                        : "",
+                offset.isPresent() ? " at offset " + offset.getAsLong() : "",
                 cut.verdict().events(),
                 cut.originalEvents(),
                 cut.bytes(),
@@ -101,26 +95,19 @@ final class SliceCommand implements Callable<Integer> {
 
     private FindingChoice choice() {
         if (event.isPresent() == anomaly.isPresent()) {
-            throw new ParameterException(
-                    command.commandLine(), "select the finding with exactly one of --event and --anomaly");
+            throw new UsageException("select the finding with exactly one of --event and --anomaly");
         }
         return event.<FindingChoice>map(FindingChoice.Around::new).orElseGet(() -> ofKind(anomaly.orElseThrow()));
     }
 
-    private FindingChoice ofKind(String word) {
-        String[] parts = word.split(":", 2);
-        AnomalyKind kind;
-        try {
-            kind = Converters.anomaly(parts[0]);
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), e.getMessage(), e);
-        }
+    private FindingChoice ofKind(String text) {
+        String[] parts = text.split(":", 2);
+        AnomalyKind kind = UsageException.wrapInvalid(() -> Converters.anomaly(parts[0]));
         try {
             return new FindingChoice.OfKind(kind, parts.length == 1 ? 1 : Integer.parseInt(parts[1]));
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(
-                    command.commandLine(),
-                    "'" + word + "' does not select a finding; for example, lost-write:2 is the second lost write");
+            throw new UsageException(
+                    "'" + text + "' does not select a finding; for example, lost-write:2 is the second lost write");
         }
     }
 }

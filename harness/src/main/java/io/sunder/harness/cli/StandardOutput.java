@@ -47,10 +47,7 @@ public final class StandardOutput extends FilterOutputStream {
         return output;
     }
 
-    /**
-     * Escapes control characters in printed text, which may come from a history. Raw bytes, as in an export, pass
-     * through.
-     */
+    /** Escapes control characters in text, which may come from a history. Raw bytes, as in an export, pass. */
     private static PrintStream printable(OutputStream out, boolean colours) {
         return new PrintStream(out, true, encoding()) {
             @Override

@@ -8,12 +8,16 @@ import picocli.CommandLine.Option;
 
 /** The {@code --store} option of every command that creates runs or looks them up by name. */
 final class StoreOption {
-    @Option(
-            names = "--store",
-            paramLabel = "DIR",
-            defaultValue = "store",
-            description = "The directory that contains the runs (default: ${DEFAULT-VALUE}).")
-    Path directory = Path.of("store");
+    @Option(names = "--store", paramLabel = "DIR", description = "The directory of runs (default: ${DEFAULT-VALUE}).")
+    Path directory;
+
+    StoreOption() {
+        this(Path.of("store"));
+    }
+
+    StoreOption(Path defaultDirectory) {
+        directory = defaultDirectory;
+    }
 
     /** Resolves an argument that names either a history file or a run, such as {@code latest}, to a history file. */
     Path history(String name) {

@@ -7,13 +7,13 @@ import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.up.UpListener;
 import io.sunder.histories.verdict.VerdictText;
 import io.sunder.workloads.client.Clock;
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
@@ -33,7 +32,6 @@ import picocli.CommandLine.Spec;
 /** {@code sunder up}: starts a cluster with fault injection for the user's own programs. */
 @Command(
         name = "up",
-        mixinStandardHelpOptions = true,
         customSynopsis = "sunder up [OPTIONS] [SCENARIO] [-- COMMAND...]",
         description = {"Starts a cluster with faults for your own tests and tools.", ""},
         footer = {
@@ -59,9 +57,6 @@ final class UpCommand implements Callable<Integer> {
     private List<String> positionals = new ArrayList<>();
 
     @Mixin
-    private ScenarioOverrides overrides = new ScenarioOverrides();
-
-    @Mixin
     private RunOptions options = new RunOptions();
 
     @Override
@@ -71,33 +66,28 @@ final class UpCommand implements Callable<Integer> {
         List<String> named = positionals.subList(
                 0, positionals.size() - afterDashes(parsed.expandedArgs()).size());
         if (named.size() > 1) {
-            throw new ParameterException(
-                    command.commandLine(), "write -- before the command: sunder up SCENARIO -- COMMAND");
+            throw new UsageException("write -- before the command: sunder up SCENARIO -- COMMAND");
         }
         program.stream().findFirst().ifPresent(this::requireExecutable);
         Scenario written = named.isEmpty()
-                ? ScenarioFile.parse("up", DEFAULT_SCENARIO, overrides::applyTo)
-                : ScenarioFile.parse(named.get(0), RunCommand.text(named.get(0)), overrides::applyTo);
+                ? options.overrides.parse("up", DEFAULT_SCENARIO)
+                : options.overrides.parse(named.get(0), ScenarioLibrary.resolve(named.get(0)));
         Console console = StandardOutput.console();
         Interruption stop = new Interruption();
         try (GracefulShutdown shutdown = new GracefulShutdown(stop);
-                UpListener script = new UpListener(
-                        overrides.applyTo(written).withSeed(options.seed.orElse(written.seed())),
-                        program,
-                        console,
-                        stop,
-                        Clock.system())) {
+                UpListener listener =
+                        new UpListener(options.applyTo(written), program, console, stop, Clock.system())) {
             RunSettings settings = options.settings(
-                    script.scenario(), ScenarioWriter.text(script.scenario()), new LinkEngine.Auto(), Map.of());
+                    listener.scenario(), ScenarioWriter.text(listener.scenario()), new LinkEngine.Auto(), Map.of());
             console.print(
                     "scenario  " + written.name() + " on " + settings.cluster().target() + ", seed "
                             + settings.scenario().seed());
             ScenarioRun.Result result =
-                    new ScenarioRun(settings, console, stop, Clock.system()).execute(Instant.now(), script);
+                    new ScenarioRun(settings, console, stop, Clock.system()).execute(Instant.now(), listener);
             console.print("\n" + VerdictText.render(result.verdict(), StandardOutput.colours()));
             console.print("see        " + result.directory().report());
             return shutdown.exitWith(
-                    script.commandFailed()
+                    listener.commandFailed()
                             ? ExitCode.INVALID
                             : ExitCode.of(result.verdict().outcome()));
         } catch (StoppedException e) {
@@ -107,18 +97,20 @@ final class UpCommand implements Callable<Integer> {
     }
 
     private static List<String> afterDashes(List<String> arguments) {
-        return arguments.stream().dropWhile(word -> !word.equals("--")).skip(1).toList();
+        return arguments.stream()
+                .dropWhile(argument -> !argument.equals("--"))
+                .skip(1)
+                .toList();
     }
 
     /** Fails early, before a cluster is started, if the program does not exist. */
     private void requireExecutable(String program) {
-        Stream<Path> places = program.contains("/")
-                ? Stream.of(Path.of(program))
+        Stream<String> candidates = program.contains("/")
+                ? Stream.of(program)
                 : Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                        .map(folder -> Path.of(folder, program));
-        if (places.noneMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file))) {
-            throw new ParameterException(
-                    command.commandLine(),
+                        .map(directory -> Path.of(directory, program).toString());
+        if (candidates.noneMatch(Converters::isProgram)) {
+            throw new UsageException(
                     "'" + program + "' is not an executable; to run a shell command, write: -- sh -c 'COMMAND'");
         }
     }

@@ -27,7 +27,7 @@ import java.util.Optional;
  * share no directory. The kernel releases both when the harness dies. Orphaned nodes keep their addresses bound, so the
  * next claim probes them and skips the number.
  */
-final class AddressClaim implements AutoCloseable {
+record AddressClaim(LoopbackAddresses addresses, FileChannel lock, ServerSocket marker) implements AutoCloseable {
     private static final int FIRST_NUMBER = 2;
     private static final int LAST_NUMBER = 250;
     private static final int FIRST_BASE_PORT = 9092;
@@ -36,16 +36,6 @@ final class AddressClaim implements AutoCloseable {
 
     /** A loopback address outside the range of every cluster. */
     private static final InetAddress UNUSED = LoopbackAddresses.address(254, 255, 254);
-
-    private final LoopbackAddresses addresses;
-    private final FileChannel lock;
-    private final ServerSocket marker;
-
-    private AddressClaim(LoopbackAddresses addresses, FileChannel lock, ServerSocket marker) {
-        this.addresses = addresses;
-        this.lock = lock;
-        this.marker = marker;
-    }
 
     /**
      * Claims the first free number. Uses the default ports unless a wildcard listener occupies them.
@@ -119,22 +109,21 @@ final class AddressClaim implements AutoCloseable {
     /** Returns empty if the number is in use by another user's cluster or by orphaned nodes. */
     private static Optional<AddressClaim> tryNumber(
             LoopbackAddresses addresses, FileChannel lock, Deque<String> conflicts) {
-        Optional<ServerSocket> marker = tryMark(addresses.marker());
-        if (marker.isEmpty()) {
+        ServerSocket marker;
+        try {
+            marker = new ServerSocket(
+                    addresses.marker().getPort(), 1, addresses.marker().getAddress());
+        } catch (IOException e) {
             conflicts.add("number " + addresses.number() + " is marked as used");
             return Optional.empty();
         }
         Optional<String> busy = firstBusy(addresses.all());
         if (busy.isPresent()) {
             conflicts.add(busy.get());
-            close(marker.get());
+            close(marker);
             return Optional.empty();
         }
-        return Optional.of(new AddressClaim(addresses, lock, marker.get()));
-    }
-
-    LoopbackAddresses addresses() {
-        return addresses;
+        return Optional.of(new AddressClaim(addresses, lock, marker));
     }
 
     private static Optional<FileChannel> tryLock(Path directory, int number) {
@@ -156,21 +145,6 @@ final class AddressClaim implements AutoCloseable {
         } catch (IOException e) {
             throw new ClusterException(
                     "cannot claim a cluster number in " + directory + ": " + IoReason.of(e) + "; make it writable", e);
-        }
-    }
-
-    private static Optional<ServerSocket> tryMark(InetSocketAddress address) {
-        try {
-            ServerSocket socket = new ServerSocket();
-            try {
-                socket.bind(address, 1);
-                return Optional.of(socket);
-            } catch (IOException e) {
-                socket.close();
-                return Optional.empty();
-            }
-        } catch (IOException e) {
-            throw new ClusterException("cannot open a socket: " + IoReason.of(e), e);
         }
     }
 
@@ -203,11 +177,7 @@ final class AddressClaim implements AutoCloseable {
     }
 
     private static void close(Closeable resource) {
-        try {
-            resource.close();
-        } catch (IOException e) {
-            throw new ClusterException("cannot release the cluster number: " + IoReason.of(e), e);
-        }
+        ClusterException.wrapIo("cannot release the cluster number", resource::close);
     }
 
     /** Releases the number. Idempotent. */

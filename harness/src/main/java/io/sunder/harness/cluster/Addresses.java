@@ -12,6 +12,7 @@ import io.sunder.harness.target.Topology;
 import io.sunder.harness.target.Topology.Port;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,10 +95,9 @@ public abstract class Addresses {
 
     private LinkEndpoint link(String from, InetAddress linkAddress, Node to, Port targetPort) {
         int port = port(to, targetPort);
+        String suffix = targetPort.slot() == targetPort.purpose().slot() ? "" : "." + targetPort.name();
         return new LinkEndpoint(
-                new LinkId(
-                        from,
-                        to.id() + (targetPort.slot() == targetPort.purpose().slot() ? "" : "." + targetPort.name())),
+                new LinkId(from, to.id() + suffix),
                 new InetSocketAddress(linkAddress, port),
                 new InetSocketAddress(bindAddress(to), port));
     }
@@ -148,6 +148,15 @@ public abstract class Addresses {
                             case INTERNAL, CONTROLLER, OWN -> node.name() + ":" + port(node, port);
                         }))
                 .toList();
+    }
+
+    /** Converts 4 or 16 bytes in network byte order to an address. An IPv4-mapped address is converted to IPv4. */
+    public static InetAddress fromBytes(byte[] bytes) {
+        try {
+            return InetAddress.getByAddress(bytes);
+        } catch (UnknownHostException e) {
+            throw new IllegalArgumentException("an address cannot have " + bytes.length + " bytes", e);
+        }
     }
 
     static String format(InetSocketAddress address) {

@@ -51,14 +51,13 @@ public final class AttachedCluster extends BrokerCluster {
 
     @Override
     public List<LinkEndpoint> links() {
-        return BootstrapTarget.allowsLinks(security)
-                ? nodes().stream()
-                        .map(broker -> new LinkEndpoint(
-                                link(broker),
-                                InetSocketAddress.createUnresolved("127.0.0.1", 0),
-                                directAddress(broker.id())))
-                        .toList()
-                : List.of();
+        if (!BootstrapTarget.allowsLinks(security)) {
+            return List.of();
+        }
+        InetSocketAddress anyPort = InetSocketAddress.createUnresolved("127.0.0.1", 0);
+        return nodes().stream()
+                .map(broker -> new LinkEndpoint(link(broker), anyPort, directAddress(broker.id())))
+                .toList();
     }
 
     @Override
@@ -108,5 +107,5 @@ public final class AttachedCluster extends BrokerCluster {
     }
 
     @Override
-    protected void release(boolean allEnded) {}
+    protected void release(boolean allExited) {}
 }

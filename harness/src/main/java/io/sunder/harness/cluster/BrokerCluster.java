@@ -50,11 +50,7 @@ public abstract class BrokerCluster implements AutoCloseable {
     /** Returns the established connections of the running nodes. */
     protected abstract List<MeshCheck.NodeConnections> connections();
 
-    /**
-     * Releases the resources that belong to the cluster rather than to a node.
-     *
-     * @param allExited whether every node was killed successfully
-     */
+    /** Releases the resources of the cluster itself. {@code allExited} is false if a node could not be killed. */
     protected abstract void release(boolean allExited);
 
     public Target target() {
@@ -96,7 +92,9 @@ public abstract class BrokerCluster implements AutoCloseable {
      *     condition, and quotes the end of its log. All nodes are killed.
      */
     public void start() {
-        requireOpen();
+        if (closed) {
+            throw new IllegalStateException("the cluster is closed");
+        }
         if (!started.compareAndSet(false, true)) {
             throw new IllegalStateException("the cluster has already been started");
         }
@@ -231,12 +229,6 @@ public abstract class BrokerCluster implements AutoCloseable {
             step.run();
         } catch (ClusterException e) {
             failures.add(e);
-        }
-    }
-
-    private void requireOpen() {
-        if (closed) {
-            throw new IllegalStateException("the cluster is closed");
         }
     }
 

@@ -29,7 +29,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -144,7 +146,7 @@ public final class ClassDataArchive {
         int[] ports = freePorts();
         String client = "127.0.0.1:" + ports[1];
         Node node = Node.controller(Node.FIRST_CONTROLLER);
-        NodeLayout place = new NodeLayout(
+        NodeLayout layout = new NodeLayout(
                 node,
                 files.data().toString(),
                 "127.0.0.1",
@@ -158,16 +160,12 @@ public final class ClassDataArchive {
                 "process.roles", "broker,controller",
                 "advertised.listeners", "CLIENT://" + client,
                 "inter.broker.listener.name", "CLIENT");
-        files.write(target.files(place, combinedMode), Map.of(node.name(), "127.0.0.1"));
+        files.write(target.files(layout, combinedMode), Map.of(node.name(), "127.0.0.1"));
         List<String> options = new ArrayList<>(target.server().jvmOptions(HEAP_MB));
         options.add("-XX:ArchiveClassesAtExit=" + archive);
         options.add("-XX:DumpLoadedClassList=" + file(CLASS_LIST));
-        Process server = new NodeCommand(
-                        classPath,
-                        options,
-                        target.server().mainClass(),
-                        files,
-                        target.formatArguments(place, "training"))
+        List<String> format = target.formatArguments(layout, "training");
+        Process server = new NodeCommand(classPath, options, target.server().mainClass(), files, format)
                 .launch(List.of(), Map.of());
         try {
             awaitReady(server, files, ports[1]);
@@ -177,8 +175,7 @@ public final class ClassDataArchive {
                 throw new ClusterException("the JVM wrote no class data archive; " + files.logTail());
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while creating the class data archive", e);
+            throw ClusterException.interrupted("creating the class data archive", e);
         } finally {
             server.destroyForcibly();
         }
@@ -186,13 +183,9 @@ public final class ClassDataArchive {
 
     private static void awaitReady(Process server, NodeFiles files, int port) throws InterruptedException {
         BrokerProbe probe = new BrokerProbe(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1000);
-        boolean responded = Deadline.after(READY_TIMEOUT)
-                .await(
-                        () -> !server.isAlive()
-                                || probe.knownBrokers()
-                                        .filter(ids -> !ids.isEmpty())
-                                        .isPresent(),
-                        Duration.ofMillis(50));
+        BooleanSupplier exitedOrReady = () ->
+                !server.isAlive() || !probe.knownBrokers().orElse(Set.of()).isEmpty();
+        boolean responded = Deadline.after(READY_TIMEOUT).await(exitedOrReady, Duration.ofMillis(50));
         if (!responded || !server.isAlive()) {
             throw new ClusterException(
                     "the training server for the class data archive did not start; " + files.logTail());

@@ -56,11 +56,7 @@ public abstract class ClusterNode {
         }
     }
 
-    /**
-     * A modification of the log directory of a stopped node.
-     *
-     * @param <T> the type that describes the result
-     */
+    /** A modification of the log directory of a stopped node, which returns a description of the result. */
     @FunctionalInterface
     public interface DataChange<T> {
         T apply(Path data) throws IOException;
@@ -257,7 +253,7 @@ public abstract class ClusterNode {
     /** Returns the readiness condition of the target file, if it is not met yet. */
     final Optional<Target.NotReady> unmetCondition() {
         return recipe().flatMap(recipe -> recipe.ready().unmet(() -> files.logFrom(logSizeAtStart)))
-                .map(what -> new Target.NotReady(node, node + " " + what));
+                .map(description -> new Target.NotReady(node, node + " " + description));
     }
 
     /** Describes the node's crash; empty if it has not crashed. */
@@ -301,9 +297,9 @@ public abstract class ClusterNode {
         return change(change);
     }
 
-    private void requireStopped(String what) {
+    private void requireStopped(String description) {
         if (isAlive()) {
-            throw new ClusterException(node + " is still running and cannot " + what);
+            throw new ClusterException(node + " is still running and cannot " + description);
         }
     }
 
@@ -340,8 +336,7 @@ public abstract class ClusterNode {
             return Deadline.after(timeout).await(() -> !isAlive(), POLL_INTERVAL);
         } catch (InterruptedException e) {
             sendKill();
-            Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while waiting for " + node + " to exit; it was killed", e);
+            throw ClusterException.interrupted("waiting for " + node + " to exit; it was killed", e);
         }
     }
 }

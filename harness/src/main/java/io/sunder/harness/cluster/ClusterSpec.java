@@ -32,7 +32,6 @@ public record ClusterSpec(
         Duration readyTimeout,
         List<String> jvmOptions,
         FaultSupport faultSupport) {
-
     /**
      * Preparations that nodes need at creation so that faults can be injected later. They have no effect on their own.
      *
@@ -147,11 +146,8 @@ public record ClusterSpec(
         Map<String, String> overrides = new TreeMap<>();
         properties.forEach((key, value) -> {
             if (key.indexOf(NODE_SEPARATOR) < 0) {
-                overrides.put(key, value);
-            }
-        });
-        properties.forEach((key, value) -> {
-            if (key.endsWith(NODE_SEPARATOR + Integer.toString(node.id()))) {
+                overrides.putIfAbsent(key, value);
+            } else if (key.endsWith(NODE_SEPARATOR + Integer.toString(node.id()))) {
                 overrides.put(name(key), value);
             }
         });
@@ -169,10 +165,8 @@ public record ClusterSpec(
             return;
         }
         String id = key.substring(at + 1);
-        boolean exists = id.matches("[1-9]\\d{0,8}")
-                && (Integer.parseInt(id) <= brokers
-                        || (Integer.parseInt(id) >= Node.FIRST_CONTROLLER
-                                && Integer.parseInt(id) < Node.FIRST_CONTROLLER + controllers));
+        boolean exists = Topology.members(brokers, controllers).stream()
+                .anyMatch(node -> id.equals(Integer.toString(node.id())));
         if (at == 0 || !exists) {
             throw new IllegalArgumentException("the property " + key + " names an unknown node: NAME" + NODE_SEPARATOR
                     + "ID with the id of a broker or controller was expected");
@@ -188,10 +182,10 @@ public record ClusterSpec(
         return target.topology(brokers, controllers);
     }
 
-    private static void requireBetween(String what, int value, int min, int max) {
+    private static void requireBetween(String nodeKind, int value, int min, int max) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(
-                    "the number of " + what + " must be between " + min + " and " + max + ", not " + value);
+                    "the number of " + nodeKind + " must be between " + min + " and " + max + ", not " + value);
         }
     }
 }

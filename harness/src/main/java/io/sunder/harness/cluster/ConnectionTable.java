@@ -3,12 +3,9 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.target.ClusterException;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -23,6 +20,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * Lists the TCP connections of processes. On Linux it joins the kernel's socket tables with each process's open files.
@@ -133,33 +131,21 @@ public final class ConnectionTable {
 
     private static InetSocketAddress hexAddress(String text, ByteOrder order) {
         int colon = text.indexOf(':');
-        ByteBuffer words = ByteBuffer.wrap(HexFormat.of().parseHex(text, 0, colon));
-        ByteBuffer bytes = ByteBuffer.allocate(words.capacity());
-        while (words.hasRemaining()) {
-            int word = words.getInt();
-            bytes.putInt(order == ByteOrder.LITTLE_ENDIAN ? Integer.reverseBytes(word) : word);
+        ByteBuffer bytes = ByteBuffer.allocate(colon / 2).order(order);
+        for (int word = 0; word < colon; word += 8) {
+            bytes.putInt(HexFormat.fromHexDigits(text, word, word + 8));
         }
-        try {
-            // An IPv4-mapped address (::ffff:127.2.1.1) is converted to IPv4.
-            return new InetSocketAddress(
-                    InetAddress.getByAddress(bytes.array()), Integer.parseInt(text.substring(colon + 1), 16));
-        } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("not an address: " + text, e);
-        }
+        int port = Integer.parseInt(text.substring(colon + 1), 16);
+        return new InetSocketAddress(Addresses.fromBytes(bytes.array()), port);
     }
 
     private static Map<Long, List<TcpConnection>> fromLsof(Set<Long> pids) throws IOException {
         String list = pids.stream().map(String::valueOf).collect(Collectors.joining(","));
-        Process lsof = new ProcessBuilder("lsof", "-nP", "-iTCP", "-sTCP:ESTABLISHED", "-a", "-p", list, "-Fpn")
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        lsof.getOutputStream().close();
-        return parseLsof(new String(lsof.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        List<String> lsof = List.of("lsof", "-nP", "-iTCP", "-sTCP:ESTABLISHED", "-a", "-p", list, "-Fpn");
+        return parseLsof(CommandOutput.withoutErrors(lsof).text());
     }
 
-    /**
-     * Parses lsof's field output: {@code pPID} starts a process, and {@code nLOCAL->REMOTE} is one of its connections.
-     */
+    /** Parses lsof's output: {@code pPID} starts a process, and {@code nLOCAL->REMOTE} is one of its connections. */
     static Map<Long, List<TcpConnection>> parseLsof(String output) {
         Map<Long, List<TcpConnection>> found = new LinkedHashMap<>();
         List<TcpConnection> current = new ArrayList<>();
@@ -176,14 +162,8 @@ public final class ConnectionTable {
         return found;
     }
 
+    /** Parses {@code host:port}. The host is always a literal address, because lsof runs with -n. */
     private static InetSocketAddress address(String text) {
-        int colon = text.lastIndexOf(':');
-        String host = text.substring(0, colon).replace("[", "").replace("]", "");
-        try {
-            // Always a literal address, because lsof runs with -n.
-            return new InetSocketAddress(InetAddress.getByName(host), Integer.parseInt(text.substring(colon + 1)));
-        } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("not an address: " + text, e);
-        }
+        return new InetSocketAddress(Utils.getHost(text), Utils.getPort(text));
     }
 }

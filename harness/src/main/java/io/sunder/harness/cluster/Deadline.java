@@ -1,25 +1,19 @@
 package io.sunder.harness.cluster;
 
+import io.sunder.harness.target.ClusterException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** A deadline on the monotonic clock, unaffected by changes to the wall clock. */
 public final class Deadline {
     private final long endNanos;
-    private final Duration timeout;
 
-    private Deadline(long endNanos, Duration timeout) {
+    private Deadline(long endNanos) {
         this.endNanos = endNanos;
-        this.timeout = timeout;
     }
 
     public static Deadline after(Duration duration) {
-        return new Deadline(System.nanoTime() + duration.toNanos(), duration);
-    }
-
-    /** Returns the original timeout, for messages. */
-    public Duration timeout() {
-        return timeout;
+        return new Deadline(System.nanoTime() + duration.toNanos());
     }
 
     /** Returns the remaining time, or zero if the deadline has passed. */
@@ -31,11 +25,7 @@ public final class Deadline {
         return System.nanoTime() - endNanos >= 0;
     }
 
-    /**
-     * Polls until the condition holds or the deadline passes, and checks once more after the deadline.
-     *
-     * @return whether the condition held
-     */
+    /** Polls until the condition holds or the deadline passes, then checks once more. Returns whether it held. */
     public boolean await(BooleanSupplier condition, Duration pollInterval) throws InterruptedException {
         while (!passed()) {
             if (condition.getAsBoolean()) {
@@ -44,5 +34,14 @@ public final class Deadline {
             Thread.sleep(Math.min(pollInterval.toMillis(), remaining().toMillis() + 1));
         }
         return condition.getAsBoolean();
+    }
+
+    /** Like {@link #await(BooleanSupplier, Duration)}, but an interrupt causes {@link ClusterException#interrupted}. */
+    public boolean await(BooleanSupplier condition, Duration pollInterval, String activity) {
+        try {
+            return await(condition, pollInterval);
+        } catch (InterruptedException e) {
+            throw ClusterException.interrupted(activity, e);
+        }
     }
 }

@@ -3,7 +3,6 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.JvmTarget;
-import io.sunder.histories.history.IoReason;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,11 +37,7 @@ public final class InstrumentedJar {
 
     private InstrumentedJar() {}
 
-    /**
-     * Returns the uninstrumented class files of {@link JvmTarget#replicationClasses}, by path within the jar.
-     *
-     * @param jars the target's jars, in class path order
-     */
+    /** Returns the uninstrumented {@link JvmTarget#replicationClasses} of a class path, by path within the jar. */
     public static Map<String, byte[]> originals(JvmTarget target, List<Path> jars) throws IOException {
         WildcardMatcher matcher = new WildcardMatcher(String.join(":", target.replicationClasses()));
         Map<String, byte[]> classes = new TreeMap<>();
@@ -66,17 +61,12 @@ public final class InstrumentedJar {
                 .formatted(
                         ClassDataArchive.fingerprint(jars),
                         List.of(JaCoCo.VERSION, target.replicationClasses()).hashCode()));
-        try {
-            if (!Files.exists(jar)) {
-                AtomicFile.write(jar, content(originals(target, jars)));
-            }
-            return jar;
-        } catch (IOException e) {
-            throw new ClusterException(
-                    "the classes of " + target + " cannot be instrumented for coverage in " + cacheDirectory + ": "
-                            + IoReason.of(e),
-                    e);
+        if (!Files.exists(jar)) {
+            ClusterException.wrapIo(
+                    "the classes of " + target + " cannot be instrumented for coverage in " + cacheDirectory,
+                    () -> AtomicFile.write(jar, content(originals(target, jars))));
         }
+        return jar;
     }
 
     private static byte[] content(Map<String, byte[]> originals) throws IOException {

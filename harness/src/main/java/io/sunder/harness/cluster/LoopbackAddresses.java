@@ -5,7 +5,6 @@ import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.target.Topology;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,10 +42,6 @@ public final class LoopbackAddresses extends Addresses {
 
     int number() {
         return number;
-    }
-
-    int firstPort() {
-        return firstPort;
     }
 
     /** Formats the port range for messages, such as {@code 9092-9095}. */
@@ -96,10 +91,6 @@ public final class LoopbackAddresses extends Addresses {
     }
 
     static InetAddress address(int second, int third, int fourth) {
-        try {
-            return InetAddress.getByAddress(new byte[] {127, (byte) second, (byte) third, (byte) fourth});
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException("four bytes are always a valid address", e);
-        }
+        return fromBytes(new byte[] {127, (byte) second, (byte) third, (byte) fourth});
     }
 }

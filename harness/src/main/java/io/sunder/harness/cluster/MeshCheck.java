@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -76,27 +77,16 @@ public final class MeshCheck {
      * @throws ClusterException if a connection bypasses the mesh, or a broker has no connection
      */
     SortedMap<LinkId, Integer> await(Supplier<List<NodeConnections>> connections) {
-        AtomicReference<SortedMap<LinkId, Integer>> found = new AtomicReference<>(new TreeMap<>());
-        AtomicReference<List<Node>> unconnected = new AtomicReference<>(List.of());
-        try {
-            // A broker that is reconnecting briefly has no connections.
-            boolean complete = Deadline.after(RECONNECT_TIMEOUT)
-                    .await(
-                            () -> {
-                                List<NodeConnections> seen = connections.get();
-                                found.set(check(seen));
-                                unconnected.set(unconnectedBrokers(seen, found.get()));
-                                return unconnected.get().isEmpty() || !alwaysConnected;
-                            },
-                            POLL_INTERVAL);
-            if (complete) {
-                return found.get();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while verifying the link mesh", e);
+        AtomicReference<List<NodeConnections>> latest = new AtomicReference<>(List.of());
+        BooleanSupplier connected = () -> {
+            latest.set(connections.get());
+            return unconnectedBrokers(latest.get(), check(latest.get())).isEmpty() || !alwaysConnected;
+        };
+        // A broker that is reconnecting briefly has no connections.
+        if (Deadline.after(RECONNECT_TIMEOUT).await(connected, POLL_INTERVAL, "verifying the link mesh")) {
+            return check(latest.get());
         }
-        throw new ClusterException("no connection of " + unconnected.get()
+        throw new ClusterException("no connection of " + unconnectedBrokers(latest.get(), check(latest.get()))
                 + " was found, not even to a controller, so the link mesh cannot be verified; is it already partitioned,"
                 + " or does the container image lack 'cat'?");
     }

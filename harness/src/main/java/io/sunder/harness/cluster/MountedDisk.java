@@ -2,10 +2,7 @@ package io.sunder.harness.cluster;
 
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
-import io.sunder.histories.history.IoReason;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -22,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * the kernel allows unprivileged user namespaces. An idle keeper process preserves the namespace and its data while the
  * node is down, and exits when this JVM does.
  */
-final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
+record MountedDisk(Node node, Process keeper, Path data) implements ClusterNode.NodeDisk, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MountedDisk.class);
 
     /** Exits when its standard input is closed. Ignores Ctrl-C, which is meant for the harness. */
@@ -37,39 +34,15 @@ final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
     private static final int BLOCK_BYTES = 64 * 1024;
     private static final int COPY_TIMEOUT_SECONDS = 30;
 
-    private final Node node;
-    private final Process keeper;
-    private final Path data;
-
-    private MountedDisk(Node node, Process keeper, Path data) {
-        this.node = node;
-        this.keeper = keeper;
-        this.data = data;
-    }
-
-    /**
-     * Mounts a disk over the {@code data} directory.
-     *
-     * @throws ClusterException if this machine does not allow it; the message lists the requirements
-     */
+    /** Mounts a disk over {@code data}, or throws {@link ClusterException} with the unmet requirements. */
     static MountedDisk mount(Node node, Path data, long bytes) {
-        List<String> command = List.of(
-                "unshare",
-                "-U",
-                "-r",
-                "-m",
-                "/bin/sh",
-                "-c",
-                KEEPER,
-                "sunder-disk",
-                Long.toString(bytes),
-                data.toString());
+        String size = Long.toString(bytes);
+        List<String> command =
+                List.of("unshare", "-U", "-r", "-m", "/bin/sh", "-c", KEEPER, "sunder-disk", size, data.toString());
         try {
             Process keeper =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
-            BufferedReader output =
-                    new BufferedReader(new InputStreamReader(keeper.getInputStream(), StandardCharsets.UTF_8));
-            String line = output.readLine();
+            String line = keeper.inputReader(StandardCharsets.UTF_8).readLine();
             if (!"mounted".equals(line)) {
                 keeper.destroyForcibly();
                 throw mountFailure(data, line == null ? "unshare exited without output" : line);
@@ -82,8 +55,7 @@ final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
 
     private static ClusterException mountFailure(Path data, String reason) {
         return new ClusterException("cannot mount a size-limited disk at " + data
-                + ", which the fault disk-full"
-                + " needs: " + reason
+                + ", which the fault disk-full needs: " + reason
                 + "; this requires Linux, unshare and nsenter (util-linux), and a kernel that lets this"
                 + " user create namespaces (see sysctl kernel.unprivileged_userns_clone, user.max_user_namespaces, and"
                 + " kernel.apparmor_restrict_unprivileged_userns)");
@@ -91,14 +63,8 @@ final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
 
     /** Returns the command prefix that runs a program in the disk's namespace. */
     List<String> commandPrefix() {
-        return List.of(
-                "nsenter",
-                "--target",
-                Long.toString(keeper.pid()),
-                "--user",
-                "--mount",
-                "--preserve-credentials",
-                "--");
+        String pid = Long.toString(keeper.pid());
+        return List.of("nsenter", "--target", pid, "--user", "--mount", "--preserve-credentials", "--");
     }
 
     /** Returns the path of the disk as seen from outside the namespace. */
@@ -108,15 +74,13 @@ final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
 
     @Override
     public void fill() {
-        try {
+        ClusterException.wrapIo("the disk of " + node + " cannot be filled", () -> {
             write();
             // The broker may have freed a little space in the meantime.
             if (freeBytes() > BLOCK_BYTES) {
                 throw new IOException(freeBytes() + " bytes are still free at " + data);
             }
-        } catch (IOException e) {
-            throw new ClusterException("the disk of " + node + " cannot be filled: " + IoReason.of(e), e);
-        }
+        });
     }
 
     /** Writes until the disk is full. */
@@ -136,11 +100,8 @@ final class MountedDisk implements ClusterNode.NodeDisk, AutoCloseable {
 
     @Override
     public void free() {
-        try {
-            Files.deleteIfExists(files().resolve(BALLAST));
-        } catch (IOException e) {
-            throw new ClusterException("the disk of " + node + " cannot be freed: " + IoReason.of(e), e);
-        }
+        Path ballast = files().resolve(BALLAST);
+        ClusterException.wrapIo("the disk of " + node + " cannot be freed", () -> Files.deleteIfExists(ballast));
     }
 
     private long freeBytes() {

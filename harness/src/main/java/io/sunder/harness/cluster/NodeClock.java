@@ -29,11 +29,7 @@ public record NodeClock(String library, String directory) {
             "/usr/lib/faketime/libfaketime.so.1",
             "/usr/local/lib/faketime/libfaketime.so.1");
 
-    /**
-     * Returns the path of libfaketime on this machine.
-     *
-     * @throws ClusterException if it is not installed
-     */
+    /** Returns the path of libfaketime on this machine, or throws {@link ClusterException} if it is not installed. */
     public static Path findLibrary() {
         return LIBRARY_PATHS.stream()
                 .map(Path::of)

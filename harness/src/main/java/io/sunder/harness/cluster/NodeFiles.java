@@ -13,11 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The files of one node in the run directory.
- *
- * @param directory such as {@code nodes/broker-1}
- */
+/** The files of one node, in a subdirectory of the run directory such as {@code nodes/broker-1}. */
 public record NodeFiles(Path directory) {
     private static final int TAIL_LINES = 15;
     private static final int MAX_TAIL_BYTES = 32 * 1024;

@@ -23,8 +23,8 @@ public final class NodeJar {
     /** The name of a node's main class. The harness never loads it. */
     public static final String MAIN_CLASS = "io.sunder.harness.node.NodeMain";
 
-    private static final String CLOCK_REPORTER = "io.sunder.harness.node.ClockReporter";
-    private static final String COVERAGE_REPORTER = "io.sunder.harness.node.CoverageReporter";
+    private static final List<String> CLASSES =
+            List.of("io.sunder.harness.node.ClockReporter", "io.sunder.harness.node.CoverageReporter", MAIN_CLASS);
 
     private NodeJar() {}
 
@@ -33,22 +33,18 @@ public final class NodeJar {
         CRC32 sum = new CRC32();
         sum.update(content);
         Path jar = cacheDirectory.resolve("launcher-" + Long.toHexString(sum.getValue()) + ".jar");
-        try {
-            if (!Files.exists(jar)) {
-                AtomicFile.write(jar, content);
-            }
-            return jar;
-        } catch (IOException e) {
-            throw new ClusterException(
-                    "cannot write the node launcher to " + cacheDirectory + ": " + IoReason.of(e), e);
+        if (!Files.exists(jar)) {
+            ClusterException.wrapIo(
+                    "cannot write the node launcher to " + cacheDirectory, () -> AtomicFile.write(jar, content));
         }
+        return jar;
     }
 
     /** Returns the bytes of the jar. */
     public static byte[] content() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            for (String name : List.of(CLOCK_REPORTER, COVERAGE_REPORTER, MAIN_CLASS)) {
+            for (String name : CLASSES) {
                 String file = name.replace('.', '/') + ".class";
                 ZipEntry entry = new ZipEntry(file);
                 entry.setTimeLocal(LocalDateTime.of(1980, 1, 1, 0, 0));

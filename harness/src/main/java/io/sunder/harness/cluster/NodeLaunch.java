@@ -5,9 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Starts a node as a local process. The node exits when its standard input closes, which happens when this JVM exits.
- */
+/** Starts a node as a local process. The node exits when its standard input closes, at the latest with this JVM. */
 sealed interface NodeLaunch permits NodeCommand, ProgramLaunch {
     /**
      * Starts the process.

@@ -6,10 +6,10 @@ import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class NodeProcess extends ClusterNode {
     private final Map<Target, NodeLaunch> commands;
     private final ProcessRecord record;
     private final Optional<MountedDisk> disk;
-    private final Map<String, String> environment;
+    private final Map<String, String> environment = new HashMap<>();
     private volatile @Nullable Process process;
     private volatile boolean frozen;
 
@@ -46,13 +46,9 @@ final class NodeProcess extends ClusterNode {
         this.commands = Map.copyOf(commands);
         this.record = record;
         this.disk = disk;
-        this.environment = spec.faultSupport().adjustableClocks()
-                ? new NodeClock(
-                                NodeClock.findLibrary().toString(),
-                                files.directory().toString())
-                        .environment()
-                : Map.of();
-        if (!environment.isEmpty()) {
+        if (spec.faultSupport().adjustableClocks()) {
+            String library = NodeClock.findLibrary().toString();
+            environment.putAll(new NodeClock(library, files.directory().toString()).environment());
             setClock(Duration.ZERO);
         }
     }
@@ -140,36 +136,22 @@ final class NodeProcess extends ClusterNode {
 
     /** Sends a signal that the JDK has no API for. Uses the shell builtin, because the kill program may be missing. */
     static void signal(long pid, String signal) {
-        try {
-            Process kill = new ProcessBuilder("/bin/sh", "-c", "kill -" + signal + " " + pid)
-                    .redirectErrorStream(true)
-                    .start();
-            kill.getOutputStream().close();
-            String output = new String(kill.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            int code = kill.waitFor();
-            if (code != 0) {
-                throw new ClusterException("kill -" + signal + " " + pid + " failed with code " + code + ": " + output);
-            }
-        } catch (IOException e) {
-            throw new ClusterException(
-                    "cannot run /bin/sh, which is needed to pause and resume nodes: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while sending " + signal + " to " + pid, e);
+        String command = "kill -" + signal + " " + pid;
+        CommandOutput output = ClusterException.wrapIo(
+                "cannot run /bin/sh, which is needed to pause and resume nodes",
+                () -> CommandOutput.of(List.of("/bin/sh", "-c", command)));
+        if (output.status() != 0) {
+            throw new ClusterException(command + " failed with code " + output.status() + ": " + output.text());
         }
     }
 
     /** Waits for a signal to take effect, because signals are delivered asynchronously. */
     private void awaitFrozen(boolean expected) {
         long pid = current().pid();
-        try {
-            if (!Deadline.after(SIGNAL_TIMEOUT).await(() -> isFrozen(pid) == expected, Duration.ofMillis(5))) {
-                throw new ClusterException("process " + pid + " is " + (expected ? "still running " : "still paused ")
-                        + SIGNAL_TIMEOUT.toSeconds() + " s after the signal");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while waiting for process " + pid, e);
+        if (!Deadline.after(SIGNAL_TIMEOUT)
+                .await(() -> isFrozen(pid) == expected, Duration.ofMillis(5), "waiting for process " + pid)) {
+            throw new ClusterException("process " + pid + " is " + (expected ? "still running " : "still paused ")
+                    + SIGNAL_TIMEOUT.toSeconds() + " s after the signal");
         }
     }
 
@@ -180,11 +162,8 @@ final class NodeProcess extends ClusterNode {
                 String text = Files.readString(stat);
                 return text.charAt(text.lastIndexOf(')') + 2) == 'T';
             }
-            Process ps = new ProcessBuilder("ps", "-o", "state=", "-p", Long.toString(pid)).start();
-            ps.getOutputStream().close();
-            return new String(ps.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                    .strip()
-                    .startsWith("T");
+            List<String> ps = List.of("ps", "-o", "state=", "-p", Long.toString(pid));
+            return CommandOutput.withoutErrors(ps).text().startsWith("T");
         } catch (IOException e) {
             return false;
         }

@@ -24,11 +24,7 @@ public final class OrphanGuard implements AutoCloseable {
     private final String mark;
     private final Process shell;
 
-    /**
-     * Starts the guard shell.
-     *
-     * @param mark a value unique on this machine, such as the run directory
-     */
+    /** Starts the guard shell. The mark must be unique on this machine, such as the run directory. */
     public OrphanGuard(String mark) throws IOException {
         this.mark = mark;
         // With setsid, the shell survives a signal to this JVM's process group.

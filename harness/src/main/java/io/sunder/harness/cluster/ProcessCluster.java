@@ -56,12 +56,11 @@ public final class ProcessCluster extends BrokerCluster {
             Map<Node, Map<Target, NodeLaunch>> commands = new HashMap<>();
             for (Node node : spec.topology().hosts()) {
                 commands.put(node, prepare(node, spec, claim.addresses(), programs, directory));
-                if (node.isBroker() && spec.faultSupport().diskBytes().isPresent()) {
-                    long bytes = spec.faultSupport().diskBytes().getAsLong();
-                    disks.put(
-                            node,
-                            MountedDisk.mount(
-                                    node, NodeFiles.of(directory, node).data(), bytes));
+                if (node.isBroker()) {
+                    Path data = NodeFiles.of(directory, node).data();
+                    spec.faultSupport()
+                            .diskBytes()
+                            .ifPresent(bytes -> disks.put(node, MountedDisk.mount(node, data, bytes)));
                 }
             }
             // Created last, so that an earlier failure leaves no record to delete.
@@ -93,7 +92,6 @@ public final class ProcessCluster extends BrokerCluster {
         files.write(programs.get(0).target().files(layout, spec.propertiesOf(node)), addresses.hosts(node));
         Map<Target, NodeLaunch> commands = new HashMap<>();
         for (NodeProgram program : programs) {
-
             commands.put(program.target(), program.commandFor(layout, spec, files, cluster));
         }
         return commands;

@@ -29,11 +29,7 @@ public record ProcessIdentity(long pid, String start) {
                 .map(instant -> new ProcessIdentity(pid, "epoch-ms:" + instant.toEpochMilli()));
     }
 
-    /**
-     * Returns the identity of this JVM.
-     *
-     * @throws ClusterException if the start time is unavailable on this machine
-     */
+    /** Returns the identity of this JVM, or throws {@link ClusterException} if its start time is unavailable. */
     public static ProcessIdentity ofThisProcess() {
         long pid = ProcessHandle.current().pid();
         return of(pid).orElseThrow(() ->

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.io.function.IORunnable;
 
 /**
  * A file that lists a cluster's processes, so that a later run can kill those that outlive their harness. Normally only
@@ -19,7 +20,7 @@ import java.util.Optional;
  * <p>The file has one line for the harness and one for every node process, in the form {@code harness|NODE PID START}.
  * It is append-only. A torn last line is skipped: its node exits because the same crash closed its pipe.
  */
-final class ProcessRecord {
+record ProcessRecord(Path file) {
     private static final String SUFFIX = ".run";
     private static final String HARNESS = "harness";
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
@@ -39,12 +40,6 @@ final class ProcessRecord {
         }
     }
 
-    private final Path file;
-
-    private ProcessRecord(Path file) {
-        this.file = file;
-    }
-
     static Path directoryIn(Path cacheDirectory) {
         return cacheDirectory.resolve("runs");
     }
@@ -53,34 +48,20 @@ final class ProcessRecord {
     static ProcessRecord create(Path cacheDirectory, int clusterNumber) {
         ProcessIdentity self = ProcessIdentity.ofThisProcess();
         Path directory = directoryIn(cacheDirectory);
-        Path file = directory.resolve(self.pid() + "-" + clusterNumber + SUFFIX);
-        try {
+        ProcessRecord record = new ProcessRecord(directory.resolve(self.pid() + "-" + clusterNumber + SUFFIX));
+        record.write(() -> {
             Files.createDirectories(directory);
-            AtomicFile.write(file, new RecordedProcess(HARNESS, self).line());
-            return new ProcessRecord(file);
-        } catch (IOException e) {
-            throw unwritable(file, e);
-        }
+            AtomicFile.write(record.file, new RecordedProcess(HARNESS, self).line());
+        });
+        return record;
     }
 
     void add(String node, ProcessIdentity process) {
-        try {
-            Files.writeString(file, new RecordedProcess(node, process).line(), StandardOpenOption.APPEND);
-        } catch (IOException e) {
-            throw unwritable(file, e);
-        }
+        write(() -> Files.writeString(file, new RecordedProcess(node, process).line(), StandardOpenOption.APPEND));
     }
 
     void delete() {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            throw unwritable(file, e);
-        }
-    }
-
-    Path file() {
-        return file;
+        write(() -> Files.deleteIfExists(file));
     }
 
     /**
@@ -121,7 +102,7 @@ final class ProcessRecord {
         List<String> messages = new ArrayList<>();
         for (RecordedProcess node : entries()) {
             if (!node.name().equals(HARNESS) && node.process().isAlive()) {
-                kill(node);
+                kill(node.name(), node.process());
                 messages.add("killed " + node.name() + " (pid " + node.process().pid()
                         + "), left behind by a harness that has exited");
             }
@@ -129,19 +110,11 @@ final class ProcessRecord {
         return messages;
     }
 
-    private static void kill(RecordedProcess node) {
-        ProcessHandle.of(node.process().pid()).ifPresent(ProcessHandle::destroyForcibly);
-        try {
-            boolean exited =
-                    Deadline.after(KILL_TIMEOUT).await(() -> !node.process().isAlive(), Duration.ofMillis(10));
-            if (!exited) {
-                throw new ClusterException(
-                        node.name() + " (pid " + node.process().pid()
-                                + "), left behind by an earlier run, did not exit after SIGKILL; kill it manually");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while killing " + node.name(), e);
+    private static void kill(String node, ProcessIdentity process) {
+        ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroyForcibly);
+        if (!Deadline.after(KILL_TIMEOUT).await(() -> !process.isAlive(), Duration.ofMillis(10), "killing " + node)) {
+            throw new ClusterException(node + " (pid " + process.pid()
+                    + "), left behind by an earlier run, did not exit after SIGKILL; kill it manually");
         }
     }
 
@@ -155,10 +128,14 @@ final class ProcessRecord {
         }
     }
 
-    private static ClusterException unwritable(Path file, IOException e) {
-        return new ClusterException(
-                "the record of running nodes " + file + " cannot be written: " + IoReason.of(e)
-                        + "; free disk space or make it writable",
-                e);
+    private void write(IORunnable change) {
+        try {
+            change.run();
+        } catch (IOException e) {
+            throw new ClusterException(
+                    "the record of running nodes " + file + " cannot be written: " + IoReason.of(e)
+                            + "; free disk space or make it writable",
+                    e);
+        }
     }
 }

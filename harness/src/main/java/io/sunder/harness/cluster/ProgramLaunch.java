@@ -5,14 +5,13 @@ import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Topology;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Starts the program of a target file. The program does not cooperate with Sunder, so it runs in its own process group,
@@ -23,10 +22,7 @@ import java.util.stream.Stream;
  *     connect to each other
  */
 record ProgramLaunch(NodeRecipe recipe, NodeFiles files, List<String> hostsWrapper) implements NodeLaunch {
-    /**
-     * The guard runs outside the group, so that a pause does not suspend it. Its pipe also closes when the program
-     * exits.
-     */
+    /** The guard runs outside the group, so a pause does not suspend it. Its pipe also closes if the program exits. */
     private static final String GUARDED = """
             cd "$1" && shift || exit
             exec 3<&0 </dev/null
@@ -38,11 +34,7 @@ record ProgramLaunch(NodeRecipe recipe, NodeFiles files, List<String> hostsWrapp
 
     private static final String BIND_HOSTS = "mount --bind \"$1\" /etc/hosts && shift && exec \"$@\"";
 
-    /**
-     * Writes the node's files.
-     *
-     * @throws ClusterException if the node needs its own hosts file and the kernel does not allow that
-     */
+    /** Writes the node's files. Throws {@link ClusterException} if a required mount namespace is not allowed. */
     static ProgramLaunch prepare(NodeRecipe recipe, Node node, NodeFiles files, Addresses addresses) {
         files.write(recipe.files(), addresses.hosts(node));
         boolean connects = addresses.topology().ports().values().stream()
@@ -60,10 +52,9 @@ record ProgramLaunch(NodeRecipe recipe, NodeFiles files, List<String> hostsWrapp
             for (String namespaces : List.of("-m", "-rm")) {
                 List<String> command =
                         List.of(unshare, namespaces, "/bin/sh", "-c", BIND_HOSTS, "sunder-node", hosts.toString());
-                Process trial =
-                        new ProcessBuilder(command).redirectErrorStream(true).start();
-                error = new String(trial.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-                if (trial.onExit().join().exitValue() == 0) {
+                CommandOutput attempt = CommandOutput.of(command);
+                error = attempt.text();
+                if (attempt.status() == 0) {
                     return command;
                 }
             }
@@ -81,20 +72,11 @@ record ProgramLaunch(NodeRecipe recipe, NodeFiles files, List<String> hostsWrapp
     public Process launch(List<String> commandPrefix, Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(environment);
         all.putAll(recipe.environment());
-        return NodeLaunch.start(
-                Stream.of(
-                                commandPrefix,
-                                hostsWrapper,
-                                List.of(
-                                        "/bin/sh",
-                                        "-c",
-                                        GUARDED,
-                                        "sunder-node",
-                                        files.directory().toString()),
-                                recipe.command())
-                        .flatMap(List::stream)
-                        .toList(),
-                files,
-                all);
+        List<String> command = new ArrayList<>(commandPrefix);
+        command.addAll(hostsWrapper);
+        command.addAll(List.of(
+                "/bin/sh", "-c", GUARDED, "sunder-node", files.directory().toString()));
+        command.addAll(recipe.command());
+        return NodeLaunch.start(command, files, all);
     }
 }

@@ -8,7 +8,6 @@ import io.sunder.harness.target.Target.NotReady;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -22,11 +21,7 @@ final class Readiness {
     private final Function<Node, InetSocketAddress> listener;
     private Optional<NotReady> notReady = Optional.empty();
 
-    /**
-     * Creates a check of the given nodes.
-     *
-     * @param listener returns the address at which to query a broker
-     */
+    /** Creates a check of the given nodes. {@code listener} returns the address at which to query a broker. */
     Readiness(Target target, Collection<ClusterNode> nodes, Function<Node, InetSocketAddress> listener) {
         this.target = target;
         this.nodes = nodes;
@@ -41,26 +36,23 @@ final class Readiness {
      * @throws NeverReadyException if the timeout expires
      */
     void await(String failure, Duration timeout) {
-        List<Node> members = nodes.stream().map(ClusterNode::node).toList();
         try {
-            boolean ready = Deadline.after(timeout)
-                    .await(
-                            () -> {
-                                requireAlive(failure);
-                                notReady = nodes.stream()
-                                        .flatMap(node -> node.unmetCondition().stream())
-                                        .findFirst()
-                                        .or(() -> target.checkReady(members, listener));
-                                return notReady.isEmpty();
-                            },
-                            POLL_INTERVAL);
-            if (!ready) {
+            if (!Deadline.after(timeout).await(() -> isReady(failure), POLL_INTERVAL)) {
                 throw new NeverReadyException(failure + " after " + timeout.toMillis() + " ms: " + reason(), logs());
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while waiting: " + failure + ": " + reason(), e);
+            throw ClusterException.interrupted("waiting: " + failure + ": " + reason(), e);
         }
+    }
+
+    private boolean isReady(String failure) {
+        requireAlive(failure);
+        notReady = nodes.stream()
+                .flatMap(node -> node.unmetCondition().stream())
+                .findFirst()
+                .or(() ->
+                        target.checkReady(nodes.stream().map(ClusterNode::node).toList(), listener));
+        return notReady.isEmpty();
     }
 
     private String reason() {

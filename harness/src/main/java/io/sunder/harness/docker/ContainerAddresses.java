@@ -19,17 +19,13 @@ final class ContainerAddresses extends Addresses {
     private static final int FIRST_INDEX = 2;
 
     private final Subnet subnet;
-    private final IntFunction<InetSocketAddress> outside;
+    private final IntFunction<InetSocketAddress> hostAddressOfPort;
 
-    /**
-     * Creates the addresses of one cluster.
-     *
-     * @param outside maps a port of the client engine to the address at which the harness reaches it
-     */
-    ContainerAddresses(Subnet subnet, Topology topology, IntFunction<InetSocketAddress> outside) {
+    /** Takes a function that maps a port of the client engine to the address at which the harness reaches it. */
+    ContainerAddresses(Subnet subnet, Topology topology, IntFunction<InetSocketAddress> hostAddressOfPort) {
         super(topology);
         this.subnet = subnet;
-        this.outside = outside;
+        this.hostAddressOfPort = hostAddressOfPort;
         // Fail early if the network is too small.
         clientEngine();
     }
@@ -69,6 +65,6 @@ final class ContainerAddresses extends Addresses {
 
     @Override
     public InetSocketAddress addressFromHarness(Node broker, Purpose purpose) {
-        return outside.apply(port(broker, purpose));
+        return hostAddressOfPort.apply(port(broker, purpose));
     }
 }

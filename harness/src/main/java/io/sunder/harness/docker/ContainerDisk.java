@@ -1,11 +1,12 @@
 package io.sunder.harness.docker;
 
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
-import io.sunder.harness.docker.DockerDaemon.CommandResult;
+import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import java.util.List;
@@ -45,17 +46,14 @@ final class ContainerDisk implements ClusterNode.NodeDisk {
         }
         String name = network.name() + "-" + node.name() + "-disk";
         String options = "size=" + support.diskBytes().getAsLong() + ",mode=755";
-        network.daemon()
-                .execute(
-                        "create volume " + name + " in memory",
-                        () -> network.daemon()
-                                .client()
-                                .createVolumeCmd()
-                                .withName(name)
-                                .withDriver("local")
-                                .withDriverOpts(Map.of("type", "tmpfs", "device", "tmpfs", "o", options))
-                                .withLabels(network.labels())
-                                .exec());
+        DockerDaemon daemon = network.daemon();
+        daemon.call(
+                "create volume " + name + " in memory",
+                docker -> docker.createVolumeCmd()
+                        .withName(name)
+                        .withDriver("local")
+                        .withDriverOpts(Map.of("type", "tmpfs", "device", "tmpfs", "o", options))
+                        .withLabels(network.labels()));
         ContainerDisk disk = new ContainerDisk(network, images.nodes(), name);
         disk.mount();
         return Optional.of(disk);
@@ -67,23 +65,13 @@ final class ContainerDisk implements ClusterNode.NodeDisk {
     }
 
     private synchronized void mount() {
-        keeper = daemon.call(
-                "create container " + name,
-                () -> daemon.client()
-                        .createContainerCmd(image)
-                        .withName(name)
-                        .withLabels(network.labels())
-                        .withUser("0:0")
-                        .withEntrypoint("/bin/sh", "-c", "exec cat")
-                        .withStdinOpen(true)
-                        .withHostConfig(HostConfig.newHostConfig()
-                                .withNetworkMode("none")
-                                .withBinds(bind()))
-                        .exec()
-                        .getId());
-        daemon.execute(
-                "start container " + name,
-                () -> daemon.client().startContainerCmd(keeper).exec());
+        HostConfig host = HostConfig.newHostConfig().withNetworkMode("none").withBinds(bind());
+        CreateContainerCmd command = network.containerCommand(image, name, host)
+                .withUser("0:0")
+                .withEntrypoint("/bin/sh", "-c", "exec cat")
+                .withStdinOpen(true);
+        keeper = daemon.call("create container " + name, docker -> command).getId();
+        daemon.call("start container " + name, docker -> docker.startContainerCmd(keeper));
     }
 
     /** Empties the disk. No other container may have it mounted. */
@@ -94,34 +82,26 @@ final class ContainerDisk implements ClusterNode.NodeDisk {
 
     @Override
     public synchronized void fill() {
-        CommandResult last = write();
-        for (int attempt = 2; attempt <= ATTEMPTS && !isFull(last); attempt++) {
-            last = write();
+        for (int attempt = 1; ; attempt++) {
+            CommandOutput written = inKeeper("cat /dev/zero >>" + BALLAST);
+            if (written.status() != 0 && written.text().contains(NO_SPACE)) {
+                return;
+            }
+            if (attempt == ATTEMPTS) {
+                throw new ClusterException("the disk " + name + " cannot be filled: " + written.text());
+            }
         }
-        if (!isFull(last)) {
-            throw new ClusterException(
-                    "the disk " + name + " cannot be filled: " + last.output().strip());
-        }
-    }
-
-    private CommandResult write() {
-        return inKeeper("cat /dev/zero >>" + BALLAST);
-    }
-
-    private static boolean isFull(CommandResult written) {
-        return written.code() != 0 && written.output().contains(NO_SPACE);
     }
 
     @Override
     public synchronized void free() {
-        CommandResult emptied = inKeeper("if [ -e " + BALLAST + " ]; then : >" + BALLAST + "; fi");
-        if (emptied.code() != 0) {
-            throw new ClusterException(
-                    "the disk " + name + " cannot be freed: " + emptied.output().strip());
+        CommandOutput emptied = inKeeper("if [ -e " + BALLAST + " ]; then : >" + BALLAST + "; fi");
+        if (emptied.status() != 0) {
+            throw new ClusterException("the disk " + name + " cannot be freed: " + emptied.text());
         }
     }
 
-    private CommandResult inKeeper(String script) {
+    private CommandOutput inKeeper(String script) {
         return daemon.run(keeper, "write to the disk " + name, List.of("/bin/sh", "-c", script));
     }
 }

@@ -1,18 +1,16 @@
 package io.sunder.harness.docker;
 
-import com.github.dockerjava.api.exception.NotFoundException;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.histories.history.IoReason;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -20,16 +18,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /** Copies files into and out of a container, which need not be running. */
-final class ContainerFiles {
+record ContainerFiles(DockerDaemon daemon, String container) {
     private static final int BLOCK_BYTES = 64 * 1024;
-
-    private final DockerDaemon daemon;
-    private final String container;
-
-    ContainerFiles(DockerDaemon daemon, String container) {
-        this.daemon = daemon;
-        this.container = container;
-    }
 
     /**
      * Writes small files to a directory, creating it and its parents.
@@ -38,54 +28,42 @@ final class ContainerFiles {
      * @param contents file contents by name; a name that ends in a slash is an empty directory
      */
     void put(String directory, Map<String, byte[]> contents) {
-        try {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes, StandardCharsets.UTF_8.name())) {
-                for (Map.Entry<String, byte[]> file : contents.entrySet()) {
-                    TarArchiveEntry entry = new TarArchiveEntry(directory.substring(1) + "/" + file.getKey());
-                    entry.setMode(file.getKey().endsWith("/") ? 0777 : 0644);
-                    entry.setSize(file.getValue().length);
-                    tar.putArchiveEntry(entry);
-                    tar.write(file.getValue());
-                    tar.closeArchiveEntry();
-                }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes, StandardCharsets.UTF_8.name())) {
+            for (Map.Entry<String, byte[]> file : contents.entrySet()) {
+                TarArchiveEntry entry = new TarArchiveEntry(directory.substring(1) + "/" + file.getKey());
+                entry.setMode(file.getKey().endsWith("/") ? 0777 : 0644);
+                entry.setSize(file.getValue().length);
+                tar.putArchiveEntry(entry);
+                tar.write(file.getValue());
+                tar.closeArchiveEntry();
             }
-            daemon.execute(
-                    "copy files into container " + container,
-                    () -> daemon.client()
-                            .copyArchiveToContainerCmd(container)
-                            .withRemotePath("/")
-                            .withTarInputStream(new ByteArrayInputStream(bytes.toByteArray()))
-                            .exec());
         } catch (IOException e) {
             throw new ClusterException(
                     "files for container " + container + " cannot be archived: " + IoReason.of(e), e);
         }
+        daemon.call(
+                "copy files into container " + container,
+                docker -> docker.copyArchiveToContainerCmd(container)
+                        .withRemotePath("/")
+                        .withTarInputStream(new ByteArrayInputStream(bytes.toByteArray())));
     }
 
     /** Copies the contents of a local directory into a directory of the container. */
     void putTree(Path source, String directory) {
-        daemon.execute(
+        daemon.call(
                 "copy " + source + " into container " + container,
-                () -> daemon.client()
-                        .copyArchiveToContainerCmd(container)
+                docker -> docker.copyArchiveToContainerCmd(container)
                         .withHostResource(source.toString())
                         .withDirChildrenOnly(true)
-                        .withRemotePath(directory)
-                        .exec());
+                        .withRemotePath(directory));
     }
 
     /** Returns the content of a small file; empty if the file does not exist. */
     Optional<byte[]> read(String file) {
-        Optional<InputStream> archive = daemon.call("copy " + file + " out of container " + container, () -> {
-            try {
-                return Optional.of(daemon.client()
-                        .copyArchiveFromContainerCmd(container, file)
-                        .exec());
-            } catch (NotFoundException e) {
-                return Optional.empty();
-            }
-        });
+        Optional<InputStream> archive = daemon.callIfExists(
+                "copy " + file + " out of container " + container,
+                docker -> docker.copyArchiveFromContainerCmd(container, file));
         if (archive.isEmpty()) {
             return Optional.empty();
         }
@@ -96,18 +74,11 @@ final class ContainerFiles {
         }
     }
 
-    /**
-     * Copies the contents of a directory out of the container, overwriting existing files.
-     *
-     * @param directory an absolute path in the container
-     * @param target the local destination
-     */
+    /** Copies the contents of a container directory, given by its absolute path, over the files in a local one. */
     void fetch(String directory, Path target) {
         try (InputStream in = daemon.call(
                         "copy " + directory + " out of container " + container,
-                        () -> daemon.client()
-                                .copyArchiveFromContainerCmd(container, directory)
-                                .exec());
+                        docker -> docker.copyArchiveFromContainerCmd(container, directory));
                 TarArchiveInputStream tar = new TarArchiveInputStream(in, StandardCharsets.UTF_8.name())) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 // The first path element is the directory itself.
@@ -133,25 +104,20 @@ final class ContainerFiles {
 
     /** Writes a sparse file by skipping zero blocks. Kafka's index files have 10 MB each but are almost empty. */
     private static void writeSparse(InputStream in, Path file) throws IOException {
-        try (FileChannel out = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+            out.setLength(0);
             byte[] block = new byte[BLOCK_BYTES];
             byte[] zeros = new byte[BLOCK_BYTES];
-            long position = 0;
             for (int read = in.readNBytes(block, 0, BLOCK_BYTES);
                     read > 0;
                     read = in.readNBytes(block, 0, BLOCK_BYTES)) {
-                if (java.util.Arrays.mismatch(block, 0, read, zeros, 0, read) >= 0) {
-                    ByteBuffer bytes = ByteBuffer.wrap(block, 0, read);
-                    while (bytes.hasRemaining()) {
-                        out.write(bytes, position + bytes.position());
-                    }
+                if (Arrays.equals(block, 0, read, zeros, 0, read)) {
+                    out.seek(out.getFilePointer() + read);
+                } else {
+                    out.write(block, 0, read);
                 }
-                position += read;
             }
-            if (out.size() < position) {
-                out.write(ByteBuffer.wrap(zeros, 0, 1), position - 1);
-            }
+            out.setLength(out.getFilePointer());
         }
     }
 }

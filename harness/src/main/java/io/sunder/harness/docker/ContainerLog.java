@@ -1,6 +1,7 @@
 package io.sunder.harness.docker;
 
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Frame;
 import io.sunder.harness.target.ClusterException;
 import java.io.IOException;
@@ -26,7 +27,7 @@ final class ContainerLog {
     private final String container;
     private final Path file;
     private final long startPosition;
-    private @Nullable LogCopy copy;
+    private @Nullable OutputCopy copy;
 
     ContainerLog(DockerDaemon daemon, String container, Path file) {
         this.daemon = daemon;
@@ -42,17 +43,16 @@ final class ContainerLog {
             FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             out.truncate(startPosition);
             out.position(startPosition);
-            LogCopy started = new LogCopy(Channels.newOutputStream(out));
-            copy = started;
-            daemon.call(
-                    "read the log of container " + container,
-                    () -> daemon.client()
-                            .logContainerCmd(container)
-                            .withStdOut(true)
-                            .withStdErr(true)
-                            .withFollowStream(true)
-                            .withTailAll()
-                            .exec(started));
+            copy = new OutputCopy(Channels.newOutputStream(out));
+            daemon.client()
+                    .logContainerCmd(container)
+                    .withStdOut(true)
+                    .withStdErr(true)
+                    .withFollowStream(true)
+                    .withTailAll()
+                    .exec(copy);
+        } catch (DockerException e) {
+            throw daemon.failure("read the log of container " + container, e);
         } catch (IOException e) {
             throw new ClusterException("the log " + file + " cannot be written: " + e, e);
         }
@@ -60,7 +60,7 @@ final class ContainerLog {
 
     /** Waits until all output of the exited container is in the file. */
     synchronized void awaitEnd() {
-        LogCopy current = copy;
+        OutputCopy current = copy;
         if (current == null) {
             return;
         }
@@ -80,11 +80,11 @@ final class ContainerLog {
         copy = null;
     }
 
-    /** Writes each frame as it arrives. */
-    private static final class LogCopy extends ResultCallback.Adapter<Frame> {
+    /** Writes each frame of a container's output to a stream as it arrives. */
+    static final class OutputCopy extends ResultCallback.Adapter<Frame> {
         private final OutputStream out;
 
-        LogCopy(OutputStream out) {
+        OutputCopy(OutputStream out) {
             this.out = out;
         }
 

@@ -14,8 +14,6 @@ import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeLayout;
 import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
-import io.sunder.histories.history.IoReason;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +88,9 @@ final class ContainerSetup {
         boolean adjustableClock = spec.faultSupport().adjustableClocks();
         contents.put(LAUNCHER, NodeJar.content());
         if (adjustableClock) {
-            contents.put(LIBRARY, read(NodeClock.findLibrary()));
+            Path library = NodeClock.findLibrary();
+            contents.put(
+                    LIBRARY, ClusterException.wrapIo(library + " cannot be read", () -> Files.readAllBytes(library)));
             setClock(Duration.ZERO);
             environment.putAll(CLOCK.environment());
         }
@@ -102,14 +102,6 @@ final class ContainerSetup {
 
     Optional<NodeRecipe> recipe() {
         return recipe;
-    }
-
-    private static byte[] read(Path file) {
-        try {
-            return Files.readAllBytes(file);
-        } catch (IOException e) {
-            throw new ClusterException(file + " cannot be read: " + IoReason.of(e), e);
-        }
     }
 
     /**
@@ -176,22 +168,17 @@ final class ContainerSetup {
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE));
         disk.ifPresent(each -> host.withBinds(each.bind()));
         String image = recipe.flatMap(NodeRecipe::image).orElseGet(() -> images.nodes(program));
-        CreateContainerCmd command = daemon.client()
-                .createContainerCmd(image)
-                .withName(name())
+        CreateContainerCmd command = network.containerCommand(image, name(), host)
                 .withHostName(node.name())
-                .withLabels(network.labels())
                 .withUser("0:0")
                 .withIpv4Address(addresses.bindAddress(node).getHostAddress())
                 .withWorkingDir(HOME)
                 .withEntrypoint(recipe.map(NodeRecipe::commandInImage).orElse(List.of("/bin/sh", HOME + "/start.sh")))
                 .withEnv(environment.entrySet().stream()
                         .map(entry -> entry.getKey() + "=" + entry.getValue())
-                        .toList())
-                .withHostConfig(host);
-        String id = daemon.call(
-                "create the container of " + node + " from image " + image,
-                () -> command.exec().getId());
+                        .toList());
+        String id = daemon.call("create the container of " + node + " from image " + image, docker -> command)
+                .getId();
         new ContainerFiles(daemon, id).put(HOME, contents);
         return id;
     }

@@ -13,6 +13,7 @@ import io.sunder.harness.target.KafkaConfiguration;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.toxiproxy.EngineAddress;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,9 +103,7 @@ public final class DockerCluster extends BrokerCluster {
                 + id.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "").substring(0, 12);
     }
 
-    /**
-     * Starts one engine for each node's outgoing links and one for the client links, keyed by the links' {@code from}.
-     */
+    /** Starts one engine for each node's outgoing links and one for the client links, keyed by link source. */
     private static void startEngines(
             RunNetwork network,
             ContainerAddresses addresses,
@@ -112,18 +111,12 @@ public final class DockerCluster extends BrokerCluster {
             long seed,
             Map<String, EngineContainer> engines) {
         for (Node node : addresses.nodes()) {
-            if (addresses.links().stream().noneMatch(link -> link.id().from().equals(Integer.toString(node.id())))) {
-                continue;
+            String from = Integer.toString(node.id());
+            if (addresses.links().stream().anyMatch(link -> link.id().from().equals(from))) {
+                long engineSeed = new SplittableRandom(seed).nextLong() + node.id();
+                InetAddress address = addresses.engine(node);
+                engines.put(from, EngineContainer.start(network, images, node.name(), address, List.of(), engineSeed));
             }
-            engines.put(
-                    Integer.toString(node.id()),
-                    EngineContainer.start(
-                            network,
-                            images,
-                            node.name(),
-                            addresses.engine(node),
-                            List.of(),
-                            new SplittableRandom(seed).nextLong() + node.id()));
         }
         List<Integer> published = new ArrayList<>();
         for (Node broker : addresses.brokers()) {
@@ -162,9 +155,7 @@ public final class DockerCluster extends BrokerCluster {
                         Map.Entry::getKey, entry -> entry.getValue().sockets()));
     }
 
-    /**
-     * Does nothing: links inside the run's network cannot be probed from here. Nodes without links never become ready.
-     */
+    /** Links inside the run's network cannot be probed from here. Nodes without links never become ready. */
     @Override
     protected void requireLinks() {}
 

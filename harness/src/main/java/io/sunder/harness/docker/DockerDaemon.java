@@ -1,11 +1,12 @@
 package io.sunder.harness.docker;
 
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.ExecCreateCmdResponse;
+import com.github.dockerjava.api.command.SyncDockerCmd;
 import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.model.Frame;
+import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Version;
+import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.target.ClusterException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,10 +17,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
@@ -40,22 +42,14 @@ public final class DockerDaemon {
 
     private final long lowSpaceBytes;
 
-    /**
-     * Wraps a connected client.
-     *
-     * @param lowSpaceBytes the free space below which errors mention the daemon's disk as a possible cause
-     */
+    /** Wraps a connected client. Errors mention the daemon's disk if it has less than {@code lowSpaceBytes} free. */
     DockerDaemon(DockerClient client, String version, long lowSpaceBytes) {
         this.client = client;
         this.version = version;
         this.lowSpaceBytes = lowSpaceBytes;
     }
 
-    /**
-     * Connects to a daemon.
-     *
-     * @throws ClusterException if no daemon responds, access is denied, or the daemon is too old
-     */
+    /** Connects to a daemon. Throws {@link ClusterException} if it does not respond, denies access, or is too old. */
     public static DockerDaemon connect() {
         requireSocket();
         try {
@@ -79,27 +73,19 @@ public final class DockerDaemon {
     /** Detects a missing or inaccessible socket before contacting the daemon. */
     private static void requireSocket() {
         String host = System.getenv().getOrDefault("DOCKER_HOST", "");
+        Predicate<Path> mayOpen = path -> Files.isReadable(path) && Files.isWritable(path);
         if (host.startsWith("unix://")) {
-            requireSocket(Path.of(host.substring("unix://".length())));
+            requireSocket(Path.of(host.substring("unix://".length())), mayOpen);
         } else if (host.isEmpty() && Files.exists(DEFAULT_SOCKET)) {
-            requireSocket(DEFAULT_SOCKET);
+            requireSocket(DEFAULT_SOCKET, mayOpen);
         }
     }
 
-    private static void requireSocket(Path socket) {
-        requireSocket(socket, path -> Files.isReadable(path) && Files.isWritable(path));
-    }
-
-    /**
-     * Requires a socket that exists and is accessible.
-     *
-     * @param mayOpen tests whether this user may read and write the socket
-     */
+    /** Requires a socket that exists and that this user may read and write, as tested by {@code mayOpen}. */
     static void requireSocket(Path socket, Predicate<Path> mayOpen) {
         if (!Files.exists(socket)) {
             throw new ClusterException("no Docker daemon: DOCKER_HOST names " + socket
-                    + ", which does not exist; start the daemon,"
-                    + " or run with --runtime process");
+                    + ", which does not exist; start the daemon, or run with --runtime process");
         }
         if (!mayOpen.test(socket)) {
             throw new ClusterException("no permission to use Docker: " + socket + " cannot be opened by "
@@ -108,17 +94,12 @@ public final class DockerDaemon {
         }
     }
 
-    /**
-     * Testcontainers falls back to other daemons if the one in DOCKER_HOST does not respond. Rejects such a fallback.
-     */
+    /** Rejects the daemon that Testcontainers falls back to if the one in DOCKER_HOST does not respond. */
     private static void requireConfiguredHost(URI found) {
         String configured = System.getenv().getOrDefault("DOCKER_HOST", "");
-        boolean environmentDecides = TestcontainersConfiguration.getInstance()
-                        .getUserProperty("docker.host", "")
-                        .isEmpty()
-                && TestcontainersConfiguration.getInstance()
-                        .getUserProperty("tc.host", "")
-                        .isEmpty();
+        TestcontainersConfiguration settings = TestcontainersConfiguration.getInstance();
+        boolean environmentDecides = settings.getUserProperty("docker.host", "").isEmpty()
+                && settings.getUserProperty("tc.host", "").isEmpty();
         if (environmentDecides && !configured.isEmpty() && !found.equals(URI.create(configured))) {
             throw new ClusterException("no Docker daemon responds at DOCKER_HOST=" + configured + " (one does at "
                     + found + "); start that one, unset DOCKER_HOST, or run with --runtime process");
@@ -150,61 +131,48 @@ public final class DockerDaemon {
      * @param action describes the request in an error message, such as {@code start broker-1}
      * @throws ClusterException with the daemon's message if the request fails
      */
-    public <T> T call(String action, Supplier<T> request) {
+    public <T> T call(String action, Function<DockerClient, SyncDockerCmd<T>> request) {
         try {
-            return request.get();
+            return request.apply(client).exec();
         } catch (DockerException e) {
             throw failure(action, e);
         }
     }
 
-    /** Like {@link #call}, for a request without a result. */
-    public void execute(String action, Runnable request) {
+    /** Like {@link #call}, but returns empty if the container, file or other subject of the request does not exist. */
+    <T> Optional<T> callIfExists(String action, Function<DockerClient, SyncDockerCmd<T>> request) {
         try {
-            request.run();
+            return Optional.ofNullable(request.apply(client).exec());
+        } catch (NotFoundException e) {
+            return Optional.empty();
         } catch (DockerException e) {
             throw failure(action, e);
         }
     }
 
-    /** The exit code and the combined output of a command in a container. */
-    record CommandResult(long code, String output) {}
-
-    /**
-     * Runs a command in a running container, as the container's user, and waits for it to exit.
-     *
-     * @param action describes the command in an error message
-     */
-    CommandResult run(String container, String action, List<String> command) {
+    /** Runs a command in a running container as the container's user, and returns its combined output. */
+    CommandOutput run(String container, String action, List<String> command) {
         ExecCreateCmdResponse exec = call(
                 action,
-                () -> client.execCreateCmd(container)
+                docker -> docker.execCreateCmd(container)
                         .withAttachStdout(true)
                         .withAttachStderr(true)
-                        .withCmd(command.toArray(String[]::new))
-                        .exec());
+                        .withCmd(command.toArray(String[]::new)));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            boolean complete = client.execStartCmd(exec.getId())
-                    .exec(new ResultCallback.Adapter<Frame>() {
-                        @Override
-                        public void onNext(Frame frame) {
-                            out.writeBytes(frame.getPayload());
-                        }
-                    })
-                    .awaitCompletion(COMMAND_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            if (!complete) {
+            if (!client.execStartCmd(exec.getId())
+                    .exec(new ContainerLog.OutputCopy(out))
+                    .awaitCompletion(COMMAND_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new ClusterException("'" + command.get(0) + "' in container " + container + " timed out");
             }
         } catch (DockerException e) {
             throw failure(action, e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while trying to " + action, e);
+            throw ClusterException.interrupted("trying to " + action, e);
         }
-        Long code =
-                call(action, () -> client.inspectExecCmd(exec.getId()).exec().getExitCodeLong());
-        return new CommandResult(code == null ? -1 : code, out.toString(StandardCharsets.UTF_8));
+        Long code = call(action, docker -> docker.inspectExecCmd(exec.getId())).getExitCodeLong();
+        String text = out.toString(StandardCharsets.UTF_8).strip();
+        return new CommandOutput(code == null ? -1 : code.intValue(), text);
     }
 
     /** Converts a daemon error to a readable exception, with a hint if the daemon's disk is nearly full. */

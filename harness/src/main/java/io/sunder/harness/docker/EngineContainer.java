@@ -30,10 +30,11 @@ import java.util.TreeMap;
  * and the ports are published on all addresses.
  *
  * @param id the container id
- * @param outside the address at which the harness reaches each container port
+ * @param hostAddresses the address at which the harness reaches each container port
  * @param api the API address; the real Toxiproxy has no token
  */
-record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAddress> outside, EngineAddress api) {
+record EngineContainer(
+        DockerDaemon daemon, String id, Map<Integer, InetSocketAddress> hostAddresses, EngineAddress api) {
     private static final int API_PORT = 8474;
     private static final String LOOPBACK = "127.0.0.1";
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
@@ -80,13 +81,9 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
                 .withNetworkMode(network.id())
                 .withSysctls(FAST_CONNECT_FAILURE)
                 .withPortBindings(bindings(ports));
-        CreateContainerCmd command = daemon.client()
-                .createContainerCmd(images.links())
-                .withName(name)
-                .withLabels(network.labels())
+        CreateContainerCmd command = network.containerCommand(images.links(), name, host)
                 .withIpv4Address(address.getHostAddress())
-                .withExposedPorts(ports.stream().map(ExposedPort::tcp).toList())
-                .withHostConfig(host);
+                .withExposedPorts(ports.stream().map(ExposedPort::tcp).toList());
         String token = images.engine() == EngineKind.EMBEDDED ? EngineAddress.newToken() : "";
         switch (images.engine()) {
             case TOXIPROXY -> command.withCmd("-host=0.0.0.0", "-port=" + API_PORT, "-proxy-metrics");
@@ -96,14 +93,11 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
                 command.withCmd("0.0.0.0", Integer.toString(API_PORT), Long.toString(seed), "anywhere");
             }
         }
-        String id = daemon.call(
-                "create container " + name + " from image " + images.links(),
-                () -> command.exec().getId());
-        daemon.execute(
-                "start container " + name,
-                () -> daemon.client().startContainerCmd(id).exec());
-        Map<Integer, InetSocketAddress> outside = outside(daemon, id, ports);
-        return new EngineContainer(daemon, id, outside, new EngineAddress(hostAddress(outside, API_PORT), token));
+        String id = daemon.call("create container " + name + " from image " + images.links(), docker -> command)
+                .getId();
+        daemon.call("start container " + name, docker -> docker.startContainerCmd(id));
+        Map<Integer, InetSocketAddress> hostAddresses = hostAddresses(daemon, id, ports);
+        return new EngineContainer(daemon, id, hostAddresses, new EngineAddress(hostAddresses.get(API_PORT), token));
     }
 
     /** Lets the daemon choose the host ports. */
@@ -119,14 +113,12 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
         return override.isEmpty() || override.equals("localhost") ? LOOPBACK : override;
     }
 
-    private static Map<Integer, InetSocketAddress> outside(
+    private static Map<Integer, InetSocketAddress> hostAddresses(
             DockerDaemon daemon, String container, Collection<Integer> ports) {
-        InspectContainerResponse state = daemon.call(
-                "inspect container " + container,
-                () -> daemon.client().inspectContainerCmd(container).exec());
+        InspectContainerResponse state = inspect(daemon, container);
         Map<ExposedPort, Ports.Binding[]> bindings =
                 state.getNetworkSettings().getPorts().getBindings();
-        Map<Integer, InetSocketAddress> outside = new TreeMap<>();
+        Map<Integer, InetSocketAddress> hostAddresses = new TreeMap<>();
         for (int port : ports) {
             Ports.Binding[] bound = bindings.get(ExposedPort.tcp(port));
             if (bound == null || bound.length == 0) {
@@ -134,50 +126,40 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
                         + " no host port for its port " + port + "; is the container still running? ("
                         + state.getState().getStatus() + ")");
             }
-            outside.put(port, new InetSocketAddress(host(), Integer.parseInt(bound[0].getHostPortSpec())));
+            hostAddresses.put(port, new InetSocketAddress(host(), Integer.parseInt(bound[0].getHostPortSpec())));
         }
-        return outside;
+        return hostAddresses;
     }
 
     /** Returns the address at which the harness reaches a container port. */
     InetSocketAddress hostAddress(int port) {
-        return hostAddress(outside, port);
-    }
-
-    private static InetSocketAddress hostAddress(Map<Integer, InetSocketAddress> outside, int port) {
-        InetSocketAddress address = outside.get(port);
+        InetSocketAddress address = hostAddresses.get(port);
         if (address == null) {
-            throw new IllegalArgumentException("port " + port + " is not mapped; mapped ports: " + outside.keySet());
+            throw new IllegalArgumentException(
+                    "port " + port + " is not mapped; mapped ports: " + hostAddresses.keySet());
         }
         return address;
     }
 
     /** Returns the inspector of the engine's sockets. It works only for root, with a local daemon. */
     EngineSockets sockets() {
-        Long pid = inspect().getPidLong();
+        Long pid = inspect(daemon, id).getState().getPidLong();
         return pid == null || pid <= 0 ? EngineSockets.UNAVAILABLE : EngineSockets.ofNamespace(pid);
     }
 
-    private InspectContainerResponse.ContainerState inspect() {
-        return daemon.call(
-                "inspect container " + id,
-                () -> daemon.client().inspectContainerCmd(id).exec().getState());
+    private static InspectContainerResponse inspect(DockerDaemon daemon, String id) {
+        return daemon.call("inspect container " + id, docker -> docker.inspectContainerCmd(id));
     }
 
     /** Waits until the API responds. */
     void awaitReady() {
-        try {
-            if (!Deadline.after(READY_TIMEOUT).await(this::responds, POLL_INTERVAL)) {
-                throw new ClusterException(
-                        "the link engine in container " + id.substring(0, 12) + " does not respond at "
-                                + api + " (the container is " + inspect().getStatus() + "); see 'docker logs "
-                                + id.substring(0, 12)
-                                + "'. If its image is older than this Sunder, rebuild it: sunder setup images."
-                                + " If Docker is not on this machine, set TESTCONTAINERS_HOST_OVERRIDE to its host");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while waiting for a link engine", e);
+        if (!Deadline.after(READY_TIMEOUT).await(this::responds, POLL_INTERVAL, "waiting for a link engine")) {
+            String shortId = id.substring(0, 12);
+            String status = inspect(daemon, id).getState().getStatus();
+            throw new ClusterException("the link engine in container " + shortId + " does not respond at " + api
+                    + " (the container is " + status + "); see 'docker logs " + shortId
+                    + "'. If its image is older than this Sunder, rebuild it: sunder setup images."
+                    + " If Docker is not on this machine, set TESTCONTAINERS_HOST_OVERRIDE to its host");
         }
     }
 
@@ -192,10 +174,8 @@ record EngineContainer(DockerDaemon daemon, String id, Map<Integer, InetSocketAd
 
     /** Creates a proxy that is not part of the mesh, and so is never affected by faults. */
     void passThrough(String name, InetSocketAddress listen, InetSocketAddress upstream) {
-        try {
-            api.client().createProxy(name, LinkMesh.format(listen), LinkMesh.format(upstream));
-        } catch (IOException e) {
-            throw new ClusterException("the direct route to " + upstream + " cannot be created: " + e.getMessage(), e);
-        }
+        ClusterException.wrapIo(
+                "the direct route to " + upstream + " cannot be created",
+                () -> api.client().createProxy(name, LinkMesh.format(listen), LinkMesh.format(upstream)));
     }
 }

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.io.function.IOConsumer;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -50,21 +51,18 @@ public final class ImageBuilder {
      * @param source the file to copy, following links; empty for a directory or inline text
      * @param text the inline content; empty for a directory or a copied file
      */
-    record ContextEntry(String path, int mode, Optional<Path> source, Optional<String> text) {
+    record ContextEntry(String path, int mode, Optional<Path> source, String text) {
         static ContextEntry file(String path, Path source) {
-            return new ContextEntry(
-                    path,
-                    Files.isExecutable(source) ? EXECUTABLE_MODE : FILE_MODE,
-                    Optional.of(source),
-                    Optional.empty());
+            int mode = Files.isExecutable(source) ? EXECUTABLE_MODE : FILE_MODE;
+            return new ContextEntry(path, mode, Optional.of(source), "");
         }
 
         static ContextEntry text(String path, String text) {
-            return new ContextEntry(path, FILE_MODE, Optional.empty(), Optional.of(text));
+            return new ContextEntry(path, FILE_MODE, Optional.empty(), text);
         }
 
         static ContextEntry directory(String path, int mode) {
-            return new ContextEntry(path + "/", mode, Optional.empty(), Optional.empty());
+            return new ContextEntry(path + "/", mode, Optional.empty(), "");
         }
     }
 
@@ -72,12 +70,7 @@ public final class ImageBuilder {
     private final Path cache;
     private final ClusterProgress progress;
 
-    /**
-     * Creates a builder.
-     *
-     * @param cache the directory for cached class paths and temporary build contexts
-     * @param progress receives a message for each step
-     */
+    /** Creates a builder that keeps resolved class paths and temporary build contexts in the cache directory. */
     public ImageBuilder(DockerDaemon daemon, Path cache, ClusterProgress progress) {
         this.daemon = daemon;
         this.cache = cache;
@@ -89,13 +82,14 @@ public final class ImageBuilder {
      *
      * @param base an image with {@code java}, {@code sh} and {@code cat} on its path; empty to build one
      * @param toxiproxy a Linux {@code toxiproxy-server} binary to build an additional image from
-     * @param fresh whether to rebuild an existing Java runtime image
+     * @param rebuildRuntime whether to rebuild an existing Java runtime image
      * @return the image names, in build order
      * @throws ClusterException if a build fails
      */
-    public List<String> build(List<JvmTarget> targets, Optional<String> base, Optional<Path> toxiproxy, boolean fresh) {
+    public List<String> build(
+            List<JvmTarget> targets, Optional<String> base, Optional<Path> toxiproxy, boolean rebuildRuntime) {
         List<String> names = new ArrayList<>();
-        String baseImage = base.orElseGet(() -> java(fresh, names));
+        String baseImage = base.orElseGet(() -> java(rebuildRuntime, names));
         targets.forEach(target -> names.add(nodes(target, baseImage)));
         names.add(links(baseImage));
         toxiproxy.ifPresent(program -> names.add(build(
@@ -134,7 +128,7 @@ public final class ImageBuilder {
         String steps =
                 "COPY lib/ /opt/sunder/lib/\nRUN java -XX:DumpLoadedClassList=" + CLASS_LIST + " -cp " + classPath + " "
                         + EngineMain.class.getName() + " " + EngineMain.WARM_UP + " && " + archiveClasses(classPath);
-        return build(Images.LINKS, "links", baseImage, steps, ownClasses());
+        return build(Images.LINKS, "links", baseImage, steps, harnessClassPath());
     }
 
     /** Returns a command that creates the class data archive. A failure is ignored, because the archive is optional. */
@@ -148,9 +142,9 @@ public final class ImageBuilder {
         return "\"$(printf '%s:' " + directory + "/*.jar)\"";
     }
 
-    private String java(boolean fresh, List<String> names) {
+    private String java(boolean rebuildRuntime, List<String> names) {
         String name = "sunder/java:" + System.getProperty("java.version").replaceAll("[^A-Za-z0-9_.-]", "-");
-        if (!fresh && new ImageFinder(daemon, progress).isPresent(name)) {
+        if (!rebuildRuntime && new ImageFinder(daemon, progress).isPresent(name)) {
             return name;
         }
         progress.step("building a Java runtime with jlink");
@@ -165,7 +159,7 @@ public final class ImageBuilder {
     }
 
     /** Returns the harness's own class path, without test classes. */
-    private static List<ContextEntry> ownClasses() {
+    private static List<ContextEntry> harnessClassPath() {
         List<ContextEntry> entries = new ArrayList<>();
         int number = 0;
         for (String element : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
@@ -200,7 +194,7 @@ public final class ImageBuilder {
             Path archive = directory.resolve("context.tar");
             writeContext(entries, archive);
             try (InputStream in = Files.newInputStream(archive)) {
-                return daemon.client()
+                daemon.client()
                         .buildImageCmd(in)
                         .withTags(Set.of(name))
                         .withRemove(true)
@@ -216,17 +210,12 @@ public final class ImageBuilder {
         return name;
     }
 
-    /** An action that needs a temporary directory. */
-    private interface DirectoryAction {
-        String in(Path directory) throws IOException;
-    }
-
-    private String withTemporaryDirectory(DirectoryAction work) {
+    private void withTemporaryDirectory(IOConsumer<Path> work) {
         try {
             Files.createDirectories(cache);
             Path directory = Files.createTempDirectory(cache, "image-");
             try {
-                return work.in(directory);
+                work.accept(directory);
             } finally {
                 DirectoryTree.delete(directory);
             }
@@ -236,10 +225,7 @@ public final class ImageBuilder {
         }
     }
 
-    /**
-     * Writes the build context as a tar archive, skipping duplicate paths. A fixed modification time keeps Docker's
-     * cache valid.
-     */
+    /** Writes a tar archive without duplicate paths. A fixed modification time keeps the Docker build cache valid. */
     private static void writeContext(List<ContextEntry> entries, Path archive) throws IOException {
         Set<String> written = new HashSet<>();
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(archive));
@@ -254,7 +240,7 @@ public final class ImageBuilder {
     }
 
     private static void write(ContextEntry entry, TarArchiveOutputStream tar) throws IOException {
-        byte[] text = entry.text().orElse("").getBytes(StandardCharsets.UTF_8);
+        byte[] text = entry.text().getBytes(StandardCharsets.UTF_8);
         TarArchiveEntry header = new TarArchiveEntry(entry.path());
         header.setMode(entry.mode());
         header.setModTime(0);

@@ -3,7 +3,6 @@ package io.sunder.harness.docker;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.command.PullImageResultCallback;
 import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ContainerConfig;
 import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.target.ClusterException;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the images for a run. An image that the user names is always used. Otherwise the order of preference is a
@@ -44,7 +44,7 @@ public final class ImageFinder {
     public Images find(
             Target target, List<Target> additionalTargets, Optional<EngineKind> engine, ImageSettings settings) {
         String nodes = target.file()
-                .map(this::ofFile)
+                .map(this::ensureImagesOf)
                 .or(() -> settings.nodes(target).map(image -> ensurePresent(image, target.family())))
                 .orElseGet(() -> nodes(target.jvm().orElseThrow()));
         String links = settings.toxiproxy()
@@ -69,7 +69,7 @@ public final class ImageFinder {
     }
 
     /** Ensures that the images of all nodes are present, and returns the broker image. */
-    private String ofFile(TargetFile file) {
+    private String ensureImagesOf(TargetFile file) {
         List<String> images = new ArrayList<>();
         file.samples()
                 .forEach((node, recipe) -> images.add(ensurePresent(
@@ -126,8 +126,8 @@ public final class ImageFinder {
                 .orElseGet(() -> List.of(Images.TOXIPROXY, Images.LOCAL_TOXIPROXY, Images.LINKS));
     }
 
-    private String ensurePresent(String image, String key) {
-        return isPresent(image) ? image : pull(image, key);
+    private String ensurePresent(String image, String family) {
+        return isPresent(image) ? image : pull(image, family);
     }
 
     private Optional<String> firstPresent(List<String> names) {
@@ -140,23 +140,18 @@ public final class ImageFinder {
     }
 
     private Optional<InspectImageResponse> inspect(String image) {
-        return daemon.call("look for image " + image, () -> {
-            try {
-                return Optional.of(daemon.client().inspectImageCmd(image).exec());
-            } catch (NotFoundException e) {
-                return Optional.empty();
-            }
-        });
+        return daemon.callIfExists("look for image " + image, docker -> docker.inspectImageCmd(image));
     }
 
     private EngineKind kindOf(String image) {
-        ContainerConfig config =
-                inspect(image).map(InspectImageResponse::getConfig).orElse(null);
-        Map<String, String> labels = config == null || config.getLabels() == null ? Map.of() : config.getLabels();
+        Map<String, String> labels = inspect(image)
+                .map(InspectImageResponse::getConfig)
+                .map(ContainerConfig::getLabels)
+                .orElse(Map.of());
         return "links".equals(labels.get(Images.PURPOSE)) ? EngineKind.EMBEDDED : EngineKind.TOXIPROXY;
     }
 
-    private String pull(String image, String key) {
+    private String pull(String image, String family) {
         progress.step("pulling " + image);
         try {
             boolean done = daemon.client()
@@ -166,23 +161,22 @@ public final class ImageFinder {
             if (done && isPresent(image)) {
                 return image;
             }
-            throw unavailable(image, key, "the pull did not produce an image", null);
+            throw unavailable(image, family, "the pull did not produce an image", null);
         } catch (DockerException e) {
-            throw unavailable(image, key, String.valueOf(e.getMessage()).strip(), e);
+            throw unavailable(image, family, String.valueOf(e.getMessage()).strip(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw unavailable(image, key, "interrupted", e);
+            throw unavailable(image, family, "interrupted", e);
         }
     }
 
-    private static ClusterException unavailable(
-            String image, String key, String reason, @org.jspecify.annotations.Nullable Exception cause) {
+    private static ClusterException unavailable(String image, String family, String reason, @Nullable Exception cause) {
         return new ClusterException(
                 "the image " + image + " is not present and cannot be pulled: " + reason
-                        + (key.isEmpty()
+                        + (family.isEmpty()
                                 ? "\n        name another in the target file"
                                 : "\n        build images without a registry: sunder setup images"
-                                        + "\n        or name a local image:           --image " + key + "=IMAGE")
+                                        + "\n        or name a local image:           --image " + family + "=IMAGE")
                         + "\n        or run without containers:       --runtime process",
                 cause == null ? new IllegalStateException(reason) : cause);
     }

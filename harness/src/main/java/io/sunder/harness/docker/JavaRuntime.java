@@ -1,11 +1,11 @@
 package io.sunder.harness.docker;
 
+import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.docker.ImageBuilder.ContextEntry;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,9 +24,7 @@ import java.util.stream.Stream;
  * libraries. It is a third of the size of the smallest distribution image with Java, and needs no registry.
  */
 final class JavaRuntime {
-    /**
-     * The modules that the brokers and the engine need. An extra module is cheap; a missing one fails only at run time.
-     */
+    /** The modules that the brokers and the engine need. An extra one is cheap; a missing one fails at run time. */
     private static final String MODULES = "java.base,java.logging,java.management,java.management.rmi,java.naming,"
             + "java.net.http,java.rmi,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.management,"
             + "jdk.management.agent,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.security.jgss,jdk.unsupported,jdk.zipfs,"
@@ -34,10 +32,7 @@ final class JavaRuntime {
 
     private static final List<Path> TOOLS = List.of(Path.of("/bin/sh"), Path.of("/bin/cat"));
 
-    /**
-     * Libraries that ldd does not list because they are loaded at run time, by Kafka's native code and for name
-     * resolution.
-     */
+    /** Libraries that Kafka's native code and name resolution load at run time, so that ldd does not list them. */
     private static final List<String> DYNAMICALLY_LOADED =
             List.of("libstdc++.so.6", "libgcc_s.so.1", "libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2");
 
@@ -80,7 +75,7 @@ final class JavaRuntime {
     private static void requireLinux() {
         if (!System.getProperty("os.name").equals("Linux")) {
             throw new ClusterException("this system's Java does not run in Linux containers; build on an image that has"
-                    + " Java: sunder images build --base IMAGE (for example eclipse-temurin:17-jre)");
+                    + " Java: sunder setup images --base IMAGE (for example eclipse-temurin:17-jre)");
         }
     }
 
@@ -89,26 +84,13 @@ final class JavaRuntime {
         if (!Files.isExecutable(jlink)) {
             throw new ClusterException(
                     jlink + " does not exist; run Sunder with a complete JDK, or build on an image that"
-                            + " has Java: sunder images build --base IMAGE");
+                            + " has Java: sunder setup images --base IMAGE");
         }
-        Process process = new ProcessBuilder(
-                        jlink.toString(),
-                        "--add-modules",
-                        modules(),
-                        "--no-header-files",
-                        "--no-man-pages",
-                        "--output",
-                        target.toString())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        try {
-            if (process.waitFor() != 0) {
-                throw new ClusterException("jlink failed: " + output.strip());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while waiting for jlink", e);
+        List<String> command = new ArrayList<>(List.of(jlink.toString(), "--add-modules", modules()));
+        command.addAll(List.of("--no-header-files", "--no-man-pages", "--output", target.toString()));
+        CommandOutput output = CommandOutput.of(command);
+        if (output.status() != 0) {
+            throw new ClusterException("jlink failed: " + output.text());
         }
     }
 
@@ -120,23 +102,15 @@ final class JavaRuntime {
     }
 
     private static List<Path> dynamicallyLoaded(Set<Path> libraries) {
-        Set<Path> directories = new LinkedHashSet<>();
-        libraries.forEach(library -> directories.add(library.getParent()));
-        List<Path> found = new ArrayList<>();
-        for (Path directory : directories) {
-            DYNAMICALLY_LOADED.stream()
-                    .map(directory::resolve)
-                    .filter(Files::isRegularFile)
-                    .forEach(found::add);
-        }
-        return found;
+        return libraries.stream()
+                .map(Path::getParent)
+                .distinct()
+                .flatMap(directory -> DYNAMICALLY_LOADED.stream().map(directory::resolve))
+                .filter(Files::isRegularFile)
+                .toList();
     }
 
-    /**
-     * Returns the paths of the shared libraries that the programs need.
-     *
-     * @throws ClusterException if {@code ldd} is not installed
-     */
+    /** Returns the paths of the shared libraries that the programs need. Requires {@code ldd}. */
     private static Set<Path> librariesOf(Collection<Path> programs) {
         Set<Path> found = new TreeSet<>();
         for (Path program : programs) {
@@ -159,20 +133,13 @@ final class JavaRuntime {
     /** Ignores the exit code: ldd fails for files that are not dynamic executables, and these need no libraries. */
     private static List<String> ldd(Path program) {
         try {
-            Process process = new ProcessBuilder("ldd", program.toString())
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            process.waitFor();
-            return output.lines().toList();
+            CommandOutput output = CommandOutput.withoutErrors(List.of("ldd", program.toString()));
+            return output.text().lines().toList();
         } catch (IOException e) {
             throw new ClusterException(
                     "cannot list the libraries that Java needs with ldd (" + e.getMessage()
-                            + "); build on an image that has Java: sunder images build --base IMAGE",
+                            + "); build on an image that has Java: sunder setup images --base IMAGE",
                     e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while looking for the libraries of " + program, e);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.sunder.harness.docker;
 
 import com.github.dockerjava.api.command.InspectVolumeResponse;
+import com.github.dockerjava.api.command.ListVolumesResponse;
 import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
@@ -15,7 +17,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Removes the containers, networks and volumes of runs, identified by their labels. */
 public final class Leftovers {
@@ -88,11 +92,7 @@ public final class Leftovers {
 
     private Leftovers() {}
 
-    /**
-     * Removes the resources of all runs whose harness has exited.
-     *
-     * @return a message for each removed resource
-     */
+    /** Removes the resources of all runs whose harness has exited, and returns a message for each resource. */
     public static List<String> remove(DockerDaemon daemon) {
         List<String> lines = new ArrayList<>();
         for (Container container : containers(daemon, RunLabels.RUN)) {
@@ -108,7 +108,7 @@ public final class Leftovers {
             });
         }
         for (InspectVolumeResponse volume : volumes(daemon, RunLabels.RUN)) {
-            abandoned(labels(volume)).ifPresent(labels -> {
+            abandoned(volume.getLabels()).ifPresent(labels -> {
                 removeVolume(daemon, volume.getName());
                 lines.add(removed("volume " + volume.getName(), labels));
             });
@@ -122,29 +122,19 @@ public final class Leftovers {
     }
 
     private static List<Container> containers(DockerDaemon daemon, String label) {
-        var command = daemon.client().listContainersCmd().withShowAll(true).withLabelFilter(List.of(label));
-        return daemon.call("list containers", command::exec);
+        return daemon.call(
+                "list containers",
+                docker -> docker.listContainersCmd().withShowAll(true).withLabelFilter(List.of(label)));
     }
 
     private static List<Network> networks(DockerDaemon daemon, String label) {
-        return daemon.call(
-                "list networks", daemon.client().listNetworksCmd().withFilter("label", List.of(label))::exec);
+        return daemon.call("list networks", docker -> docker.listNetworksCmd().withFilter("label", List.of(label)));
     }
 
     private static List<InspectVolumeResponse> volumes(DockerDaemon daemon, String label) {
-        List<InspectVolumeResponse> found = daemon.call(
-                "list volumes",
-                () -> daemon.client()
-                        .listVolumesCmd()
-                        .withFilter("label", List.of(label))
-                        .exec()
-                        .getVolumes());
-        return found == null ? List.of() : found;
-    }
-
-    private static Map<String, String> labels(InspectVolumeResponse volume) {
-        Map<String, String> labels = volume.getLabels();
-        return labels == null ? Map.of() : labels;
+        ListVolumesResponse response =
+                daemon.call("list volumes", docker -> docker.listVolumesCmd().withFilter("label", List.of(label)));
+        return Objects.requireNonNullElse(response.getVolumes(), List.of());
     }
 
     /** Removes every container, network and volume of one run, even if its harness is alive. */
@@ -155,44 +145,32 @@ public final class Leftovers {
         volumes(daemon, label).forEach(volume -> removeVolume(daemon, volume.getName()));
     }
 
-    private static Optional<RunLabels> abandoned(Map<String, String> labels) {
-        return RunLabels.parse(labels).filter(RunLabels::isAbandoned);
+    private static Optional<RunLabels> abandoned(@Nullable Map<String, String> labels) {
+        return Optional.ofNullable(labels).flatMap(RunLabels::parse).filter(RunLabels::isAbandoned);
     }
 
     /** Force-removes a container and its volumes. Has no effect if it is already removed or being removed. */
     public static void removeContainer(DockerDaemon daemon, String id) {
-        daemon.execute("remove container " + id, () -> {
-            try {
-                daemon.client()
-                        .removeContainerCmd(id)
-                        .withForce(true)
-                        .withRemoveVolumes(true)
-                        .exec();
-            } catch (NotFoundException | ConflictException e) {
-                // Already removed, or being removed by another run.
-            }
-        });
+        try {
+            daemon.client()
+                    .removeContainerCmd(id)
+                    .withForce(true)
+                    .withRemoveVolumes(true)
+                    .exec();
+        } catch (NotFoundException | ConflictException e) {
+            // Already removed, or being removed by another run.
+        } catch (DockerException e) {
+            throw daemon.failure("remove container " + id, e);
+        }
     }
 
-    /** Removes a network if it exists. */
+    /** Removes a network, unless another run has already removed it. */
     public static void removeNetwork(DockerDaemon daemon, String id) {
-        daemon.execute("remove network " + id, () -> {
-            try {
-                daemon.client().removeNetworkCmd(id).exec();
-            } catch (NotFoundException e) {
-                // Another run removed it first.
-            }
-        });
+        daemon.callIfExists("remove network " + id, docker -> docker.removeNetworkCmd(id));
     }
 
     /** Removes an unused volume if it exists. */
     private static void removeVolume(DockerDaemon daemon, String name) {
-        daemon.execute("remove volume " + name, () -> {
-            try {
-                daemon.client().removeVolumeCmd(name).exec();
-            } catch (NotFoundException e) {
-                // Another run removed it first.
-            }
-        });
+        daemon.callIfExists("remove volume " + name, docker -> docker.removeVolumeCmd(name));
     }
 }

@@ -1,7 +1,9 @@
 package io.sunder.harness.docker;
 
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
+import com.github.dockerjava.api.command.SyncDockerCmd;
 import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import io.sunder.harness.cluster.ClusterNode;
@@ -55,9 +57,8 @@ final class NodeContainer extends ClusterNode {
     }
 
     private ContainerState inspect() {
-        return daemon.call(
-                "inspect the container of " + node(),
-                () -> daemon.client().inspectContainerCmd(id).exec().getState());
+        return daemon.call("inspect the container of " + node(), docker -> docker.inspectContainerCmd(id))
+                .getState();
     }
 
     @Override
@@ -70,14 +71,14 @@ final class NodeContainer extends ClusterNode {
     }
 
     /** Sends a request, and ignores the errors that the daemon returns if the container has just changed state. */
-    private void request(String verb, Runnable request) {
-        daemon.execute(verb + " " + node(), () -> {
-            try {
-                request.run();
-            } catch (NotModifiedException | ConflictException e) {
-                LOG.info("{}: {} had no effect: {}", node(), verb, e.getMessage());
-            }
-        });
+    private void request(String verb, SyncDockerCmd<Void> request) {
+        try {
+            request.exec();
+        } catch (NotModifiedException | ConflictException e) {
+            LOG.info("{}: {} had no effect: {}", node(), verb, e.getMessage());
+        } catch (DockerException e) {
+            throw daemon.failure(verb + " " + node(), e);
+        }
     }
 
     @Override
@@ -87,13 +88,13 @@ final class NodeContainer extends ClusterNode {
 
     @Override
     protected void launch() {
-        request("start", () -> daemon.client().startContainerCmd(id).exec());
+        request("start", daemon.client().startContainerCmd(id));
         log.follow();
     }
 
     @Override
     protected void sendKill() {
-        request("kill", () -> daemon.client().killContainerCmd(id).exec());
+        request("kill", daemon.client().killContainerCmd(id));
     }
 
     @Override
@@ -102,18 +103,13 @@ final class NodeContainer extends ClusterNode {
         if (processState() == NodeState.PAUSED) {
             thaw();
         }
-        request(
-                "stop",
-                () -> daemon.client()
-                        .stopContainerCmd(id)
-                        .withTimeout(Math.toIntExact(SHUTDOWN_TIMEOUT.toSeconds()))
-                        .exec());
+        int timeoutSeconds = Math.toIntExact(SHUTDOWN_TIMEOUT.toSeconds());
+        request("stop", daemon.client().stopContainerCmd(id).withTimeout(timeoutSeconds));
     }
 
     @Override
     protected void freeze() {
-        retryPause(() ->
-                request("pause", () -> daemon.client().pauseContainerCmd(id).exec()));
+        retryPause(() -> request("pause", daemon.client().pauseContainerCmd(id)));
     }
 
     /**
@@ -139,7 +135,7 @@ final class NodeContainer extends ClusterNode {
 
     @Override
     protected void thaw() {
-        request("resume", () -> daemon.client().unpauseContainerCmd(id).exec());
+        request("resume", daemon.client().unpauseContainerCmd(id));
     }
 
     @Override
@@ -168,11 +164,9 @@ final class NodeContainer extends ClusterNode {
     /** Returns the container's connections, except loopback ones. All belong to the node. */
     List<TcpConnection> connections() {
         List<String> command = List.of("cat", "/proc/net/tcp", "/proc/net/tcp6");
-        List<String> lines = daemon.run(id, "list the connections of " + node(), command)
-                .output()
-                .lines()
-                .toList();
-        return ConnectionTable.parseKernel(lines, ByteOrder.nativeOrder()).values().stream()
+        String table =
+                daemon.run(id, "list the connections of " + node(), command).text();
+        return ConnectionTable.parseKernel(table.lines().toList(), ByteOrder.nativeOrder()).values().stream()
                 .filter(connection -> !connection.remote().getAddress().isLoopbackAddress())
                 .toList();
     }
@@ -223,12 +217,9 @@ final class NodeContainer extends ClusterNode {
     private void replace(Target program, Optional<Path> data) {
         log.awaitEnd();
         String previous = id;
-        daemon.execute(
+        daemon.call(
                 "rename the container of " + node(),
-                () -> daemon.client()
-                        .renameContainerCmd(previous)
-                        .withName(setup.name() + "-until-" + startCount())
-                        .exec());
+                docker -> docker.renameContainerCmd(previous).withName(setup.name() + "-until-" + startCount()));
         String next = setup.create(program);
         data.ifPresent(each -> new ContainerFiles(daemon, next).putTree(each, ContainerSetup.DATA));
         Leftovers.removeContainer(daemon, previous);

@@ -1,13 +1,17 @@
 package io.sunder.harness.docker;
 
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.CreateNetworkCmd;
 import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Network;
+import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.docker.Leftovers.RunLabels;
 import io.sunder.harness.target.ClusterException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -34,11 +38,7 @@ record RunNetwork(DockerDaemon daemon, String name, Map<String, String> labels, 
                         .withConfig(new Network.Ipam.Config()
                                 .withSubnet(free.getSubnet())
                                 .withGateway(free.getGateway()));
-                String id = daemon.client()
-                        .createNetworkCmd()
-                        .withName(name)
-                        .withDriver("bridge")
-                        .withLabels(labels)
+                String id = bridge(daemon.client(), name, labels)
                         .withIpam(ipam)
                         .exec()
                         .getId();
@@ -51,26 +51,18 @@ record RunNetwork(DockerDaemon daemon, String name, Map<String, String> labels, 
         }
     }
 
+    private static CreateNetworkCmd bridge(DockerClient docker, String name, Map<String, String> labels) {
+        return docker.createNetworkCmd().withName(name).withDriver("bridge").withLabels(labels);
+    }
+
     private static Network.Ipam.Config freeAddresses(DockerDaemon daemon, String name, Map<String, String> labels) {
-        String id = daemon.call(
-                "create a network; remove unused ones with 'docker network prune' if it has no addresses left",
-                () -> daemon.client()
-                        .createNetworkCmd()
-                        .withName(name)
-                        .withDriver("bridge")
-                        .withLabels(labels)
-                        .exec()
-                        .getId());
+        String action = "create a network; remove unused ones with 'docker network prune' if it has no addresses left";
+        String id = daemon.call(action, docker -> bridge(docker, name, labels)).getId();
         try {
-            List<Network.Ipam.Config> configs = daemon.call(
+            Network probe = daemon.call(
                     "inspect network " + name,
-                    () -> daemon.client()
-                            .inspectNetworkCmd()
-                            .withNetworkId(id)
-                            .exec()
-                            .getIpam()
-                            .getConfig());
-            return configs.stream()
+                    docker -> docker.inspectNetworkCmd().withNetworkId(id));
+            return probe.getIpam().getConfig().stream()
                     .filter(config -> config.getSubnet().indexOf(':') < 0)
                     .findFirst()
                     .orElseThrow(() -> new ClusterException(
@@ -80,12 +72,16 @@ record RunNetwork(DockerDaemon daemon, String name, Map<String, String> labels, 
         }
     }
 
-    /**
-     * An IPv4 subnet.
-     *
-     * @param first the network address
-     * @param bits the prefix length
-     */
+    /** Returns a request to create a container that has the run's labels. */
+    CreateContainerCmd containerCommand(String image, String containerName, HostConfig host) {
+        return daemon.client()
+                .createContainerCmd(image)
+                .withName(containerName)
+                .withLabels(labels)
+                .withHostConfig(host);
+    }
+
+    /** An IPv4 subnet, given by its network address and prefix length. */
     record Subnet(int first, int bits) {
         /** Parses CIDR notation such as {@code 172.18.0.0/16}. */
         static Subnet parse(String text) {
@@ -102,11 +98,7 @@ record RunNetwork(DockerDaemon daemon, String name, Map<String, String> labels, 
             }
         }
 
-        /**
-         * Returns the address at an index. Index 1 is the first host address.
-         *
-         * @throws ClusterException if the subnet is too small
-         */
+        /** Returns a host address, counted from 1, or throws {@link ClusterException} if the subnet is too small. */
         InetAddress address(int index) {
             long size = 1L << (32 - bits);
             if (index <= 0 || index >= size - 1) {
@@ -118,12 +110,7 @@ record RunNetwork(DockerDaemon daemon, String name, Map<String, String> labels, 
         }
 
         private static InetAddress toAddress(int number) {
-            try {
-                return InetAddress.getByAddress(
-                        ByteBuffer.allocate(4).putInt(number).array());
-            } catch (UnknownHostException e) {
-                throw new IllegalStateException("four bytes are always a valid address", e);
-            }
+            return Addresses.fromBytes(ByteBuffer.allocate(4).putInt(number).array());
         }
 
         @Override

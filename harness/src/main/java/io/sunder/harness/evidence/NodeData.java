@@ -65,9 +65,7 @@ public final class NodeData {
         }
     }
 
-    /**
-     * Sorts partitions with violations first. Internal topics follow by name order; their dumps are the least useful.
-     */
+    /** Sorts partitions with violations first, and otherwise keeps their order. */
     private static List<Path> byPriority(List<Path> partitions, List<Findings> findings) {
         Set<String> violated = findings.stream()
                 .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)

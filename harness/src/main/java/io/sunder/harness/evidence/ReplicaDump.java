@@ -228,9 +228,9 @@ public record ReplicaDump(
         }
     }
 
-    void write(Path run, String node, String key) throws IOException {
+    void write(Path run, String node, String partition) throws IOException {
         Path file =
-                Files.createDirectories(run.resolve(DIRECTORY).resolve(node)).resolve(key + SUFFIX);
+                Files.createDirectories(run.resolve(DIRECTORY).resolve(node)).resolve(partition + SUFFIX);
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
             out.write(JsonMapper.shared().writeValueAsBytes(this));
         }
@@ -244,7 +244,7 @@ public record ReplicaDump(
             for (Path file : NodeData.list(node)) {
                 Matcher parts = name.matcher(node.getFileName() + "/" + file.getFileName());
                 if (parts.matches()) {
-                    files.computeIfAbsent(parts.group(2), key -> new TreeMap<>())
+                    files.computeIfAbsent(parts.group(2), partition -> new TreeMap<>())
                             .put(Integer.valueOf(parts.group(1)), file);
                 }
             }

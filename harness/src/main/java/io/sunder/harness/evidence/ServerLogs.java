@@ -179,22 +179,20 @@ public final class ServerLogs {
         if (role.find()) {
             event.put("role", role.group("role").toLowerCase(Locale.ROOT));
             List.of("epoch", "leo", "hw").forEach(name -> event.put(name, Long.valueOf(role.group(name))));
-            events.accept(role.group("key"), event);
+            events.accept(role.group("partition"), event);
             return true;
         }
         Matcher truncation = patterns.truncation().matcher(line);
         if (truncation.find()) {
             event.put("truncated-to", Long.valueOf(truncation.group("to")));
             Optional.ofNullable(truncation.group("from")).ifPresent(from -> event.put("leo", Long.valueOf(from)));
-            events.accept(truncation.group("key"), event);
+            events.accept(truncation.group("partition"), event);
             return true;
         }
         return false;
     }
 
-    /**
-     * Returns the saved lines of all nodes in time order, or none if the file is absent. Skips an incomplete last line.
-     */
+    /** Returns the saved lines in time order, or none if the file is absent. Skips an incomplete last line. */
     public static List<LogLine> kept(Path run) throws IOException {
         if (!Files.isRegularFile(run.resolve(FILE))) {
             return List.of();

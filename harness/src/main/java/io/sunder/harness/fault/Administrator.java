@@ -4,64 +4,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The Admin API operations that faults use. Partitions are named {@code topic-number}. Thread-safe. */
+/**
+ * The Admin API operations that faults use. Partitions are named {@code topic-number}. Thread-safe.
+ *
+ * <p>Unless stated otherwise, methods throw {@link AdminException} if a request fails or times out. A change that timed
+ * out may still have been applied.
+ */
 public interface Administrator {
-    /**
-     * Returns a partition's replicas, preferred leader first. During a reassignment, returns the target replicas.
-     *
-     * @throws AdminException if the request fails or times out
-     */
+    /** Returns a partition's replicas, preferred leader first. During a reassignment, returns the target replicas. */
     List<Integer> replicas(String partition);
 
-    /**
-     * Starts a reassignment, replacing any that is in progress. Returns when the controller has accepted the request,
-     * not when the data has moved.
-     *
-     * @throws AdminException if the request fails or times out; after a timeout it may still have been applied
-     */
+    /** Starts a reassignment, replacing any that is in progress. Does not wait for the data to move. */
     void reassign(String partition, List<Integer> replicas);
 
-    /**
-     * Returns whether a reassignment of the partition is in progress.
-     *
-     * @throws AdminException if the request fails or times out
-     */
+    /** Returns whether a reassignment of the partition is in progress. */
     boolean isReassigning(String partition);
 
-    /**
-     * Triggers a preferred leader election.
-     *
-     * @throws AdminException if no election took place, including when the preferred replica is already the leader
-     */
+    /** Triggers a preferred leader election. Fails if the preferred replica is already the leader. */
     void electPreferred(String partition);
 
     /**
      * Reorders the replicas of several partitions and elects the first replica of each, in one batch that takes at most
      * a few seconds. Partitions that are being reassigned are skipped.
      *
-     * @return the number of elections that the controller confirmed in time
+     * @return the number of elections that the controller confirmed in time; 0 if a request fails
      */
     int electFirst(Map<String, List<Integer>> replicas);
 
-    /**
-     * Triggers an unclean election, which may elect any live replica of a leaderless partition.
-     *
-     * @throws AdminException if no election took place, including when the partition has a leader
-     */
+    /** Triggers an unclean election, which may elect any live replica. Fails if the partition has a leader. */
     void electUnclean(String partition);
 
-    /**
-     * Returns the dynamic configuration of exactly this resource, without static or inherited values.
-     *
-     * @throws AdminException if the request fails or times out
-     */
+    /** Returns the dynamic configuration of exactly this resource, without static or inherited values. */
     Map<String, String> settings(SettingsOwner owner);
 
-    /**
-     * Sets the configuration entries that have a value, and deletes the others.
-     *
-     * @throws AdminException if the request fails or times out; after a timeout it may still have been applied
-     */
+    /** Sets the configuration entries that have a value, and deletes the others. */
     void change(SettingsOwner owner, Map<String, Optional<String>> changes);
 
     /** Returns the size of a partition's log on these brokers, omitting brokers that do not respond within a second. */
@@ -71,7 +47,6 @@ public interface Administrator {
      * Irreversibly raises the cluster's metadata version to the latest that all nodes support.
      *
      * @return a description of the old and the new level
-     * @throws AdminException if the cluster rejects the request
      */
     String finalizeLatest();
 

@@ -114,14 +114,11 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
 
     @Override
     public Fault resolve(FaultContext context, RandomGenerator random) {
-        return sides.isPresent()
-                ? this
-                : new BridgeFault(
-                        node,
-                        Optional.of(Sides.drawn(
-                                others(context.names(Role.BROKER)), others(context.names(Role.CONTROLLER)), random)),
-                        effect,
-                        links);
+        if (sides.isPresent()) {
+            return this;
+        }
+        Sides drawn = Sides.drawn(others(context.names(Role.BROKER)), others(context.names(Role.CONTROLLER)), random);
+        return new BridgeFault(node, Optional.of(drawn), effect, links);
     }
 
     private List<String> others(List<String> names) {

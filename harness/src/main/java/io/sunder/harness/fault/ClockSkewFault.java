@@ -5,9 +5,7 @@ import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import io.sunder.histories.history.FaultEffects;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -60,31 +58,22 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new ClockSkewInjection(context, nodes, by));
+        return Optional.of(new ClockSkewInjection(context));
     }
 
-    private static final class ClockSkewInjection extends NodeInjection {
+    private final class ClockSkewInjection extends NodeInjection {
         /**
          * Tolerance for the reported skew: setting a clock takes about a second, and it is reported a few times a
          * second. The tolerance is at most half the skew, so that an unchanged clock is never a witness.
          */
         private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
-        private final Duration by;
-        private Optional<String> witness = Optional.empty();
-
-        ClockSkewInjection(FaultContext context, Selector nodes, Duration by) {
-            super(context, nodes);
-            this.by = by;
+        ClockSkewInjection(FaultContext context) {
+            super(context, nodes, List.of());
         }
 
         @Override
-        public FaultEffects effects() {
-            return FaultEffects.NONE;
-        }
-
-        @Override
-        public void begin() {
+        public void start() {
             for (int id : ids) {
                 requireRunning(id, "skew the clock of");
                 injected.add(id);
@@ -94,8 +83,8 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
 
         @Override
         public Optional<String> witness() {
-            if (witness.isEmpty() && injected.equals(ids)) {
-                List<String> proofs = new ArrayList<>();
+            if (super.witness().isEmpty() && injected.equals(ids)) {
+                proofs.clear();
                 for (int id : ids) {
                     Duration reported = cluster.node(id).clockSkew();
                     if (isNear(reported)) {
@@ -103,9 +92,8 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
                                 + reported.abs().toMillis() + " ms " + (reported.isNegative() ? "behind" : "ahead"));
                     }
                 }
-                witness = fromAll(proofs);
             }
-            return witness;
+            return super.witness();
         }
 
         private boolean isNear(Duration reported) {

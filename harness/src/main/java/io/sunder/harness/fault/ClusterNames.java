@@ -10,9 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * The nodes and partitions of a scenario. Resolves the names in faults, and reports unknown ones with their position.
- */
+/** The nodes and partitions of a scenario. Resolves the names in faults, and reports where one is unknown. */
 public final class ClusterNames {
     private static final int MIN_NODES = 3;
 

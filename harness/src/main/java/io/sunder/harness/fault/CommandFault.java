@@ -3,7 +3,6 @@ package io.sunder.harness.fault;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.history.LegacyNames;
@@ -63,8 +62,8 @@ public record CommandFault(String command, String heal, String witness, Optional
                 entries.find("node").map(names::nodes),
                 entries.find("effects")
                         .map(all -> all.list().stream()
-                                .map(word ->
-                                        word.oneOf(EFFECTS, "is not an effect on a broker", LegacyNames.FAULT_EFFECT))
+                                .map(name ->
+                                        name.oneOf(EFFECTS, "is not an effect on a broker", LegacyNames.FAULT_EFFECT))
                                 .toList())
                         .orElse(DEFAULT_EFFECTS));
     }
@@ -116,19 +115,13 @@ public record CommandFault(String command, String heal, String witness, Optional
         CommandInjection(FaultContext context, CommandFault fault) {
             super(
                     context,
-                    fault.node.orElseGet(() -> Selector.of(context.roles().brokers())));
+                    fault.node.orElseGet(() -> Selector.of(context.roles().brokers())),
+                    fault.effects);
             this.fault = fault;
         }
 
         @Override
-        public FaultEffects effects() {
-            return fault.effects.stream()
-                    .map(effect -> effect.on(affected))
-                    .reduce(FaultEffects.NONE, FaultEffects::and);
-        }
-
-        @Override
-        public void begin() {
+        public void start() {
             if (run(fault.witness, WITNESS_TIMEOUT).status == 0) {
                 throw new FaultException("the witness command '" + fault.witness
                         + "' already succeeds before the injection, so it cannot show an effect");
@@ -163,10 +156,7 @@ public record CommandFault(String command, String heal, String witness, Optional
             }
         }
 
-        /**
-         * Redirects the output to a file: a broker that the heal starts would keep a pipe open, and fail when it is
-         * closed.
-         */
+        /** Uses a file for the output: a broker that the heal starts would inherit a pipe, and fail when it closes. */
         private CommandResult run(String command, Duration timeout) {
             try {
                 Path output = Files.createTempFile("sunder-command", ".log");

@@ -6,7 +6,6 @@ import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,55 +115,32 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
                         .<SettingsOwner>map(SettingsOwner.Broker::new)
                         .toList()))
                 .orElse(List.of(new SettingsOwner.AllBrokers()));
-        return Optional.of(new ConfigInjection(context, owners, settings));
+        return Optional.of(new ConfigInjection(context, owners));
     }
 
-    private static final class ConfigInjection implements Injection {
-        private final List<SettingsChange> changes = new ArrayList<>();
-        private final List<FaultContext.Lock> locks = new ArrayList<>();
-        private final Map<String, String> maskedSettings;
-        private boolean applied;
+    private final class ConfigInjection extends AdminInjection {
+        ConfigInjection(FaultContext context, List<SettingsOwner> owners) {
+            super(context, owners.stream().map(Object::toString).toList(), FaultEffects.NONE);
+            owners.forEach(owner -> changes.add(new SettingsChange(administrator, owner, settings)));
+        }
 
-        ConfigInjection(FaultContext context, List<SettingsOwner> owners, Map<String, String> settings) {
-            for (SettingsOwner owner : owners) {
-                changes.add(new SettingsChange(context.administrator(), owner, settings));
-                settings.keySet().stream().sorted().forEach(name -> locks.add(context.lock(name + " of " + owner)));
+        @Override
+        public void start() {
+            for (String owner : targets()) {
+                settings.keySet().stream().sorted().forEach(name -> lock(name + " of " + owner));
             }
-            this.maskedSettings = new TreeMap<>(SecretSettings.masked(settings));
-        }
-
-        @Override
-        public List<String> targets() {
-            return changes.stream().map(change -> change.owner().toString()).toList();
-        }
-
-        @Override
-        public FaultEffects effects() {
-            return FaultEffects.NONE;
-        }
-
-        @Override
-        public void begin() {
-            locks.forEach(FaultContext.Lock::acquire);
             changes.forEach(SettingsChange::apply);
         }
 
         @Override
         public Optional<String> witness() {
-            applied = applied || changes.stream().allMatch(SettingsChange::isApplied);
-            return applied
-                    ? Optional.of(targets().stream()
-                            .map(owner -> owner + " reported the settings " + maskedSettings)
-                            .collect(Collectors.joining("; ")))
-                    : Optional.empty();
-        }
-
-        @Override
-        public void heal() {
-            Injection.healEach(changes, SettingsChange::undo);
-            // Release only after everything is restored, or the next fault would save this fault's values as the
-            // originals.
-            locks.forEach(FaultContext.Lock::release);
+            if (proof.isEmpty() && changes.stream().allMatch(SettingsChange::isApplied)) {
+                Map<String, String> masked = new TreeMap<>(SecretSettings.masked(settings));
+                proof = Optional.of(targets().stream()
+                        .map(owner -> owner + " reported the settings " + masked)
+                        .collect(Collectors.joining("; ")));
+            }
+            return proof;
         }
     }
 }

@@ -4,7 +4,6 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
@@ -97,49 +96,37 @@ public record CorruptFault(Selector nodes, String partition, How how, Where wher
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new CorruptInjection(context, this, random));
+        return Optional.of(new CorruptInjection(context, random));
     }
 
-    private static final class CorruptInjection extends NodeInjection {
+    private final class CorruptInjection extends KillFault.KillInjection {
         private static final Logger LOG = LoggerFactory.getLogger(CorruptFault.class);
 
         /** Maximum time to wait for log recovery. The heal succeeds even if recovery takes longer. */
         private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(15);
 
-        private final CorruptFault fault;
         private final RandomGenerator random;
-        private final KillFault.KillInjection kill;
-        private final Map<Integer, String> proofs = new LinkedHashMap<>();
+        private final Map<Integer, String> damage = new LinkedHashMap<>();
         private final Map<Integer, NodeLog> logs = new ConcurrentHashMap<>();
 
-        CorruptInjection(FaultContext context, CorruptFault fault, RandomGenerator random) {
-            super(context, fault.nodes());
-            this.fault = fault;
+        CorruptInjection(FaultContext context, RandomGenerator random) {
+            super(context, nodes, List.of(Effect.CRASH, Effect.CORRUPTION));
             this.random = random;
-            this.kill = new KillFault.KillInjection(context, fault.nodes());
         }
 
         @Override
-        public FaultEffects effects() {
-            return kill.effects().and(Effect.CORRUPTION.on(affected));
-        }
-
-        @Override
-        public void begin() {
-            kill.begin();
+        public void start() {
+            super.start();
             for (int id : ids) {
                 try {
                     DataDirectory.Corruption done = cluster.node(id)
-                            .changeData(data -> new DataDirectory(data)
-                                    .corrupt(fault.partition(), fault.how(), fault.where(), random))
-                            .orElseThrow(() -> new FaultException(name(id) + " has no matching bytes of "
-                                    + fault.partition() + " on its disk: nothing was corrupted"));
-                    proofs.put(
-                            id, name(id) + " was killed, and in its " + fault.partition() + " " + done.description());
+                            .changeData(data -> new DataDirectory(data).corrupt(partition, how, where, random))
+                            .orElseThrow(() -> new FaultException(name(id) + " has no matching bytes of " + partition
+                                    + " on its disk: nothing was corrupted"));
+                    damage.put(id, name(id) + " was killed, and in its " + partition + " " + done.description());
                 } catch (IOException e) {
-                    // The disk may be partly changed. Record a witness so that missing data is not attributed to the
-                    // broker.
-                    proofs.put(id, name(id) + " was killed, and its " + fault.partition() + " may be corrupted");
+                    // The disk may be partly changed. Without a witness, the broker would be blamed for missing data.
+                    damage.put(id, name(id) + " was killed, and its " + partition + " may be corrupted");
                     throw new FaultException("the disk of " + name(id) + " could not be corrupted: " + IoReason.of(e));
                 }
             }
@@ -147,20 +134,17 @@ public record CorruptFault(Selector nodes, String partition, How how, Where wher
 
         @Override
         public Optional<String> witness() {
-            if (proofs.isEmpty()) {
-                return Optional.empty();
-            }
             List<String> descriptions = new ArrayList<>();
-            proofs.forEach((id, proof) -> descriptions.add(proof + loggedWarning(id)));
-            return Optional.of(String.join("; ", descriptions));
+            damage.forEach((id, proof) -> descriptions.add(proof + loggedWarning(id)));
+            return descriptions.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", descriptions));
         }
 
         @Override
         public void heal() {
             List<Integer> unwatched =
-                    proofs.keySet().stream().filter(id -> !logs.containsKey(id)).toList();
+                    damage.keySet().stream().filter(id -> !logs.containsKey(id)).toList();
             unwatched.forEach(id -> logs.put(id, NodeLog.fromNow(cluster, id)));
-            kill.heal();
+            super.heal();
             unwatched.forEach(this::awaitRecovery);
         }
 
@@ -178,8 +162,8 @@ public record CorruptFault(Selector nodes, String partition, How how, Where wher
             if (log == null) {
                 return "";
             }
-            return log.first(line ->
-                            line.contains(fault.partition()) && (line.contains("] WARN ") || line.contains("] ERROR ")))
+            return log.first(
+                            line -> line.contains(partition) && (line.contains("] WARN ") || line.contains("] ERROR ")))
                     .map(line -> "; it logged: " + line)
                     .orElse("; it logged no warning");
         }

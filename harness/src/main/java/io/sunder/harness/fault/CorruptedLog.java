@@ -1,5 +1,8 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.fault.CorruptFault.How;
+import io.sunder.harness.fault.CorruptFault.Where;
+import io.sunder.harness.fault.DataDirectory.Corruption;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -14,9 +17,7 @@ import org.apache.kafka.common.record.internal.FileRecords;
 
 /** Corrupts the log of one partition. */
 final class CorruptedLog {
-    /**
-     * Size of a batch header in bytes. It is left intact: a wrong length or magic would hide the batch, not corrupt it.
-     */
+    /** The header is left intact: a wrong length or magic would hide the batch instead of corrupting it. */
     private static final int BATCH_HEADER_BYTES = 61;
 
     private static final int BITS = 8;
@@ -39,19 +40,19 @@ final class CorruptedLog {
     }
 
     /** Corrupts the log. Returns empty if the requested location does not exist. */
-    Optional<DataDirectory.Corruption> corrupt(CorruptFault.How how, CorruptFault.Where where) throws IOException {
+    Optional<Corruption> corrupt(How how, Where where) throws IOException {
         List<Long> bases = segments.baseOffsets();
         if (bases.isEmpty()) {
             return Optional.empty();
         }
-        if (where == CorruptFault.Where.INDEX) {
+        if (where == Where.INDEX) {
             return index(segments.file(bases.get(bases.size() - 1), LogSegments.INDEX), how);
         }
         Optional<Batch> batch = batch(bases, where);
         return batch.isPresent() ? Optional.of(damage(batch.get(), how)) : Optional.empty();
     }
 
-    private DataDirectory.Corruption damage(Batch batch, CorruptFault.How how) throws IOException {
+    private Corruption damage(Batch batch, How how) throws IOException {
         return switch (how) {
             case FLIP -> {
                 int body = Math.min(BATCH_HEADER_BYTES, batch.size() - 1);
@@ -62,14 +63,13 @@ final class CorruptedLog {
         };
     }
 
-    private Optional<Batch> batch(List<Long> bases, CorruptFault.Where where) throws IOException {
+    private Optional<Batch> batch(List<Long> bases, Where where) throws IOException {
         int firstValidated = 0;
         while (firstValidated + 1 < bases.size() && bases.get(firstValidated + 1) <= recoveryPoint) {
             firstValidated++;
         }
-        List<Long> chosen = where == CorruptFault.Where.FLUSHED
-                ? bases.subList(0, firstValidated)
-                : bases.subList(firstValidated, bases.size());
+        List<Long> chosen =
+                where == Where.FLUSHED ? bases.subList(0, firstValidated) : bases.subList(firstValidated, bases.size());
         List<Batch> batches = new ArrayList<>();
         for (long base : chosen) {
             batches.addAll(batches(segments.file(base, LogSegments.LOG)));
@@ -77,8 +77,7 @@ final class CorruptedLog {
         if (batches.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                batches.get(where == CorruptFault.Where.TAIL ? batches.size() - 1 : random.nextInt(batches.size())));
+        return Optional.of(batches.get(where == Where.TAIL ? batches.size() - 1 : random.nextInt(batches.size())));
     }
 
     private static List<Batch> batches(Path file) throws IOException {
@@ -92,19 +91,19 @@ final class CorruptedLog {
         return batches;
     }
 
-    private Optional<DataDirectory.Corruption> index(Path index, CorruptFault.How how) throws IOException {
+    private Optional<Corruption> index(Path index, How how) throws IOException {
         long size = Files.exists(index) ? Files.size(index) : 0;
         if (size == 0) {
             return Optional.empty();
         }
         // The broker always reads the first entry, and a partial entry at the end is invalid.
         return Optional.of(
-                how == CorruptFault.How.FLIP
+                how == How.FLIP
                         ? flip(index, random.nextInt((int) Math.min(size, BITS)), "")
                         : truncate(index, size - Math.min(size, 3), ""));
     }
 
-    private DataDirectory.Corruption flip(Path file, long at, String where) throws IOException {
+    private Corruption flip(Path file, long at, String where) throws IOException {
         int bit = random.nextInt(BITS);
         try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
             bytes.seek(at);
@@ -114,31 +113,19 @@ final class CorruptedLog {
             bytes.getFD().sync();
             bytes.seek(at);
             int after = bytes.readUnsignedByte();
-            return new DataDirectory.Corruption(
-                    DataDirectory.name(segments.partition()),
-                    DataDirectory.name(file),
-                    at,
-                    String.format(
-                            Locale.ROOT,
-                            "byte %d of %s was 0x%02x and is 0x%02x%s",
-                            at,
-                            DataDirectory.name(file),
-                            before,
-                            after,
-                            where));
+            String change = String.format(
+                    Locale.ROOT, "byte %d of %s was 0x%02x and is 0x%02x", at, file.getFileName(), before, after);
+            return new Corruption(segments.name(), at, change + where);
         }
     }
 
-    private DataDirectory.Corruption truncate(Path file, long end, String where) throws IOException {
+    private Corruption truncate(Path file, long end, String where) throws IOException {
         try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
             long before = bytes.length();
             bytes.setLength(end);
             bytes.getFD().sync();
-            return new DataDirectory.Corruption(
-                    DataDirectory.name(segments.partition()),
-                    DataDirectory.name(file),
-                    end,
-                    DataDirectory.name(file) + " had " + before + " bytes and has " + bytes.length() + where);
+            String change = file.getFileName() + " had " + before + " bytes and has " + bytes.length();
+            return new Corruption(segments.name(), end, change + where);
         }
     }
 }

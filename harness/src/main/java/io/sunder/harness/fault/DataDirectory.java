@@ -1,5 +1,6 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.cluster.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ public final class DataDirectory {
         List<Path> inside = new ArrayList<>(list(path));
         inside.sort(Comparator.comparing(entry -> name(entry).equals(META_PROPERTIES)));
         for (Path entry : inside) {
-            deleteTree(entry);
+            DirectoryTree.delete(entry);
         }
         return losses;
     }
@@ -69,8 +70,9 @@ public final class DataDirectory {
         Map<String, Long> startOffsets = offsets(path.resolve(START_OFFSETS));
         List<Loss> losses = new ArrayList<>();
         for (Path partition : partitions()) {
-            String key = name(partition);
-            long kept = Math.max(recoveryPoints.getOrDefault(key, 0L), startOffsets.getOrDefault(key, 0L));
+            String partitionName = name(partition);
+            long kept = Math.max(
+                    recoveryPoints.getOrDefault(partitionName, 0L), startOffsets.getOrDefault(partitionName, 0L));
             new UnflushedTail(partition, kept).cut().ifPresent(losses::add);
         }
         return losses;
@@ -79,18 +81,19 @@ public final class DataDirectory {
     /**
      * Corrupts one partition's log.
      *
-     * @param key the partition, {@code topic-number}
+     * @param partitionName the partition, {@code topic-number}
      * @param random chooses among the matching bytes
      * @return the change, or empty if no bytes match
      */
     public Optional<Corruption> corrupt(
-            String key, CorruptFault.How how, CorruptFault.Where where, RandomGenerator random) throws IOException {
+            String partitionName, CorruptFault.How how, CorruptFault.Where where, RandomGenerator random)
+            throws IOException {
         Files.deleteIfExists(path.resolve(CLEAN_SHUTDOWN));
-        Path partition = path.resolve(key);
+        Path partition = path.resolve(partitionName);
         if (!Files.isDirectory(partition)) {
             return Optional.empty();
         }
-        long recoveryPoint = offsets(path.resolve(RECOVERY_POINTS)).getOrDefault(key, 0L);
+        long recoveryPoint = offsets(path.resolve(RECOVERY_POINTS)).getOrDefault(partitionName, 0L);
         return new CorruptedLog(partition, recoveryPoint, random).corrupt(how, where);
     }
 
@@ -109,16 +112,6 @@ public final class DataDirectory {
             bytes += name(file).endsWith(LogSegments.LOG) ? Files.size(file) : 0;
         }
         return bytes;
-    }
-
-    private static void deleteTree(Path root) throws IOException {
-        List<Path> deepestFirst;
-        try (Stream<Path> walk = Files.walk(root)) {
-            deepestFirst = walk.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path entry : deepestFirst) {
-            Files.delete(entry);
-        }
     }
 
     static List<Path> list(Path directory) throws IOException {
@@ -164,20 +157,18 @@ public final class DataDirectory {
     /**
      * The data that one replica lost.
      *
-     * @param key the partition, {@code topic-number}
+     * @param partitionName the partition, {@code topic-number}
      * @param from the first lost offset, or the log start offset if nothing is left
      * @param records the number of lost records, or 0 if they were not counted
      * @param bytes the size of the lost record batches
      */
-    public record Loss(String key, long from, long records, long bytes) {}
+    public record Loss(String partitionName, long from, long records, long bytes) {}
 
     /**
      * A change that was made to a file.
      *
-     * @param key the partition, {@code topic-number}
-     * @param file the file's name
+     * @param partitionName the partition, {@code topic-number}
      * @param position the first changed byte
-     * @param description a description of the change
      */
-    public record Corruption(String key, String file, long position, String description) {}
+    public record Corruption(String partitionName, long position, String description) {}
 }

@@ -1,7 +1,7 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.fault.DataDirectory.Loss;
 import io.sunder.harness.yaml.YamlValue;
-import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
@@ -42,9 +42,7 @@ public record DataLossFault(Scope scope, Selector nodes) implements NodeFault {
         UNFLUSHED
     }
 
-    /**
-     * Only brokers are allowed: a controller's data is the metadata log, which Kafka fsyncs and cannot recover without.
-     */
+    /** Allows only brokers: a controller's data is the metadata log, which Kafka fsyncs and needs to recover. */
     private static Fault read(Scope scope, YamlValue value, ClusterNames names) {
         return new DataLossFault(scope, names.brokers(value, "can lose their data"));
     }
@@ -64,45 +62,33 @@ public record DataLossFault(Scope scope, Selector nodes) implements NodeFault {
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new DataLossInjection(context, nodes, scope));
+        boolean diskless = context.cluster().target().isDiskless();
+        List<Effect> effects = diskless ? List.of(Effect.CRASH) : List.of(Effect.CRASH, Effect.DATA_LOSS);
+        return Optional.of(new DataLossInjection(context, effects));
     }
 
-    private static final class DataLossInjection extends NodeInjection {
+    private final class DataLossInjection extends KillFault.KillInjection {
         private static final int MAX_LISTED_PARTITIONS = 4;
 
-        private final Scope scope;
-        private final KillFault.KillInjection kill;
-        private final List<String> proofs = new ArrayList<>();
         private final List<String> intact = new ArrayList<>();
 
-        DataLossInjection(FaultContext context, Selector nodes, Scope scope) {
-            super(context, nodes);
-            this.scope = scope;
-            this.kill = new KillFault.KillInjection(context, nodes);
+        DataLossInjection(FaultContext context, List<Effect> effects) {
+            super(context, nodes, effects);
         }
 
         @Override
-        public FaultEffects effects() {
-            return cluster.target().isDiskless()
-                    ? kill.effects()
-                    : kill.effects().and(Effect.DATA_LOSS.on(affected));
-        }
-
-        @Override
-        public void begin() {
-            kill.begin();
+        public void start() {
+            super.start();
             for (int id : ids) {
                 try {
-                    List<DataDirectory.Loss> losses =
-                            cluster.node(id).changeData(data -> lose(new DataDirectory(data)));
+                    List<Loss> losses = cluster.node(id).changeData(data -> lose(new DataDirectory(data)));
                     if (losses.stream().anyMatch(loss -> loss.bytes() > 0)) {
                         proofs.add(name(id) + " was killed, and " + summarize(losses));
                     } else {
                         intact.add(name(id) + " lost nothing");
                     }
                 } catch (IOException e) {
-                    // The disk may be partly changed. Record a witness so that missing data is not attributed to the
-                    // broker.
+                    // The disk may be partly changed. Without a witness, the broker would be blamed for missing data.
                     proofs.add(name(id) + " was killed, and bytes of its disk may be gone");
                     throw new FaultException(
                             "the disk of " + name(id) + " could not be changed completely: " + IoReason.of(e));
@@ -110,38 +96,34 @@ public record DataLossFault(Scope scope, Selector nodes) implements NodeFault {
             }
         }
 
-        private List<DataDirectory.Loss> lose(DataDirectory disk) throws IOException {
+        private List<Loss> lose(DataDirectory disk) throws IOException {
             return switch (scope) {
                 case EVERYTHING -> disk.wipe();
                 case UNFLUSHED -> disk.loseUnflushed();
             };
         }
 
-        private String summarize(List<DataDirectory.Loss> losses) {
-            if (losses.get(0).key().isEmpty()) {
+        private String summarize(List<Loss> losses) {
+            if (losses.get(0).partitionName().isEmpty()) {
                 return losses.get(0).bytes() + " bytes of its files were deleted";
             }
-            List<DataDirectory.Loss> largestFirst = losses.stream()
+            List<Loss> largestFirst = losses.stream()
                     .filter(loss -> loss.bytes() > 0)
-                    .sorted(Comparator.comparingLong(DataDirectory.Loss::bytes).reversed())
+                    .sorted(Comparator.comparingLong(Loss::bytes).reversed())
                     .toList();
-            String how = switch (scope) {
-                case EVERYTHING -> "were deleted";
-                case UNFLUSHED -> "had not been fsynced and are gone";
-            };
-            String named = largestFirst.stream()
+            String how = scope == Scope.EVERYTHING ? "were deleted" : "had not been fsynced and are gone";
+            String listed = largestFirst.stream()
                     .limit(MAX_LISTED_PARTITIONS)
                     .map(DataLossInjection::describe)
                     .collect(Collectors.joining(", "));
-            int unnamed = largestFirst.size() - MAX_LISTED_PARTITIONS;
-            return largestFirst.stream().mapToLong(DataDirectory.Loss::bytes).sum() + " bytes of records of "
-                    + largestFirst.size() + " partitions " + how + ": " + named
-                    + (unnamed > 0 ? " and " + unnamed + " more" : "");
+            int unlisted = largestFirst.size() - MAX_LISTED_PARTITIONS;
+            return largestFirst.stream().mapToLong(Loss::bytes).sum() + " bytes of records of " + largestFirst.size()
+                    + " partitions " + how + ": " + listed + (unlisted > 0 ? " and " + unlisted + " more" : "");
         }
 
-        private static String describe(DataDirectory.Loss loss) {
+        private static String describe(Loss loss) {
             String records = loss.records() > 0 ? loss.records() + " records from offset " + loss.from() + ", " : "";
-            return loss.key() + " (" + records + loss.bytes() + " bytes)";
+            return loss.partitionName() + " (" + records + loss.bytes() + " bytes)";
         }
 
         @Override
@@ -152,11 +134,6 @@ public record DataLossFault(Scope scope, Selector nodes) implements NodeFault {
         @Override
         public Optional<String> problem() {
             return proofs.isEmpty() || intact.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", intact));
-        }
-
-        @Override
-        public void heal() {
-            kill.heal();
         }
     }
 }

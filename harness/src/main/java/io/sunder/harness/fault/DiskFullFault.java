@@ -6,10 +6,8 @@ import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +40,7 @@ public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault 
         Entries entries = value.entriesOr("nodes", "megabytes");
         return new DiskFullFault(
                 names.brokers(entries.required("nodes"), "have disks that can be filled"),
-                entries.find("megabytes")
-                        .map(size -> size.integer(MIN_MEGABYTES, MAX_MEGABYTES))
-                        .orElse(DEFAULT_MEGABYTES));
+                entries.integer("megabytes", MIN_MEGABYTES, MAX_MEGABYTES, DEFAULT_MEGABYTES));
     }
 
     @Override
@@ -76,43 +72,32 @@ public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault 
         /** The text of ENOSPC, as it appears in a broker's log. */
         private static final String NO_SPACE = "No space left on device";
 
-        /**
-         * Time to wait for a broker to exit after the error, so that it does not exit just after the heal found it
-         * running.
-         */
+        /** Time to wait for a broker to exit after the error. Otherwise it could exit just after the heal. */
         private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
         private final Map<Integer, NodeLog> logs = new LinkedHashMap<>();
-        private final List<Integer> full = new ArrayList<>();
-        private Optional<String> witness = Optional.empty();
 
         DiskFullInjection(FaultContext context, Selector nodes) {
-            super(context, nodes);
+            super(context, nodes, List.of(Effect.SHUTDOWN));
         }
 
         @Override
-        public FaultEffects effects() {
-            return Effect.SHUTDOWN.on(affected);
-        }
-
-        @Override
-        public void begin() {
+        public void start() {
             for (int id : ids) {
                 requireRunning(id, "fill the disk of");
                 logs.put(id, NodeLog.fromNow(cluster, id));
                 cluster.node(id).disk().fill();
-                full.add(id);
+                injected.add(id);
             }
         }
 
         @Override
         public Optional<String> witness() {
-            if (witness.isEmpty() && full.equals(ids)) {
-                List<String> proofs = new ArrayList<>();
+            if (super.witness().isEmpty() && injected.equals(ids)) {
+                proofs.clear();
                 logs.forEach((id, log) -> proof(id, log).ifPresent(proofs::add));
-                witness = fromAll(proofs);
             }
-            return witness;
+            return super.witness();
         }
 
         private Optional<String> proof(int id, NodeLog log) {

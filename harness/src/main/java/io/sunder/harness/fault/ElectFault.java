@@ -3,7 +3,6 @@ package io.sunder.harness.fault;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,27 +26,24 @@ public record ElectFault(String partition, Selector leader) implements Fault {
     private static Fault read(YamlValue value, ClusterNames names) {
         Entries entries = value.entries("partition", "leader", "type");
         String partition = names.observedPartition(entries.required("partition"));
-        Optional<YamlValue> type = entries.find("type");
-        Optional<YamlValue> leader = entries.find("leader");
-        if (type.isEmpty() && leader.isEmpty()) {
-            throw value.error("the key 'leader' or 'type' is missing");
-        }
-        if (type.isPresent() && leader.isPresent()) {
-            throw type.get().error("cannot be combined with a chosen leader; one of 'type' and 'leader' was expected");
-        }
-        if (type.isPresent()) {
-            Type chosen = type.get().oneOf(List.of(Type.values()), "is not a type of election");
+        if (entries.has("type")) {
+            YamlValue type = entries.required("type");
+            if (entries.has("leader")) {
+                throw type.error("cannot be combined with a chosen leader; one of 'type' and 'leader' was expected");
+            }
+            Type chosen = type.oneOf(List.of(Type.values()), "is not a type of election");
             if (chosen == Type.UNCLEAN && names.isInternal(partition)) {
-                throw type.get()
-                        .error(
-                                "an internal partition cannot have an unclean election: no contract defines what it may lose");
+                throw type.error(
+                        "an internal partition cannot have an unclean election: no contract defines what it may lose");
             }
             return new ByType(partition, chosen);
         }
-        if (leader.get().isList()) {
-            throw leader.get().error("one node was expected: a partition has one leader");
+        YamlValue leader =
+                entries.find("leader").orElseThrow(() -> value.error("the key 'leader' or 'type' is missing"));
+        if (leader.isList()) {
+            throw leader.error("one node was expected: a partition has one leader");
         }
-        return new ElectFault(partition, names.nodes(leader.get()));
+        return new ElectFault(partition, names.nodes(leader));
     }
 
     @Override
@@ -76,25 +72,34 @@ public record ElectFault(String partition, Selector leader) implements Fault {
             // An internal topic is created on first use.
             return Optional.empty();
         }
-        Administrator administrator = context.administrator();
-        FaultContext.Lock placement = ReassignFault.assignmentLock(context, partition);
-        int broker = leader.ids().get(0);
-        String name = NodeInjection.name(broker);
-        return Optional.of(new ElectInjection(
-                name, Effect.ELECTION.on(List.of(partition)), "elected " + name + " leader of " + partition, () -> {
-                    placement.acquire();
-                    try {
-                        List<Integer> order = new ArrayList<>(administrator.replicas(partition));
-                        if (!order.remove(Integer.valueOf(broker))) {
-                            throw new FaultException(partition + " has no replica on " + name);
-                        }
-                        order.add(0, broker);
-                        administrator.reassign(partition, order);
-                        administrator.electPreferred(partition);
-                    } finally {
-                        placement.release();
-                    }
-                }));
+        return Optional.of(new ElectInjection(context, leader.ids().get(0)));
+    }
+
+    private final class ElectInjection extends AdminInjection {
+        private final int broker;
+
+        ElectInjection(FaultContext context, int broker) {
+            super(context, List.of(NodeInjection.name(broker)), Effect.ELECTION.on(List.of(partition)));
+            this.broker = broker;
+        }
+
+        @Override
+        public void start() {
+            String name = NodeInjection.name(broker);
+            lockAssignment(partition);
+            try {
+                List<Integer> order = new ArrayList<>(administrator.replicas(partition));
+                if (!order.remove(Integer.valueOf(broker))) {
+                    throw new FaultException(partition + " has no replica on " + name);
+                }
+                order.add(0, broker);
+                administrator.reassign(partition, order);
+                administrator.electPreferred(partition);
+            } finally {
+                unlockAll();
+            }
+            proof = Optional.of("the controller elected " + name + " leader of " + partition);
+        }
     }
 
     /** The type of an election without a chosen leader. */
@@ -125,67 +130,24 @@ public record ElectFault(String partition, Selector leader) implements Fault {
 
         @Override
         public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-            Administrator administrator = context.administrator();
-            String held = "held " + (type == Type.UNCLEAN ? "an unclean" : "a preferred") + " election of " + partition;
-            return switch (type) {
-                case PREFERRED ->
-                    Optional.of(new ElectInjection(
-                            partition,
-                            Effect.ELECTION.on(List.of(partition)),
-                            held,
-                            () -> administrator.electPreferred(partition)));
+            boolean unclean = type == Type.UNCLEAN;
+            if (unclean && context.roles().leader(partition).isPresent()) {
                 // An unclean election requires a partition without a leader.
-                case UNCLEAN ->
-                    context.roles().leader(partition).isPresent()
-                            ? Optional.empty()
-                            : Optional.of(new ElectInjection(
-                                    partition,
-                                    Effect.UNCLEAN_ELECTION.on(List.of(partition)),
-                                    held,
-                                    () -> administrator.electUnclean(partition)));
-            };
-        }
-    }
-
-    private static final class ElectInjection implements Injection {
-        private final String target;
-        private final FaultEffects effects;
-        private final String proof;
-        private final Runnable election;
-        private boolean held;
-
-        /** Takes as {@code proof} the description of a successful election. */
-        ElectInjection(String target, FaultEffects effects, String proof, Runnable election) {
-            this.target = target;
-            this.effects = effects;
-            this.proof = proof;
-            this.election = election;
-        }
-
-        @Override
-        public List<String> targets() {
-            return List.of(target);
-        }
-
-        @Override
-        public FaultEffects effects() {
-            return effects;
-        }
-
-        @Override
-        public void begin() {
-            election.run();
-            held = true;
-        }
-
-        @Override
-        public Optional<String> witness() {
-            return held ? Optional.of("the controller " + proof) : Optional.empty();
-        }
-
-        @Override
-        public void heal() {
-            // An election is not undone.
+                return Optional.empty();
+            }
+            Effect effect = unclean ? Effect.UNCLEAN_ELECTION : Effect.ELECTION;
+            return Optional.of(new AdminInjection(context, List.of(partition), effect.on(List.of(partition))) {
+                @Override
+                public void start() {
+                    if (unclean) {
+                        administrator.electUnclean(partition);
+                    } else {
+                        administrator.electPreferred(partition);
+                    }
+                    String which = unclean ? "an unclean" : "a preferred";
+                    proof = Optional.of("the controller held " + which + " election of " + partition);
+                }
+            });
         }
     }
 }

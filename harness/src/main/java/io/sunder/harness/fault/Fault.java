@@ -35,10 +35,7 @@ public interface Fault {
         return this;
     }
 
-    /**
-     * Returns the nodes that this fault is known to make unreachable, if any. Random schedules prefer to target them
-     * again.
-     */
+    /** Returns the nodes that this fault makes unreachable, if known. Random schedules prefer to target them again. */
     default Optional<Selector> unreachableNodes() {
         return Optional.empty();
     }
@@ -51,7 +48,7 @@ public interface Fault {
         return this;
     }
 
-    /** Prepares the injection of a {@link #resolve} fault. Returns empty if it cannot be injected yet. */
+    /** Prepares the injection, after {@link #resolve}. Returns empty if it cannot be injected yet. */
     Optional<Injection> inject(FaultContext context, RandomGenerator random);
 
     /** Returns the effect on links, if this is a link fault. */

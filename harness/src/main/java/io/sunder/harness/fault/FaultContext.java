@@ -19,7 +19,7 @@ public final class FaultContext {
     private final LinkMesh mesh;
     private final Roles roles;
     private final Administrator administrator;
-    private final Set<String> held = ConcurrentHashMap.newKeySet();
+    private final Set<String> lockedResources = ConcurrentHashMap.newKeySet();
 
     public FaultContext(BrokerCluster cluster, LinkMesh mesh, Roles roles, Administrator administrator) {
         this.cluster = cluster;
@@ -85,41 +85,9 @@ public final class FaultContext {
                 .toList();
     }
 
-    /**
-     * Returns a lock on a resource that only one fault may change at a time, so that each heal restores the original.
-     */
-    Lock lock(String resource) {
-        return new Lock(resource);
-    }
-
-    /** One fault's handle on a lock. */
-    final class Lock {
-        private final String resource;
-        private boolean acquired;
-
-        private Lock(String resource) {
-            this.resource = resource;
-        }
-
-        /**
-         * Acquires the lock without waiting.
-         *
-         * @throws FaultException if another fault holds it
-         */
-        void acquire() {
-            if (!held.add(resource)) {
-                throw new FaultException(resource + " is already being changed by another fault");
-            }
-            acquired = true;
-        }
-
-        /** Releases the lock if this handle holds it. */
-        void release() {
-            if (acquired) {
-                acquired = false;
-                held.remove(resource);
-            }
-        }
+    /** Returns the resources being changed. Only one fault may change each, so that its heal restores the original. */
+    Set<String> lockedResources() {
+        return lockedResources;
     }
 
     /** Returns a shuffled copy. */

@@ -23,11 +23,7 @@ public record FaultKind(
     /** Parses a fault. */
     @FunctionalInterface
     public interface Reader {
-        /**
-         * Parses the value of the fault's key.
-         *
-         * @param names the nodes and partitions that the fault may refer to
-         */
+        /** Parses the value of the fault's key, which may refer only to the given nodes and partitions. */
         Fault read(YamlValue value, ClusterNames names);
     }
 
@@ -42,8 +38,8 @@ public record FaultKind(
     }
 
     /** Returns a copy that random schedules exclude. */
-    FaultKind excludedFromRandom(String why) {
-        return new FaultKind(name, description, example, terminatesNodes, Optional.of(why), reader);
+    FaultKind excludedFromRandom(String reason) {
+        return new FaultKind(name, description, example, terminatesNodes, Optional.of(reason), reader);
     }
 
     @Override

@@ -21,49 +21,35 @@ import java.util.TreeSet;
  * {@code delay} with an {@code api}.
  */
 final class FrameEffects {
-    private static final String NOT_AT_RANDOM =
-            "the frames must be specified, and only the embedded engine parses them";
-
     static final List<FaultKind> KINDS = List.of(
-            LinkFault.kind(
-                            "hold",
-                            "holds chosen requests or responses: api, message, nth, count, percent, client-id, transactional-id, partition",
-                            "{from: leader(orders-0), to: controller, api: AlterPartition, message: request}")
-                    .excludedFromRandom(NOT_AT_RANDOM),
-            LinkFault.kind(
-                            "drop",
-                            "discards a chosen request or response, and what follows on its connection",
-                            "{link: 2>1, api: Fetch, message: response, nth: 2, count: all, partition: orders-0}")
-                    .excludedFromRandom(NOT_AT_RANDOM),
-            LinkFault.kind(
-                            "close",
-                            "closes the connection instead of delivering a chosen request or response",
-                            "{link: client>1, api: Produce, message: request, count: 7, client-id: me}")
-                    .excludedFromRandom(NOT_AT_RANDOM),
-            LinkFault.kind(
-                            "error",
-                            "responds to chosen requests with an error, instead of the broker: api, code, nth, count",
-                            "{from: client, to: txn-coordinator(pay), api: EndTxn, code: INVALID_TXN_STATE, count: 3}")
-                    .excludedFromRandom(NOT_AT_RANDOM));
+            kind(
+                    "hold",
+                    "holds chosen requests or responses: api, message, nth, count, percent, client-id, transactional-id, partition",
+                    "{from: leader(orders-0), to: controller, api: AlterPartition, message: request}"),
+            kind(
+                    "drop",
+                    "discards a chosen request or response, and what follows on its connection",
+                    "{link: 2>1, api: Fetch, message: response, nth: 2, count: all, partition: orders-0}"),
+            kind(
+                    "close",
+                    "closes the connection instead of delivering a chosen request or response",
+                    "{link: client>1, api: Produce, message: request, count: 7, client-id: me}"),
+            kind(
+                    "error",
+                    "responds to chosen requests with an error, instead of the broker: api, code, nth, count",
+                    "{from: client, to: txn-coordinator(pay), api: EndTxn, code: INVALID_TXN_STATE, count: 3}"));
 
     private static final String ERROR_KIND = "error";
 
-    private static final Set<String> SETTINGS = Set.of(
-            "link",
-            "from",
-            "to",
-            "links",
-            "node",
-            "api",
-            "message",
-            "nth",
-            "count",
-            "percent",
-            "client-id",
-            "partition",
-            "transactional-id");
+    private static final Set<String> FILTER_KEYS =
+            Set.of("api", "nth", "count", "percent", "client-id", "partition", "transactional-id");
 
     private FrameEffects() {}
+
+    private static FaultKind kind(String name, String description, String example) {
+        return LinkFault.kind(name, description, example)
+                .excludedFromRandom("the frames must be specified, and only the embedded engine parses them");
+    }
 
     /** Returns whether this kind always applies to frames. */
     static boolean isFrameKind(String kind) {
@@ -85,12 +71,11 @@ final class FrameEffects {
 
     /** Reads the effect from the fault's entries. */
     static LinkEffect read(String kind, Entries entries, ClusterNames names) {
-        Set<String> known = new TreeSet<>(SETTINGS);
+        Set<String> known = new TreeSet<>(FILTER_KEYS);
+        known.addAll(List.of("link", "from", "to", "links", "node"));
+        known.add(kind.equals(ERROR_KIND) ? "code" : "message");
         if (kind.equals("delay")) {
             known.addAll(List.of("latency", "jitter"));
-        } else if (kind.equals(ERROR_KIND)) {
-            known.add("code");
-            known.remove("message");
         }
         entries.byKey().forEach((key, value) -> {
             if (!known.contains(key)) {
@@ -99,27 +84,29 @@ final class FrameEffects {
             }
         });
         String api = api(entries.required("api"));
-        FrameEffect.FrameFilter choice = new FrameEffect.FrameFilter(
+        FrameEffect.FrameFilter filter = new FrameEffect.FrameFilter(
                 api,
                 entries.find("nth").map(nth -> nth.number(1, Long.MAX_VALUE)).orElse(1L),
                 entries.find("count").map(FrameEffects::count).orElse(1L),
                 entries.find("client-id").map(YamlValue::text).orElse(""),
-                entries.find("partition").map(key -> partition(key, api, names)).orElse(""),
+                entries.find("partition")
+                        .map(name -> partition(name, api, names))
+                        .orElse(""),
                 entries.find("transactional-id")
                         .map(id -> transactionalId(id, api, direction(kind, entries)))
                         .orElse(""),
-                entries.find("percent").map(percent -> percent.integer(1, 100)).orElse(100));
+                entries.integer("percent", 1, 100, 100));
         if (kind.equals(ERROR_KIND)) {
-            return errorResponse(choice, entries.required("code"));
+            return errorResponse(filter, entries.required("code"));
         }
         return kind.equals("delay")
-                ? FrameEffect.delay(choice, LinkEffects.delay(entries.required("latency"), entries.find("jitter")))
-                : new FrameEffect(FrameEffect.Action.valueOf(kind.toUpperCase(Locale.ROOT)), choice, Duration.ZERO);
+                ? FrameEffect.delay(filter, LinkEffects.delay(entries))
+                : new FrameEffect(FrameEffect.Action.valueOf(kind.toUpperCase(Locale.ROOT)), filter, Duration.ZERO);
     }
 
-    private static LinkEffect errorResponse(FrameEffect.FrameFilter choice, YamlValue code) {
+    private static LinkEffect errorResponse(FrameEffect.FrameFilter filter, YamlValue code) {
         try {
-            return FrameEffect.errorResponse(choice, code.text());
+            return FrameEffect.errorResponse(filter, code.text());
         } catch (IllegalArgumentException e) {
             throw code.error(String.valueOf(e.getMessage()));
         }
@@ -143,28 +130,28 @@ final class FrameEffects {
         return id.text();
     }
 
-    private static String partition(YamlValue key, String api, ClusterNames names) {
+    private static String partition(YamlValue name, String api, ClusterNames names) {
         if (!ApiNames.supportsPartitionFilter(ApiNames.api(api).orElseThrow())) {
-            throw key.error("partitions can be matched only in Fetch and Produce frames, not in " + api);
+            throw name.error("partitions can be matched only in Fetch and Produce frames, not in " + api);
         }
-        return names.partition(key);
+        return names.partition(name);
     }
 
     /** Returns the settings to write. The topic id is omitted, because it differs in every cluster. */
     static Map<String, Object> settings(FrameEffect onFrames, Direction direction) {
-        FrameEffect.FrameFilter choice = onFrames.filter();
+        FrameEffect.FrameFilter filter = onFrames.filter();
         Optional<FrameEffect> delay =
                 Optional.of(onFrames).filter(any -> onFrames.action() == FrameEffect.Action.DELAY);
         boolean isError = onFrames.action() == FrameEffect.Action.ERROR;
         return YamlMapping.of(
                 "message", isError ? Optional.empty() : direction,
-                "api", choice.api(),
-                "nth", choice.nth(),
-                "count", choice.count() == 0 ? "all" : choice.count(),
-                "percent", YamlMapping.unless(100, choice.percent()),
-                "client-id", YamlMapping.unless("", choice.clientId()),
-                "transactional-id", YamlMapping.unless("", choice.transactionalId()),
-                "partition", YamlMapping.unless("", choice.partition()),
+                "api", filter.api(),
+                "nth", filter.nth(),
+                "count", filter.count() == 0 ? "all" : filter.count(),
+                "percent", YamlMapping.unless(100, filter.percent()),
+                "client-id", YamlMapping.unless("", filter.clientId()),
+                "transactional-id", YamlMapping.unless("", filter.transactionalId()),
+                "partition", YamlMapping.unless("", filter.partition()),
                 "latency", delay.map(FrameEffect::latency),
                 "jitter", delay.map(FrameEffect::jitter).filter(jitter -> !jitter.isZero()),
                 "code", isError ? onFrames.error() : Optional.empty());

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A fault with resolved targets, applied to a running cluster. It is called from one thread at a time: {@link #begin()}
- * once, {@link #witness()} any number of times, and {@link #heal()} at least once, even if {@code begin} failed.
+ * A fault with resolved targets, applied to a running cluster. It is called from one thread at a time: {@link #start()}
+ * once, {@link #witness()} any number of times, and {@link #heal()} at least once, even if {@code start} failed.
  */
 public interface Injection {
     /** Returns the affected links or nodes, such as {@code 2>1} or {@code broker-1}. */
     List<String> targets();
 
-    /** Returns the effects of a successful injection. Called before {@link #begin()}. */
+    /** Returns the effects of a successful injection. Called before {@link #start()}. */
     FaultEffects effects();
 
     /**
@@ -23,7 +23,7 @@ public interface Injection {
      *
      * @throws RuntimeException if the injection is incomplete; {@link #heal()} undoes the completed part
      */
-    void begin();
+    void start();
 
     /** Returns a description of the evidence that the fault took effect, or empty if there is none yet. */
     Optional<String> witness();
@@ -33,7 +33,7 @@ public interface Injection {
         return false;
     }
 
-    /** Returns a failure that occurred after {@link #begin()} returned, if any. */
+    /** Returns a failure that occurred after {@link #start()} returned, if any. */
     default Optional<String> problem() {
         return Optional.empty();
     }

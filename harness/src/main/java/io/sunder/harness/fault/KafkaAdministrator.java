@@ -43,25 +43,25 @@ public final class KafkaAdministrator implements Administrator {
     private static final Duration LOG_DIRS_TIMEOUT = Duration.ofSeconds(1);
 
     private final Admin admin;
-    private final List<Integer> ownIds;
+    private final List<Integer> nativeIds;
     private final LongSupplier nanoTime;
 
     /**
      * Creates an administrator.
      *
      * @param admin a client that bypasses the proxied links
-     * @param ownIds the id that the cluster itself uses for each broker, starting with broker 1
+     * @param nativeIds the id that the cluster itself uses for each broker, starting with broker 1
      * @param nanoTime a monotonic clock in nanoseconds
      */
-    public KafkaAdministrator(Admin admin, List<Integer> ownIds, LongSupplier nanoTime) {
-        this.ownIds = ownIds;
+    public KafkaAdministrator(Admin admin, List<Integer> nativeIds, LongSupplier nanoTime) {
+        this.nativeIds = nativeIds;
         this.admin = admin;
         this.nanoTime = nanoTime;
     }
 
     @Override
-    public List<Integer> replicas(String key) {
-        TopicPartition partition = partition(key);
+    public List<Integer> replicas(String partitionName) {
+        TopicPartition partition = partition(partitionName);
         PartitionReassignment move = reassignments(partition).get(partition);
         List<Integer> leaving = move == null ? List.of() : move.removingReplicas();
         return partitions(partition.topic()).get(partition.partition()).replicas().stream()
@@ -88,30 +88,34 @@ public final class KafkaAdministrator implements Administrator {
     }
 
     @Override
-    public void reassign(String key, List<Integer> replicas) {
+    public void reassign(String partitionName, List<Integer> replicas) {
         await(
-                key + " cannot be reassigned to " + replicas,
-                admin.alterPartitionReassignments(
-                                Map.of(partition(key), Optional.of(new NewPartitionReassignment(own(replicas)))))
+                partitionName + " cannot be reassigned to " + replicas,
+                admin.alterPartitionReassignments(Map.of(
+                                partition(partitionName),
+                                Optional.of(new NewPartitionReassignment(toNativeIds(replicas)))))
                         .all(),
                 REQUEST_TIMEOUT);
     }
 
     @Override
-    public boolean isReassigning(String key) {
-        return !reassignments(partition(key)).isEmpty();
+    public boolean isReassigning(String partitionName) {
+        return !reassignments(partition(partitionName)).isEmpty();
     }
 
     @Override
-    public void electPreferred(String key) {
-        elect(ElectionType.PREFERRED, key, "the preferred replica of " + key + " cannot be elected");
+    public void electPreferred(String partitionName) {
+        elect(
+                ElectionType.PREFERRED,
+                partitionName,
+                "the preferred replica of " + partitionName + " cannot be elected");
     }
 
     @Override
     public int electFirst(Map<String, List<Integer>> replicas) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> reassignments = new HashMap<>();
-        replicas.forEach((key, order) ->
-                reassignments.put(partition(key), Optional.of(new NewPartitionReassignment(own(order)))));
+        replicas.forEach((partitionName, order) -> reassignments.put(
+                partition(partitionName), Optional.of(new NewPartitionReassignment(toNativeIds(order)))));
         // Set a client timeout too, or the client would send the requests after the cluster is healed.
         int timeoutMs = (int) SHORT_TIMEOUT.toMillis();
         var listing = new ListPartitionReassignmentsOptions().timeoutMs(timeoutMs);
@@ -135,12 +139,15 @@ public final class KafkaAdministrator implements Administrator {
     }
 
     @Override
-    public void electUnclean(String key) {
-        elect(ElectionType.UNCLEAN, key, key + " cannot have an unclean election");
+    public void electUnclean(String partitionName) {
+        elect(ElectionType.UNCLEAN, partitionName, partitionName + " cannot have an unclean election");
     }
 
-    private void elect(ElectionType type, String key, String problem) {
-        await(problem, admin.electLeaders(type, Set.of(partition(key))).all(), REQUEST_TIMEOUT);
+    private void elect(ElectionType type, String partitionName, String problem) {
+        await(
+                problem,
+                admin.electLeaders(type, Set.of(partition(partitionName))).all(),
+                REQUEST_TIMEOUT);
     }
 
     @Override
@@ -152,16 +159,16 @@ public final class KafkaAdministrator implements Administrator {
                         REQUEST_TIMEOUT)
                 .get(resource)
                 .entries();
-        Map<String, String> own = new HashMap<>();
+        Map<String, String> settings = new HashMap<>();
         for (ConfigEntry entry : entries) {
-            if (entry.value() != null && isOwn(entry.source(), owner)) {
-                own.put(entry.name(), entry.value());
+            if (entry.value() != null && isSetOn(entry.source(), owner)) {
+                settings.put(entry.name(), entry.value());
             }
         }
-        return own;
+        return settings;
     }
 
-    private static boolean isOwn(ConfigSource source, SettingsOwner owner) {
+    private static boolean isSetOn(ConfigSource source, SettingsOwner owner) {
         if (owner instanceof SettingsOwner.Topic) {
             return source == ConfigSource.DYNAMIC_TOPIC_CONFIG;
         }
@@ -189,15 +196,15 @@ public final class KafkaAdministrator implements Administrator {
         }
         return new ConfigResource(
                 ConfigResource.Type.BROKER,
-                owner instanceof SettingsOwner.Broker broker ? Integer.toString(ownIds.get(broker.id() - 1)) : "");
+                owner instanceof SettingsOwner.Broker broker ? Integer.toString(nativeIds.get(broker.id() - 1)) : "");
     }
 
     @Override
-    public ReplicaSizes sizes(String key, List<Integer> brokers) {
-        TopicPartition partition = partition(key);
+    public ReplicaSizes sizes(String partitionName, List<Integer> brokers) {
+        TopicPartition partition = partition(partitionName);
         DescribeLogDirsOptions options = new DescribeLogDirsOptions().timeoutMs((int) LOG_DIRS_TIMEOUT.toMillis());
         Map<Integer, Long> bytes = new HashMap<>();
-        admin.describeLogDirs(own(brokers), options)
+        admin.describeLogDirs(toNativeIds(brokers), options)
                 .descriptions()
                 .forEach((broker, future) -> tryGet(future)
                         .ifPresent(found -> found.values().stream()
@@ -234,17 +241,18 @@ public final class KafkaAdministrator implements Administrator {
         return "; then " + METADATA_VERSION + " was raised from " + before + " to " + latest;
     }
 
-    private List<Integer> own(List<Integer> brokers) {
-        return brokers.stream().map(broker -> ownIds.get(broker - 1)).toList();
+    private List<Integer> toNativeIds(List<Integer> brokers) {
+        return brokers.stream().map(broker -> nativeIds.get(broker - 1)).toList();
     }
 
-    private int brokerNumber(int ownId) {
-        return ownIds.indexOf(ownId) + 1;
+    private int brokerNumber(int nativeId) {
+        return nativeIds.indexOf(nativeId) + 1;
     }
 
-    private static TopicPartition partition(String key) {
-        int dash = key.lastIndexOf('-');
-        return new TopicPartition(key.substring(0, dash), Integer.parseInt(key.substring(dash + 1)));
+    private static TopicPartition partition(String partitionName) {
+        int dash = partitionName.lastIndexOf('-');
+        return new TopicPartition(
+                partitionName.substring(0, dash), Integer.parseInt(partitionName.substring(dash + 1)));
     }
 
     private static <T> T await(String problem, KafkaFuture<T> future, Duration timeout) {

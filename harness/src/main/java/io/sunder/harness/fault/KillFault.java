@@ -1,11 +1,10 @@
 package io.sunder.harness.fault;
 
-import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /** Kills nodes with SIGKILL. The heal restarts them with their data. The witness is that the processes are gone. */
 public record KillFault(Selector nodes) implements NodeFault {
@@ -28,22 +27,17 @@ public record KillFault(Selector nodes) implements NodeFault {
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new KillInjection(context, nodes));
+        return Optional.of(new KillInjection(context, nodes, List.of(Effect.CRASH)));
     }
 
-    /** Also the first step of faults that change a broker's disk. */
-    static final class KillInjection extends NodeInjection {
-        KillInjection(FaultContext context, Selector nodes) {
-            super(context, nodes);
+    /** Also the base class of injections that change the disk of a killed broker. */
+    static class KillInjection extends NodeInjection {
+        KillInjection(FaultContext context, Selector nodes, List<Effect> effects) {
+            super(context, nodes, effects);
         }
 
         @Override
-        public FaultEffects effects() {
-            return Effect.CRASH.on(affected);
-        }
-
-        @Override
-        public void begin() {
+        public void start() {
             for (int id : ids) {
                 if (!isAlive(id)) {
                     throw new FaultException("cannot kill " + name(id) + ": it is not running");
@@ -57,15 +51,8 @@ public record KillFault(Selector nodes) implements NodeFault {
         @Override
         public Optional<String> witness() {
             return injected.equals(ids) && injected.stream().noneMatch(this::isAlive)
-                    ? Optional.of(targets().stream()
-                            .map(name -> name + " was killed and its process is gone")
-                            .collect(Collectors.joining("; ")))
+                    ? eachTarget(" was killed and its process is gone")
                     : Optional.empty();
-        }
-
-        @Override
-        public void heal() {
-            Injection.healEach(injected, this::startIfExited);
         }
     }
 }

@@ -19,7 +19,6 @@ import io.sunder.harness.yaml.YamlValue.Entries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,8 +36,8 @@ final class LinkEffects {
             Set<String> keys,
             Function<Entries, E> reader,
             Function<E, Map<String, Object>> writer) {
-        Type<E> excludedFromRandom(String why) {
-            return new Type<>(kind.excludedFromRandom(why), effect, keys, reader, writer);
+        Type<E> excludedFromRandom(String reason) {
+            return new Type<>(kind.excludedFromRandom(reason), effect, keys, reader, writer);
         }
 
         Map<String, Object> settings(LinkEffect one) {
@@ -62,7 +61,7 @@ final class LinkEffects {
                             "{link: 2>1, latency: 80ms, jitter: 40ms}"),
                     Delay.class,
                     Set.of("latency", "jitter"),
-                    given -> delay(given.required("latency"), given.find("jitter")),
+                    LinkEffects::delay,
                     delay -> YamlMapping.of("latency", delay.latency(), "jitter", delay.jitter())),
             new Type<>(
                     LinkFault.kind(
@@ -71,7 +70,8 @@ final class LinkEffects {
                             "{link: 2>1, kilobytes-per-second: 20}"),
                     Throttle.class,
                     Set.of("kilobytes-per-second"),
-                    given -> new Throttle(given.required("kilobytes-per-second").number(1, MAX_BYTES)),
+                    entries -> new Throttle(
+                            entries.required("kilobytes-per-second").number(1, MAX_BYTES)),
                     throttle -> YamlMapping.of("kilobytes-per-second", throttle.kilobytesPerSecond())),
             new Type<>(
                     LinkFault.kind(
@@ -93,7 +93,7 @@ final class LinkEffects {
                             .excludedFromRandom("connections rarely close while it is active"),
                     SlowClose.class,
                     Set.of("delay"),
-                    given -> new SlowClose(given.required("delay").duration()),
+                    entries -> new SlowClose(entries.required("delay").duration()),
                     slowClose -> YamlMapping.of("delay", slowClose.delay())),
             new Type<>(
                     LinkFault.kind(
@@ -103,7 +103,7 @@ final class LinkEffects {
                             .excludedFromRandom("resets already cover closed connections"),
                     Limit.class,
                     Set.of("bytes"),
-                    given -> new Limit(given.required("bytes").number(0, Long.MAX_VALUE)),
+                    entries -> new Limit(entries.required("bytes").number(0, Long.MAX_VALUE)),
                     limit -> YamlMapping.of("bytes", limit.bytes())),
             new Type<>(
                     LinkFault.kind(
@@ -112,8 +112,7 @@ final class LinkEffects {
                             "{link: 2>1, after: 1s}"),
                     Reset.class,
                     Set.of("after"),
-                    given -> new Reset(
-                            given.find("after").map(YamlValue::duration).orElse(Duration.ZERO)),
+                    entries -> new Reset(entries.duration("after", Duration.ZERO)),
                     reset -> YamlMapping.of("after", reset.after())));
 
     static final List<FaultKind> KINDS = Stream.concat(TYPES.stream().map(Type::kind), FrameEffects.KINDS.stream())
@@ -124,15 +123,12 @@ final class LinkEffects {
     private static <E extends LinkEffect> Type<E> withoutSettings(
             String name, Class<E> effect, Supplier<E> make, String description) {
         return new Type<>(
-                LinkFault.kind(name, description, "2>1"), effect, Set.of(), given -> make.get(), one -> Map.of());
+                LinkFault.kind(name, description, "2>1"), effect, Set.of(), entries -> make.get(), one -> Map.of());
     }
 
     /** Returns the kind of fault that has this effect. */
     static FaultKind kindOf(LinkEffect effect) {
-        return KINDS.stream()
-                .filter(kind -> kind.name().equals(effect.kind()))
-                .findFirst()
-                .orElseThrow();
+        return FaultKinds.find(effect.kind()).orElseThrow();
     }
 
     /** Returns the effect's direction and settings, for writing. */
@@ -171,27 +167,25 @@ final class LinkEffects {
         return type.reader().apply(new Entries(owner, settings));
     }
 
-    static Delay delay(YamlValue latency, Optional<YamlValue> jitter) {
+    static Delay delay(Entries entries) {
+        YamlValue latency = entries.required("latency");
         if (latency.duration().toMillis() < 1) {
             throw latency.error("at least 1ms was expected");
         }
-        Duration spread = jitter.map(YamlValue::duration).orElse(Duration.ZERO);
+        Duration spread = entries.duration("jitter", Duration.ZERO);
         if (spread.compareTo(latency.duration()) > 0) {
-            throw jitter.orElseThrow().error("must not exceed the latency");
+            throw entries.required("jitter").error("must not exceed the latency");
         }
         return new Delay(latency.duration(), spread);
     }
 
-    private static SmallSegments slice(Entries given) {
-        int average = given.required("average-bytes").integer(1, MAX_BYTES);
-        int variation = given.find("variation-bytes")
-                .map(bytes -> bytes.integer(0, MAX_BYTES))
-                .orElse(0);
+    private static SmallSegments slice(Entries entries) {
+        int average = entries.required("average-bytes").integer(1, MAX_BYTES);
+        int variation = entries.integer("variation-bytes", 0, MAX_BYTES, 0);
         if (variation >= average) {
-            throw given.required("variation-bytes").error("must be less than average-bytes");
+            throw entries.required("variation-bytes").error("must be less than average-bytes");
         }
-        return new SmallSegments(
-                average, variation, given.find("pause").map(YamlValue::duration).orElse(Duration.ofMillis(1)));
+        return new SmallSegments(average, variation, entries.duration("pause", Duration.ofMillis(1)));
     }
 
     /**
@@ -199,16 +193,15 @@ final class LinkEffects {
      * nothing arrives until the heal, and nothing is lost.
      */
     static LinkEffect partitionEffect(Entries entries) {
-        return entries.find("effect")
-                .<LinkEffect>map(name -> switch (name.text()) {
-                    case "cut" -> new Cut();
-                    case "blackhole" -> new Blackhole();
-                    case "stall" -> new Stall();
-                    default ->
-                        throw name.error(
-                                "'" + name.text() + "' cannot partition nodes; cut, blackhole or stall was expected");
-                })
-                .orElseGet(Stall::new);
+        return switch (entries.find("effect").map(YamlValue::text).orElse("stall")) {
+            case "cut" -> new Cut();
+            case "blackhole" -> new Blackhole();
+            case "stall" -> new Stall();
+            default -> {
+                YamlValue name = entries.required("effect");
+                throw name.error("'" + name.text() + "' cannot partition nodes; cut, blackhole or stall was expected");
+            }
+        };
     }
 
     /** Rejects {@code cut} for faults that block only one direction. */

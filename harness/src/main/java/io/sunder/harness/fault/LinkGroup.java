@@ -22,8 +22,8 @@ public enum LinkGroup {
     private static final String CLIENTS = "client";
 
     /** Parses a group's name. */
-    static LinkGroup read(YamlValue word) {
-        return word.oneOf(List.of(values()), "is not a group of links");
+    static LinkGroup read(YamlValue name) {
+        return name.oneOf(List.of(values()), "is not a group of links");
     }
 
     /** Reads the {@code links} of a network partition. The default is all links between nodes. */

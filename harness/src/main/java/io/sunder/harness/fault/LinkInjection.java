@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Applies one effect to several links, each in its own direction. The witness combines the links' byte counters. */
 final class LinkInjection implements Injection {
@@ -104,27 +104,22 @@ final class LinkInjection implements Injection {
 
     /** Returns the brokers that lose contact with a controller. Links between controllers do not count. */
     private List<Integer> isolatedFromController() {
-        if (controllers.isEmpty()) { // without dedicated controllers, any broker may be the controller
-            return links.keySet().stream()
-                    .filter(LinkGroup.FETCH::contains)
-                    .flatMap(link -> Stream.of(link.from(), link.to()))
-                    .map(Integer::valueOf)
-                    .distinct()
-                    .sorted()
-                    .toList();
+        Set<Integer> brokers = new TreeSet<>();
+        for (LinkId link : links.keySet()) {
+            boolean toController = controllers.contains(link.to());
+            if (controllers.isEmpty() && LinkGroup.FETCH.contains(link)) {
+                // Without dedicated controllers, any broker may be the controller.
+                brokers.add(Integer.valueOf(link.from()));
+                brokers.add(Integer.valueOf(link.to()));
+            } else if (!services.containsKey(link.to()) && controllers.contains(link.from()) != toController) {
+                brokers.add(Integer.valueOf(toController ? link.from() : link.to()));
+            }
         }
-        return links.keySet().stream()
-                .filter(link -> !services.containsKey(link.to()))
-                .filter(link -> controllers.contains(link.from()) != controllers.contains(link.to()))
-                .map(link -> controllers.contains(link.to()) ? link.from() : link.to())
-                .map(Integer::valueOf)
-                .distinct()
-                .sorted()
-                .toList();
+        return List.copyOf(brokers);
     }
 
     @Override
-    public void begin() {
+    public void start() {
         links.forEach((link, direction) ->
                 mesh.ports(link).forEach(port -> applied.add(mesh.apply(port, effect, direction))));
     }

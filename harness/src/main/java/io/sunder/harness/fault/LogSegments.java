@@ -21,6 +21,11 @@ record LogSegments(Path partition) {
         return baseOffsets.stream().sorted().toList();
     }
 
+    /** Returns the partition's name, {@code topic-number}. */
+    String name() {
+        return DataDirectory.name(partition);
+    }
+
     Path file(long base, String suffix) {
         return partition.resolve(String.format(Locale.ROOT, "%020d%s", base, suffix));
     }

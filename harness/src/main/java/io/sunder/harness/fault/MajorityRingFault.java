@@ -94,14 +94,14 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
      * on its own position, so the majorities of all nodes differ.
      */
     boolean isBlocked(String receiver, String sender) {
-        int at = position(receiver);
+        int position = position(receiver);
         int other = position(sender);
-        if (at < 0 || other < 0) {
+        if (position < 0 || other < 0) {
             return false;
         }
         int majority = order.size() / 2 + 1;
         int before = (majority - 1) / 2;
-        int ahead = Math.floorMod(other - at + before, order.size());
+        int ahead = Math.floorMod(other - position + before, order.size());
         return ahead >= majority;
     }
 

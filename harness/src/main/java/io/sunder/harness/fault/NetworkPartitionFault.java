@@ -25,13 +25,13 @@ public record NetworkPartitionFault(
             "isolate",
             "blocks all links between a node and the other nodes",
             "{node: follower(orders-1), effect: cut, clients: true}",
-            NetworkPartitionFault::isolated);
+            NetworkPartitionFault::readIsolate);
 
     private static final FaultKind HALVES = FaultKind.of(
             "halves",
             "blocks all links between two groups of nodes",
             "{side: [1, 101], effect: stall, direction: out, links: controller}",
-            NetworkPartitionFault::halved);
+            NetworkPartitionFault::readHalves);
 
     static final List<FaultKind> KINDS = List.of(ISOLATE, HALVES);
 
@@ -56,7 +56,7 @@ public record NetworkPartitionFault(
         return new NetworkPartitionFault(Shape.ISOLATE, nodes, effect, clients, Flow.BOTH, LinkGroup.NODES);
     }
 
-    private static Fault isolated(YamlValue value, ClusterNames names) {
+    private static Fault readIsolate(YamlValue value, ClusterNames names) {
         Entries entries = value.entriesOr("node", "effect", "clients", "direction", "links");
         boolean clients = entries.find("clients").map(YamlValue::bool).orElse(false);
         if (clients && entries.has("links")) {
@@ -66,7 +66,7 @@ public record NetworkPartitionFault(
         return read(Shape.ISOLATE, names.nodes(entries.required("node")), clients, entries);
     }
 
-    private static Fault halved(YamlValue value, ClusterNames names) {
+    private static Fault readHalves(YamlValue value, ClusterNames names) {
         Entries entries = value.entriesOr("side", "effect", "direction", "links");
         return read(Shape.HALVES, names.nodes(entries.required("side")), false, entries);
     }
@@ -74,7 +74,7 @@ public record NetworkPartitionFault(
     private static Fault read(Shape shape, Selector group, boolean clients, Entries entries) {
         LinkEffect effect = LinkEffects.partitionEffect(entries);
         Flow flow = entries.find("direction")
-                .map(way -> way.oneOf(List.of(Flow.values()), "is not a direction of a group"))
+                .map(direction -> direction.oneOf(List.of(Flow.values()), "is not a direction of a group"))
                 .orElse(Flow.BOTH);
         if (flow != Flow.BOTH) {
             LinkEffects.requireOneWay(effect, entries);

@@ -3,11 +3,14 @@ package io.sunder.harness.fault;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.target.Node;
-import java.util.ArrayList;
+import io.sunder.histories.history.FaultEffects;
+import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
-/** Base class of injections that act on nodes. */
+/** Base class of injections that act on nodes. By default, the heal restarts the nodes that have exited. */
 abstract class NodeInjection implements Injection {
     final BrokerCluster cluster;
 
@@ -15,13 +18,19 @@ abstract class NodeInjection implements Injection {
     final List<Integer> ids;
 
     /** All nodes that run in the targeted processes. */
-    final List<Integer> affected;
+    private final List<Integer> affected;
+
+    private final List<Effect> effects;
 
     /** The nodes that this fault has changed. It witnesses and heals only these. */
-    final List<Integer> injected = new ArrayList<>();
+    final List<Integer> injected = new CopyOnWriteArrayList<>();
 
-    NodeInjection(FaultContext context, Selector nodes) {
+    /** The evidence of the fault, at most one entry for each targeted process. */
+    final List<String> proofs = new CopyOnWriteArrayList<>();
+
+    NodeInjection(FaultContext context, Selector nodes, List<Effect> effects) {
         this.cluster = context.cluster();
+        this.effects = effects;
         this.ids = nodes.ids().stream()
                 .map(id -> cluster.nodesInSameProcess(id).get(0))
                 .distinct()
@@ -37,6 +46,22 @@ abstract class NodeInjection implements Injection {
                 .flatMap(id -> cluster.nodes().stream().filter(node -> node.id() == id))
                 .map(Node::name)
                 .toList();
+    }
+
+    @Override
+    public FaultEffects effects() {
+        return effects.stream().map(effect -> effect.on(affected)).reduce(FaultEffects.NONE, FaultEffects::and);
+    }
+
+    /** Returns the proofs if there is one for each process. */
+    @Override
+    public Optional<String> witness() {
+        return proofs.size() == ids.size() ? Optional.of(String.join("; ", proofs)) : Optional.empty();
+    }
+
+    @Override
+    public void heal() {
+        Injection.healEach(injected, this::startIfExited);
     }
 
     /** Returns a node's name in events and reports, such as {@code broker-2} or {@code controller-101}. */
@@ -64,8 +89,8 @@ abstract class NodeInjection implements Injection {
         }
     }
 
-    /** Joins the proofs if there is one for each node, and returns empty otherwise. */
-    Optional<String> fromAll(List<String> proofs) {
-        return proofs.size() == ids.size() ? Optional.of(String.join("; ", proofs)) : Optional.empty();
+    /** Returns a witness that makes the same statement about each target. */
+    Optional<String> eachTarget(String statement) {
+        return Optional.of(targets().stream().map(name -> name + statement).collect(Collectors.joining("; ")));
     }
 }

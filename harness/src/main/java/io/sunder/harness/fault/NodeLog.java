@@ -4,44 +4,27 @@ import io.sunder.harness.cluster.BrokerCluster;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The part of a node's log that was written after a given moment. */
-final class NodeLog {
+/** The part of a node's log that starts at a byte position. */
+record NodeLog(Path file, long startPosition) {
     /** Read limit, which exceeds what a node logs during a fault. */
     private static final int MAX_BYTES = 4 << 20;
 
     private static final int MAX_LINE_CHARS = 240;
 
-    private final Path file;
-    private final long startPosition;
-
-    private NodeLog(Path file, long startPosition) {
-        this.file = file;
-        this.startPosition = startPosition;
-    }
-
     /** Returns the log that starts at the current end of the file. */
     static NodeLog fromNow(BrokerCluster cluster, int id) {
         Path file = cluster.node(id).files().log();
-        return new NodeLog(file, size(file));
-    }
-
-    private static long size(Path file) {
-        try {
-            return Files.exists(file) ? Files.size(file) : 0;
-        } catch (IOException e) {
-            return 0;
-        }
+        return new NodeLog(file, file.toFile().length());
     }
 
     /** Returns the first matching line without its timestamp, or empty if there is none or the log is unreadable. */
-    Optional<String> first(Predicate<String> wanted) {
-        return lines().stream().filter(wanted).findFirst().map(NodeLog::abbreviate);
+    Optional<String> first(Predicate<String> matching) {
+        return lines().stream().filter(matching).findFirst().map(NodeLog::abbreviate);
     }
 
     private List<String> lines() {

@@ -1,12 +1,11 @@
 package io.sunder.harness.fault;
 
 import io.sunder.harness.cluster.ClusterNode.NodeState;
-import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /** Pauses nodes with SIGSTOP until the heal. The witness is the operating system reporting them as stopped. */
 public record PauseFault(Selector nodes) implements NodeFault {
@@ -36,16 +35,11 @@ public record PauseFault(Selector nodes) implements NodeFault {
         private int pausedCount;
 
         PauseInjection(FaultContext context, Selector nodes) {
-            super(context, nodes);
+            super(context, nodes, List.of(Effect.PAUSE));
         }
 
         @Override
-        public FaultEffects effects() {
-            return Effect.PAUSE.on(affected);
-        }
-
-        @Override
-        public void begin() {
+        public void start() {
             for (int id : ids) {
                 requireRunning(id, "pause");
                 // Record the node first: it must be resumed even if the pause times out.
@@ -58,9 +52,7 @@ public record PauseFault(Selector nodes) implements NodeFault {
         @Override
         public Optional<String> witness() {
             return pausedCount == ids.size() && injected.stream().allMatch(this::isPaused)
-                    ? Optional.of(targets().stream()
-                            .map(name -> name + " was paused and its process was suspended")
-                            .collect(Collectors.joining("; ")))
+                    ? eachTarget(" was paused and its process was suspended")
                     : Optional.empty();
         }
 

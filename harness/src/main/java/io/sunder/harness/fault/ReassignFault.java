@@ -3,7 +3,6 @@ package io.sunder.harness.fault;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.HashSet;
 import java.util.List;
@@ -96,9 +95,7 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
         return YamlMapping.of("partition", partition, "to", goal instanceof Replicas replicas ? replicas.ids() : goal);
     }
 
-    /**
-     * Uses the Admin API for the current replicas, because during a reassignment metadata lists both old and new ones.
-     */
+    /** Reads the replicas with the Admin API, because during a reassignment metadata lists both old and new ones. */
     @Override
     public Fault resolve(FaultContext context, RandomGenerator random) {
         return goal instanceof Move move && !context.roles().replicas(partition).isEmpty()
@@ -118,53 +115,33 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return goal instanceof Replicas wanted
-                ? Optional.of(new ReassignInjection(context, partition, wanted.ids()))
+        return goal instanceof Replicas target
+                ? Optional.of(new ReassignInjection(context, target.ids()))
                 : Optional.empty();
     }
 
-    /** Returns the lock that a fault must hold to change a partition's replicas or their order. */
-    static FaultContext.Lock assignmentLock(FaultContext context, String partition) {
-        return context.lock("the replica assignment of " + partition);
-    }
-
-    private static final class ReassignInjection implements Injection {
-        private final Administrator administrator;
-        private final FaultContext.Lock assignmentLock;
-        private final String partition;
-        private final List<Integer> wanted;
+    private final class ReassignInjection extends AdminInjection {
+        private final List<Integer> target;
         private List<Integer> before = List.of();
         private boolean inProgress;
         private boolean done;
         private boolean healed;
 
-        ReassignInjection(FaultContext context, String partition, List<Integer> wanted) {
-            this.administrator = context.administrator();
-            this.assignmentLock = assignmentLock(context, partition);
-            this.partition = partition;
-            this.wanted = wanted;
+        ReassignInjection(FaultContext context, List<Integer> target) {
+            super(context, List.of(partition), Effect.REASSIGNMENT.on(List.of(partition)));
+            this.target = target;
         }
 
         @Override
-        public List<String> targets() {
-            return List.of(partition);
-        }
-
-        @Override
-        public FaultEffects effects() {
-            return Effect.REASSIGNMENT.on(List.of(partition));
-        }
-
-        @Override
-        public void begin() {
-            assignmentLock.acquire();
+        public void start() {
+            lockAssignment(partition);
             List<Integer> found = administrator.replicas(partition);
-            if (found.equals(wanted)) {
-                throw new FaultException(partition + " is already on " + wanted);
+            if (found.equals(target)) {
+                throw new FaultException(partition + " is already on " + target);
             }
             // Record the old replicas first: a request that times out may still be applied.
             before = found;
-            administrator.reassign(partition, wanted);
+            administrator.reassign(partition, target);
         }
 
         @Override
@@ -172,13 +149,13 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
             if (!before.isEmpty() && !done && !healed) {
                 boolean listed = administrator.isReassigning(partition);
                 inProgress |= listed;
-                done = !listed && administrator.replicas(partition).equals(wanted);
+                done = !listed && administrator.replicas(partition).equals(target);
             }
             if (done) {
-                return Optional.of(partition + " moved from " + before + " to " + wanted);
+                return Optional.of(partition + " moved from " + before + " to " + target);
             }
             return inProgress
-                    ? Optional.of(partition + " was moving from " + before + " to " + wanted)
+                    ? Optional.of(partition + " was moving from " + before + " to " + target)
                     : Optional.empty();
         }
 
@@ -188,7 +165,7 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
                 administrator.reassign(partition, before);
             }
             healed = true;
-            assignmentLock.release();
+            unlockAll();
         }
     }
 }

@@ -22,17 +22,12 @@ final class Rejoining {
     private final int id;
     private final OptionalLong lastFetchMs;
 
-    private Rejoining(BrokerCluster cluster, Roles roles, int id, OptionalLong lastFetchMs) {
+    /** Must be called after the node has exited and before it is restarted. */
+    Rejoining(BrokerCluster cluster, Roles roles, int id) {
         this.cluster = cluster;
         this.roles = roles;
         this.id = id;
-        this.lastFetchMs = lastFetchMs;
-    }
-
-    /** Must be called after the node has exited and before it is restarted. */
-    static Rejoining of(BrokerCluster cluster, Roles roles, int id) {
-        return new Rejoining(
-                cluster, roles, id, id < Node.FIRST_CONTROLLER ? OptionalLong.empty() : roles.lastFetchMs(id));
+        this.lastFetchMs = id < Node.FIRST_CONTROLLER ? OptionalLong.empty() : roles.lastFetchMs(id);
     }
 
     /**

@@ -64,7 +64,7 @@ public record RollingFault(Selector nodes, Duration eachWithin, Optional<Upgrade
     }
 
     private static Duration eachWithin(Entries entries) {
-        return entries.find("each-within").map(YamlValue::duration).orElse(EACH_WITHIN);
+        return entries.duration("each-within", EACH_WITHIN);
     }
 
     @Override

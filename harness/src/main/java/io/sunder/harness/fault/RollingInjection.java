@@ -2,10 +2,8 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Target;
-import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +25,14 @@ final class RollingInjection extends NodeInjection {
     private final Optional<Target> upgradeTarget;
     private final boolean finalizing;
     private final Thread thread = new Thread(this::roll, "rolling-restart");
-    private final List<String> proofs = new ArrayList<>();
     private @Nullable String problem;
-    private String finalized = "";
-    private boolean finished;
     private boolean waiting;
-    private boolean cancelled;
+    private volatile String finalized = "";
+    private volatile boolean finished;
+    private volatile boolean cancelled;
 
     RollingInjection(FaultContext context, RollingFault fault) {
-        super(context, fault.nodes());
+        super(context, fault.nodes(), List.of(Effect.SHUTDOWN));
         this.roles = context.roles();
         this.administrator = context.administrator();
         this.eachWithin = fault.eachWithin();
@@ -46,12 +43,7 @@ final class RollingInjection extends NodeInjection {
     }
 
     @Override
-    public FaultEffects effects() {
-        return Effect.SHUTDOWN.on(affected);
-    }
-
-    @Override
-    public void begin() {
+    public void start() {
         ids.forEach(id -> requireRunning(id, "stop"));
         thread.start();
     }
@@ -59,13 +51,13 @@ final class RollingInjection extends NodeInjection {
     private void roll() {
         try {
             for (int id : ids) {
-                if (!mayContinue()) {
+                if (cancelled) {
                     return;
                 }
                 restart(id);
             }
-            if (finalizing && mayContinue()) {
-                setFinalized(administrator.finalizeLatest());
+            if (finalizing && !cancelled) {
+                finalized = administrator.finalizeLatest();
             }
         } catch (InterruptedException e) {
             // Only heal() interrupts this thread, and it reports the progress itself.
@@ -75,17 +67,17 @@ final class RollingInjection extends NodeInjection {
         } catch (RuntimeException e) {
             setProblem("was aborted: " + e);
         } finally {
-            setFinished();
+            finished = true;
         }
     }
 
     private void restart(int id) throws InterruptedException {
         requireRunning(id, "stop");
-        markInjected(id);
+        injected.add(id);
         String ended = StopFault.stop(cluster, id);
         Target before = cluster.node(id).incarnation().target();
         upgradeTarget.ifPresent(other -> cluster.node(id).switchTarget(other));
-        Rejoining rejoining = Rejoining.of(cluster, roles, id);
+        Rejoining rejoining = new Rejoining(cluster, roles, id);
         NodeLog log = NodeLog.fromNow(cluster, id);
         cluster.node(id).start();
         setWaiting(true);
@@ -95,7 +87,7 @@ final class RollingInjection extends NodeInjection {
             setWaiting(false);
         }
         change(id, before, log)
-                .ifPresent(text -> addProof(ended + ", rejoined as "
+                .ifPresent(text -> proofs.add(ended + ", rejoined as "
                         + cluster.node(id).incarnation().process() + text));
     }
 
@@ -118,34 +110,11 @@ final class RollingInjection extends NodeInjection {
                 : Optional.empty();
     }
 
-    private synchronized boolean mayContinue() {
-        return !cancelled;
-    }
-
-    private synchronized void markInjected(int id) {
-        injected.add(id);
-    }
-
-    private synchronized void addProof(String text) {
-        proofs.add(text);
-    }
-
     private synchronized void setProblem(String text) {
         problem = cancelled ? problem : text;
     }
 
-    private synchronized void setFinalized(String text) {
-        finalized = text;
-    }
-
-    private synchronized void setFinished() {
-        finished = true;
-    }
-
-    /**
-     * The thread may be interrupted only while it waits for a node to rejoin: interrupting a shutdown would kill the
-     * node.
-     */
+    /** Marks the wait for a rejoin, the only interruptible step: interrupting a shutdown would kill the node. */
     private synchronized void setWaiting(boolean now) throws InterruptedException {
         if (now && cancelled) {
             throw new InterruptedException("healed");
@@ -154,13 +123,13 @@ final class RollingInjection extends NodeInjection {
     }
 
     @Override
-    public synchronized boolean isDone() {
+    public boolean isDone() {
         return finished;
     }
 
     @Override
-    public synchronized Optional<String> witness() {
-        return fromAll(proofs).map(text -> text + finalized);
+    public Optional<String> witness() {
+        return super.witness().map(text -> text + finalized);
     }
 
     @Override
@@ -176,11 +145,7 @@ final class RollingInjection extends NodeInjection {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        List<Integer> ended;
-        synchronized (this) {
-            ended = List.copyOf(injected);
-        }
-        Injection.healEach(ended, this::startIfExited);
+        super.heal();
     }
 
     private synchronized void cancel() {

@@ -9,34 +9,30 @@ import java.util.Optional;
 final class SettingsChange {
     private final Administrator administrator;
     private final SettingsOwner owner;
-    private final Map<String, String> wanted;
+    private final Map<String, String> values;
     private final Map<String, Optional<String>> before = new HashMap<>();
 
-    SettingsChange(Administrator administrator, SettingsOwner owner, Map<String, String> wanted) {
+    SettingsChange(Administrator administrator, SettingsOwner owner, Map<String, String> values) {
         this.administrator = administrator;
         this.owner = owner;
-        this.wanted = Map.copyOf(wanted);
-    }
-
-    SettingsOwner owner() {
-        return owner;
+        this.values = Map.copyOf(values);
     }
 
     /** Applies the change. The old values are saved first, so that a failed change can be undone too. */
     void apply() {
         Map<String, String> found = administrator.settings(owner);
-        wanted.keySet().forEach(name -> before.put(name, Optional.ofNullable(found.get(name))));
+        values.keySet().forEach(name -> before.put(name, Optional.ofNullable(found.get(name))));
         Map<String, Optional<String>> changes = new HashMap<>();
-        wanted.forEach((name, value) -> changes.put(name, Optional.of(value)));
+        values.forEach((name, value) -> changes.put(name, Optional.of(value)));
         administrator.change(owner, changes);
     }
 
     /** Returns whether the cluster reports the new values. */
     boolean isApplied() {
-        return administrator.settings(owner).entrySet().containsAll(wanted.entrySet());
+        return administrator.settings(owner).entrySet().containsAll(values.entrySet());
     }
 
-    /** Restores the values that {@link #apply()} saved. Does nothing if none are saved or they were already restored. */
+    /** Restores the values that {@link #apply()} saved, unless there are none or they were already restored. */
     void undo() {
         if (!before.isEmpty()) {
             administrator.change(owner, before);

@@ -4,7 +4,6 @@ import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,10 +39,9 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
     private static Fault read(YamlValue value, ClusterNames names) {
         Entries entries = value.entries("topic", "every");
         YamlValue topic = entries.required("topic");
-        Optional<YamlValue> every = entries.find("every");
-        Duration pause = every.map(YamlValue::duration).orElse(DEFAULT_PAUSE);
+        Duration pause = entries.duration("every", DEFAULT_PAUSE);
         if (pause.compareTo(MIN_PAUSE) < 0) {
-            throw every.orElseThrow().error("at least " + DurationText.format(MIN_PAUSE) + " was expected");
+            throw entries.required("every").error("at least " + DurationText.format(MIN_PAUSE) + " was expected");
         }
         return new ShuffleLeadersFault(
                 names.isInternal(topic.text() + "-0") ? topic.text() : names.topic(topic), pause);
@@ -76,47 +74,28 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
                         partition.substring(0, partition.lastIndexOf('-')).equals(topic))
                 .toList();
         // An internal topic is not among the run's topics, and only its first partition is observed.
-        return Optional.of(new ShuffleInjection(
-                context, partitions.isEmpty() ? List.of(topic + "-0") : partitions, every, random));
+        return Optional.of(
+                new ShuffleInjection(context, partitions.isEmpty() ? List.of(topic + "-0") : partitions, random));
     }
 
-    private static final class ShuffleInjection implements Injection {
+    private final class ShuffleInjection extends AdminInjection {
         private final Roles roles;
-        private final Administrator administrator;
-        private final List<String> partitions;
-        private final List<FaultContext.Lock> assignmentLocks;
-        private final Duration every;
         private final RandomGenerator random;
         private final Thread thread = new Thread(this::shuffle, "shuffle-leaders");
         private final CountDownLatch healed = new CountDownLatch(1);
         private final AtomicInteger elected = new AtomicInteger();
         private volatile Optional<String> problem = Optional.empty();
 
-        ShuffleInjection(FaultContext context, List<String> partitions, Duration every, RandomGenerator random) {
+        ShuffleInjection(FaultContext context, List<String> partitions, RandomGenerator random) {
+            super(context, partitions, Effect.ELECTION.on(partitions));
             this.roles = context.roles();
-            this.administrator = context.administrator();
-            this.partitions = partitions;
-            this.assignmentLocks = partitions.stream()
-                    .map(partition -> ReassignFault.assignmentLock(context, partition))
-                    .toList();
-            this.every = every;
             this.random = random;
             thread.setDaemon(true);
         }
 
         @Override
-        public List<String> targets() {
-            return partitions;
-        }
-
-        @Override
-        public FaultEffects effects() {
-            return Effect.ELECTION.on(partitions);
-        }
-
-        @Override
-        public void begin() {
-            assignmentLocks.forEach(FaultContext.Lock::acquire);
+        public void start() {
+            targets().forEach(this::lockAssignment);
             thread.start();
         }
 
@@ -124,7 +103,7 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
             try {
                 do {
                     Map<String, List<Integer>> round = new LinkedHashMap<>();
-                    for (String partition : partitions) {
+                    for (String partition : targets()) {
                         if (random.nextBoolean()) {
                             withAnotherLeader(partition).ifPresent(replicas -> round.put(partition, replicas));
                         }
@@ -141,15 +120,13 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
         /** Returns the replicas with a random in-sync follower first, or empty if there is no such follower. */
         private Optional<List<Integer>> withAnotherLeader(String partition) {
             List<Integer> order = new ArrayList<>(roles.replicas(partition));
-            return new Selector.ByPartitionRole(Selector.PartitionRole.ISR_FOLLOWER, partition)
-                    .resolve(roles, random).stream()
-                            .findFirst()
-                            .filter(order::contains)
-                            .map(follower -> {
-                                order.remove(follower);
-                                order.add(0, follower);
-                                return order;
-                            });
+            List<Integer> drawn =
+                    new Selector.ByPartitionRole(Selector.PartitionRole.ISR_FOLLOWER, partition).resolve(roles, random);
+            if (drawn.isEmpty() || !order.remove(drawn.get(0))) {
+                return Optional.empty();
+            }
+            order.add(0, drawn.get(0));
+            return Optional.of(order);
         }
 
         @Override
@@ -174,7 +151,7 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {
-                assignmentLocks.forEach(FaultContext.Lock::release);
+                unlockAll();
             }
         }
     }

@@ -2,9 +2,7 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.Incarnation;
-import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -66,34 +64,17 @@ public record StopFault(Selector nodes) implements NodeFault {
     }
 
     private static final class StopInjection extends NodeInjection {
-        private final List<String> proofs = new ArrayList<>();
-
         StopInjection(FaultContext context, Selector nodes) {
-            super(context, nodes);
+            super(context, nodes, List.of(Effect.SHUTDOWN));
         }
 
         @Override
-        public FaultEffects effects() {
-            return Effect.SHUTDOWN.on(affected);
-        }
-
-        @Override
-        public void begin() {
+        public void start() {
             for (int id : ids) {
                 requireRunning(id, "stop");
                 injected.add(id);
                 proofs.add(stop(cluster, id));
             }
-        }
-
-        @Override
-        public Optional<String> witness() {
-            return fromAll(proofs);
-        }
-
-        @Override
-        public void heal() {
-            Injection.healEach(injected, this::startIfExited);
         }
     }
 }

@@ -56,62 +56,38 @@ public record ThrottleReplicationFault(String partition, long bytesPerSecond) im
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         return context.roles().replicas(partition).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ThrottleInjection(context, this));
+                : Optional.of(new ThrottleInjection(context));
     }
 
-    private static final class ThrottleInjection implements Injection {
-        private final String partition;
-        private final FaultContext.Lock lock;
-        private final List<SettingsChange> changes;
+    private final class ThrottleInjection extends AdminInjection {
         private final Meter meter;
         private boolean active;
-        private Optional<String> proof = Optional.empty();
 
-        ThrottleInjection(FaultContext context, ThrottleReplicationFault fault) {
-            this.partition = fault.partition();
-            this.lock = context.lock("the replication throttle");
+        ThrottleInjection(FaultContext context) {
+            super(context, List.of(partition), FaultEffects.NONE);
             int dash = partition.lastIndexOf('-');
             String number = partition.substring(dash + 1);
-            String rate = Long.toString(fault.bytesPerSecond());
             String throttledReplicas = context.roles().replicas(partition).stream()
                     .map(id -> number + ":" + context.cluster().nativeIds().get(id - 1))
                     .collect(Collectors.joining(","));
-            this.changes = List.of(
-                    change(context, new SettingsOwner.AllBrokers(), "rate", rate),
-                    change(
-                            context,
-                            new SettingsOwner.Topic(partition.substring(0, dash)),
-                            "replicas",
-                            throttledReplicas));
+            addChange(new SettingsOwner.AllBrokers(), "rate", Long.toString(bytesPerSecond));
+            addChange(new SettingsOwner.Topic(partition.substring(0, dash)), "replicas", throttledReplicas);
             this.meter = new Meter(
-                    context.administrator(),
+                    administrator,
                     context.roles(),
                     (from, to) -> context.mesh().isUntouched(new LinkId(Integer.toString(from), Integer.toString(to))),
-                    fault);
+                    ThrottleReplicationFault.this);
         }
 
-        private static SettingsChange change(FaultContext context, SettingsOwner owner, String suffix, String value) {
-            return new SettingsChange(
-                    context.administrator(),
-                    owner,
-                    Map.of(
-                            "leader.replication.throttled." + suffix, value,
-                            "follower.replication.throttled." + suffix, value));
+        private void addChange(SettingsOwner owner, String suffix, String value) {
+            String name = ".replication.throttled." + suffix;
+            Map<String, String> settings = Map.of("leader" + name, value, "follower" + name, value);
+            changes.add(new SettingsChange(administrator, owner, settings));
         }
 
         @Override
-        public List<String> targets() {
-            return List.of(partition);
-        }
-
-        @Override
-        public FaultEffects effects() {
-            return FaultEffects.NONE;
-        }
-
-        @Override
-        public void begin() {
-            lock.acquire();
+        public void start() {
+            lock("the replication throttle");
             changes.forEach(SettingsChange::apply);
             active = true;
         }
@@ -127,10 +103,7 @@ public record ThrottleReplicationFault(String partition, long bytesPerSecond) im
         @Override
         public void heal() {
             active = false;
-            Injection.healEach(changes, SettingsChange::undo);
-            // Release only after everything is restored, or the next fault would save this fault's values as the
-            // originals.
-            lock.release();
+            super.heal();
         }
     }
 

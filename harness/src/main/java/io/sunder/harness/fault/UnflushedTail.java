@@ -24,7 +24,7 @@ final class UnflushedTail {
     private long records;
     private long bytes;
 
-    /** Creates the tail that starts with the first batch that contains {@code kept} or a later offset. */
+    /** Creates the tail that starts with the first batch that contains {@code flushedOffset} or a later offset. */
     UnflushedTail(Path partition, long flushedOffset) {
         this.partition = partition;
         this.segments = new LogSegments(partition);
@@ -44,7 +44,9 @@ final class UnflushedTail {
         }
         OptionalLong end = truncateSegment(baseOffsets.get(last));
         for (long base : baseOffsets.subList(last + 1, baseOffsets.size())) {
-            count(base, 0);
+            try (FileRecords log = open(base)) {
+                count(log, 0);
+            }
             delete(base, SEGMENT_SUFFIXES);
         }
         if (bytes == 0) {
@@ -53,39 +55,27 @@ final class UnflushedTail {
         // If only entire segments were deleted, the log now ends at the base offset of the first of them.
         long newEnd = end.isPresent() ? end.getAsLong() : baseOffsets.get(last + 1);
         truncateMetadata(newEnd);
-        return Optional.of(new DataDirectory.Loss(DataDirectory.name(partition), newEnd, records, bytes));
+        return Optional.of(new DataDirectory.Loss(segments.name(), newEnd, records, bytes));
     }
 
-    /**
-     * Truncates a segment and deletes its indexes, which the broker rebuilds. Returns the new end offset, if changed.
-     */
+    /** Truncates a segment and deletes its indexes, which the broker rebuilds. Returns the end offset, if changed. */
     private OptionalLong truncateSegment(long base) throws IOException {
-        int position = -1;
-        long end = base;
-        try (FileRecords log =
-                FileRecords.open(segments.file(base, LogSegments.LOG).toFile())) {
+        try (FileRecords log = open(base)) {
             for (FileChannelRecordBatch batch : log.batches()) {
                 if (batch.lastOffset() >= flushedOffset) {
-                    position = batch.position();
-                    end = batch.baseOffset();
-                    break;
+                    long end = batch.baseOffset();
+                    count(log, batch.position());
+                    log.truncateTo(batch.position());
+                    delete(base, SEGMENT_SUFFIXES.subList(1, SEGMENT_SUFFIXES.size()));
+                    return OptionalLong.of(end);
                 }
             }
-            if (position < 0) {
-                return OptionalLong.empty();
-            }
-            count(log, position);
-            log.truncateTo(position);
         }
-        delete(base, SEGMENT_SUFFIXES.subList(1, SEGMENT_SUFFIXES.size()));
-        return OptionalLong.of(end);
+        return OptionalLong.empty();
     }
 
-    private void count(long base, int position) throws IOException {
-        try (FileRecords log =
-                FileRecords.open(segments.file(base, LogSegments.LOG).toFile())) {
-            count(log, position);
-        }
+    private FileRecords open(long base) throws IOException {
+        return FileRecords.open(segments.file(base, LogSegments.LOG).toFile());
     }
 
     private void count(FileRecords log, int position) {

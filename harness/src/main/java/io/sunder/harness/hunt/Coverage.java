@@ -85,14 +85,10 @@ final class Coverage {
     }
 
     private static void load(Path file, ExecutionDataStore into) {
-        try {
-            if (Files.exists(file)) {
-                ExecFileLoader loader = new ExecFileLoader();
-                loader.load(file.toFile());
-                loader.getExecutionDataStore().accept(into);
-            }
-        } catch (IOException e) {
-            throw new RunException(file + " cannot be read: " + IoReason.of(e), e);
+        if (Files.exists(file)) {
+            ExecFileLoader loader = new ExecFileLoader();
+            RunException.wrapIo(file + " cannot be read", () -> loader.load(file.toFile()));
+            loader.getExecutionDataStore().accept(into);
         }
     }
 
@@ -109,13 +105,11 @@ final class Coverage {
     }
 
     private static void save(ExecutionDataStore data, Path corpus) {
-        try {
+        RunException.wrapIo(corpus.resolve(FILE) + " cannot be written", () -> {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             data.accept(new ExecutionDataWriter(bytes));
             AtomicFile.write(corpus.resolve(FILE), bytes.toByteArray());
-        } catch (IOException e) {
-            throw new RunException(corpus.resolve(FILE) + " cannot be written: " + IoReason.of(e), e);
-        }
+        });
     }
 
     /** Writes JaCoCo's report, with source lines if the sources are available. Returns a summary of the totals. */

@@ -8,7 +8,7 @@ import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.FaultTemplate;
 import io.sunder.harness.nemesis.FaultTemplate.Traffic;
 import io.sunder.harness.nemesis.ScheduleReader;
-import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A fault given with {@code --fault}: YAML as in a scenario, in which {@code <a|b>} is a random choice, {@code $A},
+ * The value of {@code --fault}: YAML as in a scenario, in which {@code <a|b>} is a random choice, {@code $A},
  * {@code $B} and {@code $C} are the brokers in a random order, {@code $P} is a partition and {@code $T} its topic.
  */
 record CustomFault(String pattern) {
@@ -45,7 +45,7 @@ record CustomFault(String pattern) {
             try {
                 build.accept(new PlannedFault(0, 1_000, name(), seed));
             } catch (ScenarioException e) {
-                throw new SettingsException("--fault '" + pattern + "': " + e.getMessage());
+                throw new UsageException("--fault '" + pattern + "': " + e.getMessage());
             }
         }
     }

@@ -25,7 +25,7 @@ import java.util.Set;
  * @param known whether only known anomalies were found
  */
 record Diagnosis(Verdict verdict, Optional<String> symptom, boolean known) {
-    /** The symptom of a cluster that never began to serve. */
+    /** The symptom of a cluster that never became ready. */
     static final String NEVER_READY = "never-ready";
 
     static Diagnosis of(Verdict verdict, Set<AnomalyKind> knownAnomalies) {

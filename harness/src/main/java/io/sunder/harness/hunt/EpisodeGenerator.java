@@ -18,7 +18,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
 import io.sunder.harness.scenario.TopicSpec;
-import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -52,7 +52,7 @@ final class EpisodeGenerator {
     private final ClusterSettings cluster;
     private final List<CustomFault> customFaults;
 
-    /** Throws {@link SettingsException} if a custom fault is invalid, or the target does not support it. */
+    /** Throws {@link UsageException} if a custom fault is invalid, or the target does not support it. */
     EpisodeGenerator(HuntSettings settings) {
         target = settings.target();
         cluster = settings.cluster();

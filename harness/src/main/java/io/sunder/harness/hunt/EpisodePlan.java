@@ -18,7 +18,7 @@ record EpisodePlan(EpisodeLoad load, List<PlannedFault> faults) {
     /**
      * One fault of a plan. Times outside the episode are clamped.
      *
-     * @param startMs the time since the cluster began to serve the load
+     * @param startMs the delay after the first sends of the episode were acknowledged
      * @param template the name of a {@link FaultTemplate}
      * @param seed determines the fault that the template generates
      */

@@ -11,11 +11,11 @@ import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.summary.CampaignPlan;
 import io.sunder.harness.summary.CampaignReport;
-import io.sunder.harness.trial.SettingsException;
 import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.harness.trial.TrialRunner;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.workloads.client.Clock;
@@ -95,9 +95,9 @@ public final class Hunt implements AutoCloseable {
         Path path = settings.directory();
         Optional<HuntState> saved = HuntState.read(path);
         if (saved.isEmpty() && (directory.results().exists() || Files.exists(path.resolve(CLUSTERS)))) {
-            throw new SettingsException(path + " has files that no hunt wrote; choose another directory with --folder");
+            throw new UsageException(path + " has files that no hunt wrote; choose another directory with --folder");
         }
-        directory.runs().requireOwn(saved.isPresent());
+        directory.runs().requireOwnership(saved.isPresent());
         CampaignPlan plan = new CampaignPlan(
                 List.of(), Long.toString(settings.seed()), Map.of(NAME, settings.describe()), List.of());
         shardFile = new ShardFile(settings.shard().orElse(WorkShard.ALL), plan, Optional.of(settings.target()), false);
@@ -124,7 +124,7 @@ public final class Hunt implements AutoCloseable {
      *
      * @param runs {@link OngoingRuns#stop} stops the hunt
      * @param console receives progress and findings
-     * @throws SettingsException if a custom fault is invalid, or the directory is in use or belongs to other work
+     * @throws UsageException if a custom fault is invalid, or the directory is in use or belongs to other work
      */
     public static Hunt open(HuntSettings settings, OngoingRuns runs, Console console) throws IOException {
         EpisodeGenerator generator = new EpisodeGenerator(settings);

@@ -6,7 +6,7 @@ import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.DefectCatalogue;
-import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The settings of a {@link Hunt}. The constructor throws {@link SettingsException} if they cannot be used.
+ * The settings of a {@link Hunt}. The constructor throws {@link UsageException} if they cannot be used.
  *
  * @param target the system under test, as {@code --target} accepts it
  * @param defects the ids of the defects to plant in the built-in broker
@@ -64,16 +64,14 @@ public record HuntSettings(
 
     /** Normalizes the target, and adds the properties that switch the defects on. */
     public HuntSettings {
-        if (jobs < 1) {
-            throw new SettingsException("--jobs must be at least 1, not " + jobs);
-        }
+        UsageException.requireAtLeast(1, "--jobs", jobs);
         if (!defects.isEmpty() && !target.equals(BuiltInBroker.NAME)) {
-            throw new SettingsException("--defect needs --target " + BuiltInBroker.NAME);
+            throw new UsageException("--defect needs --target " + BuiltInBroker.NAME);
         }
         try {
             Target parsed = Target.parse(target);
             if (parsed.existingCluster().isPresent()) {
-                throw new SettingsException(
+                throw new UsageException(
                         "a hunt must be able to start its own clusters; describe yours in a target file");
             }
             target = parsed.toString();
@@ -84,7 +82,7 @@ public record HuntSettings(
             properties =
                     ClusterSpec.of(parsed).withProperties(planted.properties()).properties();
         } catch (IllegalArgumentException e) {
-            throw new SettingsException(String.valueOf(e.getMessage()));
+            throw new UsageException(String.valueOf(e.getMessage()));
         }
         faults = List.copyOf(faults);
         known = Set.copyOf(known);

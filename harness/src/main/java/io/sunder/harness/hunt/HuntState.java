@@ -69,7 +69,7 @@ record HuntState(int episodes, double seconds, double lastNewSeconds, int vacuou
                 "%d episodes in %.1f min, %.1f per minute, not counting reruns; %d without a verdict (ineffective faults)",
                 executed,
                 seconds / 60,
-                60 * executed / seconds,
+                seconds == 0 ? 0 : 60 * executed / seconds,
                 vacuous));
         remarks.add(String.format(
                 Locale.ROOT, "%s; last new coverage after %.1f min", corpus.describe(), lastNewSeconds / 60));
@@ -82,10 +82,10 @@ record HuntState(int episodes, double seconds, double lastNewSeconds, int vacuou
         }
         Map<Long, String> scenarios = new HashMap<>();
         for (TrialResult result : results) {
-            if (!result.folder().isEmpty()) {
-                String name = Files.exists(Path.of(result.folder(), Hunt.SHRUNK)) ? Hunt.SHRUNK : "scenario.yaml";
+            if (!result.runPath().isEmpty()) {
+                String name = Files.exists(Path.of(result.runPath(), Hunt.SHRUNK)) ? Hunt.SHRUNK : "scenario.yaml";
                 scenarios.put(
-                        result.key().seed(), Path.of(result.folder(), name).toString());
+                        result.key().seed(), Path.of(result.runPath(), name).toString());
             }
         }
         findings.forEach((symptom, numbers) -> {

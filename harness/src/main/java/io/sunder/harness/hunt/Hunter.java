@@ -196,7 +196,7 @@ final class Hunter implements TrialSource {
 
     /** Reruns a finding on a fresh cluster, removes the faults that it does not need, and saves the rest. */
     private void shrink(EpisodePlan plan, TrialResult finding) throws InterruptedException {
-        Path directory = Path.of(finding.folder());
+        Path directory = Path.of(finding.runPath());
         Optional<AnomalyKind> anomaly =
                 finding.violations().keySet().stream().findFirst().flatMap(AnomalyKind::named);
         Symptom symptom = anomaly.map(Symptom::of).orElse(Symptom.NO_RECOVERY);

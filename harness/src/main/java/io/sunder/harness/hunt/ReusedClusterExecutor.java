@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs episodes on one cluster, and replaces the cluster when it is worn out or does not suit the next episode. */
+/** Runs episodes on one cluster, and replaces it after many episodes or if it cannot run the next one. */
 final class ReusedClusterExecutor implements EpisodeExecutor {
     /** Bounds the disk space of a cluster. */
     private static final int MAX_EPISODES_PER_CLUSTER = 40;

@@ -1,22 +1,18 @@
 package io.sunder.harness.link;
 
-import eu.rekawek.toxiproxy.model.ToxicDirection;
 import io.sunder.harness.link.EngineSockets.SocketTable;
 import io.sunder.harness.toxiproxy.EngineMetrics;
 import java.io.IOException;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ToLongBiFunction;
 
 /** An effect on a link, which this class applies, measures and heals. Thread-safe: the link's lock guards its state. */
 public final class AppliedEffect implements AutoCloseable {
-    /**
-     * How often to poll after healing an engine that counts bytes only when connections close. A few polls usually
-     * suffice.
-     */
+    /** Limits polling after a heal if the engine counts bytes only when connections close. A few polls usually do. */
     private static final int MAX_POLLS_AFTER_HEAL = 50;
 
     private final Link link;
@@ -26,7 +22,9 @@ public final class AppliedEffect implements AutoCloseable {
     private final Set<String> toxics = new LinkedHashSet<>();
     private EngineMetrics before = EngineMetrics.NONE;
     private EngineMetrics afterApply = EngineMetrics.NONE;
-    private Optional<HeldBytes> heldBytes = Optional.empty();
+    private Optional<SocketTable> socketsBefore = Optional.empty();
+    private long heldInSockets;
+    private boolean measuresSockets;
     private boolean disabling;
     private boolean healed;
     private Optional<String> witnessAtHeal = Optional.empty();
@@ -43,14 +41,14 @@ public final class AppliedEffect implements AutoCloseable {
         synchronized (link) {
             before = link.metrics();
             if (effect.holdsAll() && !before.countsLive(link.name())) {
-                heldBytes = Optional.of(new HeldBytes(link, direction));
+                measuresSockets = true;
+                socketsBefore = link.sockets().read();
             }
             String prefix = effect.kind() + "-" + link.nextEffect() + "-";
-            for (ToxicDirection stream : Link.streams(direction)) {
+            for (String stream : direction.streams()) {
                 // Record the name first: the engine may add the toxic even if its response is lost.
-                String name = prefix + stream.name().toLowerCase(Locale.ROOT);
-                toxics.add(name);
-                link.add(name, stream, effect.toxic());
+                toxics.add(prefix + stream);
+                link.add(prefix + stream, stream, effect.toxic());
             }
             if (effect.disablesProxy(direction)) {
                 disabling = true;
@@ -77,10 +75,6 @@ public final class AppliedEffect implements AutoCloseable {
 
     public LinkEffect effect() {
         return effect;
-    }
-
-    public Direction direction() {
-        return direction;
     }
 
     /** Undoes the effect. Idempotent. Throws {@link LinkException} if the engine fails. */
@@ -112,7 +106,7 @@ public final class AppliedEffect implements AutoCloseable {
             link.enable();
             disabling = false;
         }
-        for (int i = 0; i < MAX_POLLS_AFTER_HEAL && witnessAtHeal.isEmpty() && heldBytes.isEmpty(); i++) {
+        for (int i = 0; i < MAX_POLLS_AFTER_HEAL && witnessAtHeal.isEmpty() && !measuresSockets; i++) {
             EngineMetrics after = link.metrics();
             if (after.isEmpty() || after.countsLive(link.name())) {
                 break;
@@ -139,9 +133,22 @@ public final class AppliedEffect implements AutoCloseable {
         return effect.witness(impact(now), direction);
     }
 
-    /** Returns the bytes held according to the operating system, or 0 if the engine no longer has the toxics. */
+    /**
+     * Returns the bytes held on a stalled link according to the operating system, for engines that count bytes only
+     * when a connection closes. Returns 0 once the toxics are gone, because unsent bytes may then simply be in transit.
+     */
     private long heldBytes() throws IOException {
-        return heldBytes.isPresent() && link.hasAll(toxics) ? heldBytes.get().bytes() : 0;
+        if (!measuresSockets || !link.hasAll(toxics)) {
+            return 0;
+        }
+        // Keep the first nonzero result, because reading the sockets is expensive.
+        if (heldInSockets == 0 && socketsBefore.isPresent()) {
+            heldInSockets = link.sockets()
+                    .read()
+                    .map(now -> now.heldSince(socketsBefore.get(), link.endpoint(), direction))
+                    .orElse(0L);
+        }
+        return heldInSockets;
     }
 
     private Impact impact(EngineMetrics now) throws IOException {
@@ -150,7 +157,7 @@ public final class AppliedEffect implements AutoCloseable {
                 toxicCounter(now, "held_bytes"),
                 toxicCounter(now, "affected_connections_total"),
                 disabling ? link.connectionsCut(now) : 0,
-                sent(now) - sent(afterApply),
+                linkCounter(now::sent) - linkCounter(afterApply::sent),
                 closedConnections(now),
                 new Impact.Frames(
                         toxicCounter(now, "frames_affected_total"),
@@ -162,8 +169,9 @@ public final class AppliedEffect implements AutoCloseable {
         if (now.countsLive(link.name())) {
             return Impact.ClosedConnections.NONE;
         }
-        long received = received(now) - received(before);
-        return new Impact.ClosedConnections(received, Math.max(0, received - (sent(now) - sent(before))));
+        long received = linkCounter(now::received) - linkCounter(before::received);
+        long sent = linkCounter(now::sent) - linkCounter(before::sent);
+        return new Impact.ClosedConnections(received, Math.max(0, received - sent));
     }
 
     private long toxicCounter(EngineMetrics now, String counter) {
@@ -172,15 +180,10 @@ public final class AppliedEffect implements AutoCloseable {
                 .sum();
     }
 
-    private long received(EngineMetrics metrics) {
-        return Link.streams(direction).stream()
-                .mapToLong(stream -> metrics.received(link.name(), Link.name(stream)))
-                .sum();
-    }
-
-    private long sent(EngineMetrics metrics) {
-        return Link.streams(direction).stream()
-                .mapToLong(stream -> metrics.sent(link.name(), Link.name(stream)))
+    /** Sums a counter, which is looked up by proxy and stream, over the effect's directions. */
+    private long linkCounter(ToLongBiFunction<String, String> counter) {
+        return direction.streams().stream()
+                .mapToLong(stream -> counter.applyAsLong(link.name(), stream))
                 .sum();
     }
 
@@ -193,46 +196,5 @@ public final class AppliedEffect implements AutoCloseable {
     @Override
     public void close() {
         heal();
-    }
-
-    /**
-     * Measures the bytes that an engine holds on a stalled link, from the operating system's socket counters: bytes
-     * received while the effect is active, and not sent. Used for engines that count bytes only when a connection
-     * closes.
-     */
-    private static final class HeldBytes {
-        private final Link link;
-        private final List<Direction> directions;
-        private final Optional<SocketTable> before;
-        private long cachedBytes;
-
-        /** Must be called before the effect is applied. */
-        HeldBytes(Link link, Direction direction) {
-            this.link = link;
-            directions =
-                    direction == Direction.BOTH ? List.of(Direction.REQUEST, Direction.RESPONSE) : List.of(direction);
-            before = link.sockets().read();
-        }
-
-        /**
-         * Returns the bytes held. The first nonzero result is cached, because reading the counters is expensive. Valid
-         * only while the effect is active: otherwise unsent bytes may simply be in transit.
-         */
-        long bytes() {
-            if (cachedBytes == 0 && before.isPresent()) {
-                SocketTable earlier = before.get();
-                cachedBytes =
-                        link.sockets().read().map(now -> held(earlier, now)).orElse(0L);
-            }
-            return cachedBytes;
-        }
-
-        private long held(SocketTable earlier, SocketTable now) {
-            return directions.stream()
-                    .mapToLong(direction -> Math.min(
-                            now.of(link.endpoint(), direction).held(),
-                            now.enteredSince(earlier, link.endpoint(), direction)))
-                    .sum();
-        }
     }
 }

@@ -1,5 +1,7 @@
 package io.sunder.harness.link;
 
+import java.util.List;
+
 /** The direction of traffic that an effect applies to. */
 public enum Direction {
     /** From the connecting side to the accepting side (Toxiproxy's {@code upstream}). */
@@ -7,5 +9,14 @@ public enum Direction {
     /** From the accepting side to the connecting side (Toxiproxy's {@code downstream}). */
     RESPONSE,
     /** Both directions. */
-    BOTH
+    BOTH;
+
+    /** Returns the names of the corresponding streams in the engine's API and counters. */
+    List<String> streams() {
+        return switch (this) {
+            case REQUEST -> List.of("upstream");
+            case RESPONSE -> List.of("downstream");
+            case BOTH -> List.of("upstream", "downstream");
+        };
+    }
 }

@@ -13,10 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * A client of one engine. It uses the Toxiproxy client for proxies, and plain HTTP for counters and for toxics of any
- * type.
- */
+/** A client of one engine. It uses the Toxiproxy client for proxies, and plain HTTP for counters and toxics. */
 final class EngineApi {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -30,7 +27,7 @@ final class EngineApi {
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
 
-    /** Creates a client of a remote engine. */
+    /** Creates a client of an engine in another process. */
     EngineApi(EngineAddress address, EngineSockets sockets) {
         this(address, sockets, Optional.empty());
     }

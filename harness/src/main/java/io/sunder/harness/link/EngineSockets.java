@@ -82,8 +82,6 @@ public record EngineSockets(List<String> command, String filter) {
         private static final Pattern RECEIVED = Pattern.compile("\\bbytes_received:(\\d+)");
         private static final Pattern ACKNOWLEDGED = Pattern.compile("\\bbytes_acked:(\\d+)");
 
-        static final SocketTable EMPTY = new SocketTable(List.of());
-
         /**
          * The counters of one socket.
          *
@@ -108,12 +106,12 @@ public record EngineSockets(List<String> command, String filter) {
             for (String line : lines) {
                 Matcher matcher = LINE.matcher(line);
                 if (matcher.matches()) {
-                    String rest = matcher.group(4);
+                    String details = matcher.group(4);
                     sockets.add(new Socket(
-                            plain(matcher.group(2)),
-                            plain(matcher.group(3)),
-                            number(RECEIVED, rest),
-                            number(ACKNOWLEDGED, rest),
+                            unmapIpv4(matcher.group(2)),
+                            unmapIpv4(matcher.group(3)),
+                            number(RECEIVED, details),
+                            number(ACKNOWLEDGED, details),
                             Long.parseLong(matcher.group(1))));
                 }
             }
@@ -121,7 +119,7 @@ public record EngineSockets(List<String> command, String filter) {
         }
 
         /** Converts an IPv4-mapped address ({@code [::ffff:127.0.0.1]:80}) to IPv4. */
-        private static String plain(String address) {
+        private static String unmapIpv4(String address) {
             return address.replaceFirst("^\\[::ffff:([0-9.]+)]", "$1");
         }
 
@@ -137,13 +135,8 @@ public record EngineSockets(List<String> command, String filter) {
          * equal, because a connection with one closed side would report all its past traffic as held.
          */
         Bytes of(LinkEndpoint link, Direction direction) {
-            String listen = LinkMesh.format(link.listen());
-            String upstream = LinkMesh.format(link.upstream());
-            List<Socket> accepted =
-                    sockets.stream().filter(s -> s.local().equals(listen)).toList();
-            List<Socket> opened = sockets.stream()
-                    .filter(s -> s.remote().equals(upstream) && !s.local().equals(listen))
-                    .toList();
+            List<Socket> accepted = accepted(link);
+            List<Socket> opened = opened(link);
             if (accepted.size() != opened.size()) {
                 return new Bytes(0, 0);
             }
@@ -152,6 +145,19 @@ public record EngineSockets(List<String> command, String filter) {
             return direction == Direction.REQUEST
                     ? new Bytes(received(accepted), toUpstream)
                     : new Bytes(received(opened), forwarded(accepted));
+        }
+
+        private List<Socket> accepted(LinkEndpoint link) {
+            String listen = LinkMesh.format(link.listen());
+            return sockets.stream().filter(s -> s.local().equals(listen)).toList();
+        }
+
+        private List<Socket> opened(LinkEndpoint link) {
+            String listen = LinkMesh.format(link.listen());
+            String upstream = LinkMesh.format(link.upstream());
+            return sockets.stream()
+                    .filter(s -> s.remote().equals(upstream) && !s.local().equals(listen))
+                    .toList();
         }
 
         private static long received(List<Socket> sockets) {
@@ -164,14 +170,17 @@ public record EngineSockets(List<String> command, String filter) {
                     .sum();
         }
 
+        /** Returns the bytes that were received since an earlier snapshot and have not been forwarded. */
+        long heldSince(SocketTable earlier, LinkEndpoint link, Direction direction) {
+            return direction == Direction.BOTH
+                    ? heldSince(earlier, link, Direction.REQUEST) + heldSince(earlier, link, Direction.RESPONSE)
+                    : Math.min(of(link, direction).held(), enteredSince(earlier, link, direction));
+        }
+
         /** Returns the bytes received since an earlier snapshot, on connections that are still open. */
         long enteredSince(SocketTable earlier, LinkEndpoint link, Direction direction) {
-            String listen = LinkMesh.format(link.listen());
-            String upstream = LinkMesh.format(link.upstream());
-            return sockets.stream()
-                    .filter(now -> direction == Direction.REQUEST
-                            ? now.local().equals(listen)
-                            : now.remote().equals(upstream) && !now.local().equals(listen))
+            List<Socket> receiving = direction == Direction.REQUEST ? accepted(link) : opened(link);
+            return receiving.stream()
                     .mapToLong(now -> Math.max(0, now.received() - earlier.receivedBy(now)))
                     .sum();
         }

@@ -98,14 +98,11 @@ record Engines(Collection<EngineApi> all, Function<String, EngineApi> selector, 
         }
 
         synchronized EngineApi of(String from) {
-            EngineApi known = byFrom.get(from);
-            if (known != null) {
-                return known;
-            }
             try {
-                EngineApi engine = byFrom.isEmpty() ? engines.get(0) : start();
-                byFrom.put(from, engine);
-                return engine;
+                if (!byFrom.containsKey(from)) {
+                    byFrom.put(from, byFrom.isEmpty() ? engines.get(0) : start());
+                }
+                return byFrom.get(from);
             } catch (IOException e) {
                 throw new LinkException(
                         "cannot start " + program + " as the toxiproxy-server of links from " + from, e);

@@ -22,11 +22,6 @@ public record Impact(
         ClosedConnections closed,
         Frames frames) {
 
-    /** Creates an impact that involves no frames. */
-    Impact(long enteredBytes, long heldBytes, long affected, long cut, long forwardedBytes, ClosedConnections closed) {
-        this(enteredBytes, heldBytes, affected, cut, forwardedBytes, closed, Frames.NONE);
-    }
-
     /**
      * The impact on Kafka frames.
      *
@@ -34,9 +29,7 @@ public record Impact(
      * @param abandoned the number of affected frames whose receiver disconnected before delivery
      * @param maxWaitMs the longest time that a frame has waited so far
      */
-    public record Frames(long affected, long abandoned, long maxWaitMs) {
-        static final Frames NONE = new Frames(0, 0, 0);
-    }
+    public record Frames(long affected, long abandoned, long maxWaitMs) {}
 
     /**
      * The lifetime totals of the connections that have closed since the effect was applied.

@@ -1,12 +1,8 @@
 package io.sunder.harness.link;
 
 import eu.rekawek.toxiproxy.Proxy;
-import eu.rekawek.toxiproxy.model.ToxicDirection;
 import io.sunder.harness.toxiproxy.EngineMetrics;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /** One link of the mesh and its proxy. Callers must hold this object's lock to change it. */
@@ -59,11 +55,7 @@ final class Link {
         return effects++;
     }
 
-    /**
-     * Disables the proxy. Calls are counted, so that cuts can overlap.
-     *
-     * @param before the counters before the cut
-     */
+    /** Disables the proxy, given the counters before the cut. Calls are counted, so that cuts can overlap. */
     void disable(EngineMetrics before) throws IOException {
         // Count first: the engine may disable the proxy even if its response is lost.
         cuts++;
@@ -86,8 +78,8 @@ final class Link {
         return now.connections(name(), "cut_total") - beforeCut.connections(name(), "cut_total");
     }
 
-    void add(String toxic, ToxicDirection stream, LinkEffect.LinkToxic definition) throws IOException {
-        engine.addToxic(name(), toxic, name(stream), definition);
+    void add(String toxic, String stream, LinkEffect.LinkToxic definition) throws IOException {
+        engine.addToxic(name(), toxic, stream, definition);
     }
 
     /** Removes the named toxics if they exist. */
@@ -95,21 +87,5 @@ final class Link {
         for (String toxic : toxics) {
             engine.removeToxic(name(), toxic);
         }
-    }
-
-    static List<ToxicDirection> streams(Direction direction) {
-        List<ToxicDirection> streams = new ArrayList<>();
-        if (direction != Direction.RESPONSE) {
-            streams.add(ToxicDirection.UPSTREAM);
-        }
-        if (direction != Direction.REQUEST) {
-            streams.add(ToxicDirection.DOWNSTREAM);
-        }
-        return streams;
-    }
-
-    /** Returns the name of a direction in the engine's counters. */
-    static String name(ToxicDirection stream) {
-        return stream.name().toLowerCase(Locale.ROOT);
     }
 }

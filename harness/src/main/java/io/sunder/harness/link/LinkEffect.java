@@ -26,9 +26,7 @@ public sealed interface LinkEffect
         return false;
     }
 
-    /**
-     * Returns whether the effect holds all bytes and loses none, so that any unforwarded bytes are attributable to it.
-     */
+    /** Returns whether the effect holds all bytes and loses none, so that it accounts for all unforwarded bytes. */
     default boolean holdsAll() {
         return false;
     }

@@ -1,7 +1,6 @@
 package io.sunder.harness.link;
 
 import eu.rekawek.toxiproxy.Proxy;
-import eu.rekawek.toxiproxy.model.ToxicDirection;
 import io.sunder.harness.toxiproxy.EngineAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -37,11 +36,7 @@ public final class LinkMesh implements AutoCloseable {
         return embedded(DEFAULT_SEED);
     }
 
-    /**
-     * Creates a mesh with its own embedded engine.
-     *
-     * @param seed the random seed for jitter and slice sizes
-     */
+    /** Like {@link #embedded()}, with the given random seed for jitter and slice sizes. */
     public static LinkMesh embedded(long seed) {
         try {
             return new LinkMesh(Engines.embedded(seed));
@@ -74,9 +69,7 @@ public final class LinkMesh implements AutoCloseable {
         return new LinkMesh(engines);
     }
 
-    /**
-     * Creates a mesh that starts the given {@code toxiproxy-server} once per {@code from}, and stops them when closed.
-     */
+    /** Creates a mesh that starts a {@code toxiproxy-server} for each {@code from}, and stops them when closed. */
     public static LinkMesh program(Path toxiproxyServer) {
         try {
             return new LinkMesh(Engines.program(toxiproxyServer));
@@ -171,16 +164,15 @@ public final class LinkMesh implements AutoCloseable {
                 .map(each ->
                         each.getValue() + "=" + format(endpoint(each.getKey()).listen()))
                 .collect(Collectors.joining(","));
-        onClientLinks(
-                ToxicDirection.DOWNSTREAM, new LinkEffect.LinkToxic("kafka_addresses", Map.of("addresses", pairs)));
+        onClientLinks("downstream", new LinkEffect.LinkToxic("kafka_addresses", Map.of("addresses", pairs)));
     }
 
     /** Makes the client links downgrade ApiVersions requests to version 3. Embedded engine only. */
     public void downgradeApiVersionsRequests() {
-        onClientLinks(ToxicDirection.UPSTREAM, new LinkEffect.LinkToxic("kafka_downgrade_api_versions", Map.of()));
+        onClientLinks("upstream", new LinkEffect.LinkToxic("kafka_downgrade_api_versions", Map.of()));
     }
 
-    private void onClientLinks(ToxicDirection stream, LinkEffect.LinkToxic toxic) {
+    private void onClientLinks(String stream, LinkEffect.LinkToxic toxic) {
         try {
             for (Link link : links.values()) {
                 if (link.endpoint().id().from().equals("client")) {
@@ -257,9 +249,7 @@ public final class LinkMesh implements AutoCloseable {
     /** Heals every active effect, continuing after failures. */
     public void resetAll() {
         LinkException failure = new LinkException("not every effect could be healed");
-        for (AppliedEffect applied : List.copyOf(active)) {
-            healOrSuppress(applied, failure);
-        }
+        List.copyOf(active).forEach(applied -> healOrSuppress(applied, failure));
         if (failure.getSuppressed().length > 0) {
             throw failure;
         }
@@ -269,9 +259,7 @@ public final class LinkMesh implements AutoCloseable {
     @Override
     public synchronized void close() {
         LinkException failure = new LinkException("the link mesh did not close cleanly");
-        for (AppliedEffect applied : List.copyOf(active)) {
-            healOrSuppress(applied, failure);
-        }
+        List.copyOf(active).forEach(applied -> healOrSuppress(applied, failure));
         remove(links.values(), failure);
         links.clear();
         try {

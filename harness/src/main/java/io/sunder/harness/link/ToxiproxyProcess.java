@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A {@code toxiproxy-server} process that the harness runs on a free loopback port, with metrics enabled. */
 public final class ToxiproxyProcess implements AutoCloseable {
-    private static final String SHELL = """
+    private static final String GUARD_SCRIPT = """
             trap '' INT HUP QUIT
             exec 3<&0
             (cat <&3 >/dev/null; kill -KILL $$ 2>/dev/null) &
@@ -104,7 +104,8 @@ public final class ToxiproxyProcess implements AutoCloseable {
      * @throws IOException if no process can be created. A program that cannot be executed exits with code 126 or 127
      */
     static Process startGuarded(Path program, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", SHELL, "sunder-engine", program.toString()));
+        List<String> command =
+                new ArrayList<>(List.of("/bin/sh", "-c", GUARD_SCRIPT, "sunder-engine", program.toString()));
         command.addAll(arguments);
         Process process = new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)

@@ -235,7 +235,7 @@ public sealed interface Condition {
 
         @Override
         public Watch watch(RunState run) {
-            return () -> run.injected(fault).flatMap(InjectedFault::witness).map(proof -> fault + " has taken effect");
+            return () -> run.injected(fault).flatMap(InjectedFault::witness).map(text -> fault + " has taken effect");
         }
 
         @Override

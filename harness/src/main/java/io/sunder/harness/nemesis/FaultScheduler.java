@@ -28,13 +28,6 @@ public final class FaultScheduler implements AutoCloseable {
     private final NemesisClock clock;
     private volatile boolean stopped;
 
-    /** Derives a fault's random generator from the run's seed and the fault's id, so that faults are independent. */
-    @FunctionalInterface
-    public interface RandomByFault {
-        /** Returns a new generator. Every call with the same id yields the same sequence. */
-        RandomGenerator of(String faultId);
-    }
-
     /** Receives the events of faults for the run's history. */
     @FunctionalInterface
     public interface EventLog {
@@ -58,7 +51,7 @@ public final class FaultScheduler implements AutoCloseable {
      * @param progress the workload state for the other conditions
      * @param log receives the faults' events
      * @param elapsed the time since the start of the workload
-     * @param random supplies each fault's random generator
+     * @param random returns a new generator for a fault id; equal ids give equal sequences
      */
     public FaultScheduler(
             List<FaultSpec> schedule,
@@ -67,7 +60,7 @@ public final class FaultScheduler implements AutoCloseable {
             RunProgress progress,
             EventLog log,
             Supplier<Duration> elapsed,
-            RandomByFault random) {
+            Function<String, RandomGenerator> random) {
         this(new NemesisClock(elapsed), schedule, preparation, roles, progress, log, random);
     }
 
@@ -78,11 +71,11 @@ public final class FaultScheduler implements AutoCloseable {
             Roles roles,
             RunProgress progress,
             EventLog log,
-            RandomByFault random) {
+            Function<String, RandomGenerator> random) {
         this.clock = clock;
         Optional<Condition.RunState> run = Optional.of(new Condition.RunState(roles, progress, this::find));
         this.factory = spec -> new ScheduledFault(
-                spec, () -> preparation.apply(spec.fault(), () -> random.of(spec.id())), run, log, clock);
+                spec, () -> preparation.apply(spec.fault(), () -> random.apply(spec.id())), run, log, clock);
         this.scheduled =
                 schedule.stream().filter(spec -> !spec.atStart()).map(factory).toList();
         this.faults = new CopyOnWriteArrayList<>(scheduled);
@@ -175,7 +168,7 @@ public final class FaultScheduler implements AutoCloseable {
 
     private void rethrowLogFailure() {
         List<RuntimeException> failures = faults.stream()
-                .flatMap(fault -> fault.takeLogFailure().stream())
+                .flatMap(fault -> fault.drainLogFailure().stream())
                 .toList();
         if (!failures.isEmpty()) {
             throw failures.get(0);

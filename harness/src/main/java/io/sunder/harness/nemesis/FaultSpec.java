@@ -3,7 +3,6 @@ package io.sunder.harness.nemesis;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.yaml.DurationText;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Set;
  * @param id the fault's name in events and reports
  * @param anchor when the fault is injected
  * @param duration the time until the heal; faults that are still active at the time limit are healed then
- * @param fault the fault to inject
  * @param optional whether the fault may be skipped or have no effect without making the verdict unknown. This holds if
  *     half of all optional faults have a witness, or if this is the only one without a witness and another fault has
  *     one.
@@ -60,11 +58,7 @@ public record FaultSpec(String id, Anchor anchor, Duration duration, Fault fault
         return new FaultSpec(id, anchor, duration, fault.withoutSecrets(), optional);
     }
 
-    /**
-     * Returns the entry in the form that {@link ScheduleReader} reads.
-     *
-     * @param timeLimit the run's time limit, which is the default of {@code within}
-     */
+    /** Returns the entry as {@link ScheduleReader} reads it. {@code timeLimit} is the default of {@code within}. */
     public Map<String, Object> yaml(Duration timeLimit) {
         Map<String, Object> entry = new LinkedHashMap<>();
         entry.put("id", id);
@@ -100,8 +94,6 @@ public record FaultSpec(String id, Anchor anchor, Duration duration, Fault fault
                 }
             }
         } while (late.size() > before);
-        List<FaultSpec> faults = new ArrayList<>(schedule);
-        faults.removeIf(fault -> !late.contains(fault.id()));
-        return List.copyOf(faults);
+        return schedule.stream().filter(fault -> late.contains(fault.id())).toList();
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param trigger a description of the event that triggered it; empty for a fixed time, or if the trigger never fired
  * @param fault the fault with its targets resolved to ids; empty if it was skipped
  * @param targets the affected links, nodes or partitions
- * @param began the time of injection, relative to the start of the workload
+ * @param started the time of injection, relative to the start of the workload
  * @param ended the time of the heal, relative to the start of the workload; empty while the fault is active
  * @param witness the evidence that the fault took effect
  * @param problem a failure during injection or healing
@@ -24,7 +24,7 @@ public record InjectedFault(
         Optional<String> trigger,
         Optional<Fault> fault,
         List<String> targets,
-        Duration began,
+        Duration started,
         Optional<Duration> ended,
         Optional<String> witness,
         Optional<String> problem) {

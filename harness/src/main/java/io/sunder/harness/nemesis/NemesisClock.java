@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** The nemesis reads the time, starts threads and blocks only through this class. Tests override it to use virtual time. */
+/** The source of time, threads and waits for the nemesis. Tests override it to use virtual time. */
 class NemesisClock {
     /** A deadline that no run reaches. */
     static final Duration NO_DEADLINE = Duration.ofDays(36_500);

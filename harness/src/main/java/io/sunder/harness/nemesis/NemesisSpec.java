@@ -1,10 +1,10 @@
 package io.sunder.harness.nemesis;
 
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param interval the mean time between two faults, outside bursts and quiet periods; at least 100 ms
  */
 public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
-    /** The interval to use if none is given. */
+    /** The default interval. */
     public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(5);
 
     /** Time at the start and at the end of a run in which no random fault starts. */
@@ -52,7 +52,7 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
                 .orElseThrow(() ->
                         nemesis.error("the key 'kinds' is missing; known: " + String.join(", ", NemesisKind.names())));
         List<YamlValue> names = kinds.isList() ? kinds.list() : List.of(kinds);
-        Duration interval = entries.find("interval").map(YamlValue::duration).orElse(DEFAULT_INTERVAL);
+        Duration interval = entries.duration("interval", DEFAULT_INTERVAL);
         List<NemesisKind> known = names.stream().map(NemesisSpec::kind).toList();
         try {
             NemesisSpec spec = new NemesisSpec(known, interval);
@@ -71,9 +71,6 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
 
     /** Returns the YAML form that {@link #read} accepts. */
     public Map<String, Object> yaml() {
-        Map<String, Object> entries = new LinkedHashMap<>();
-        entries.put("kinds", kinds.stream().map(NemesisKind::label).toList());
-        entries.put("interval", DurationText.format(interval));
-        return entries;
+        return YamlMapping.of("kinds", kinds.stream().map(NemesisKind::label).toList(), "interval", interval);
     }
 }

@@ -1,5 +1,8 @@
 package io.sunder.harness.nemesis;
 
+import static org.apache.commons.lang3.ObjectUtils.max;
+import static org.apache.commons.lang3.ObjectUtils.min;
+
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.KillFault;
 import io.sunder.harness.fault.LinkFault;
@@ -160,13 +163,5 @@ public final class RandomSchedule {
         if (kind.disablesBrokers()) {
             recoveryTimes.add(kind == NemesisKind.DISK ? healTime.plus(CATCH_UP_TIME) : healTime);
         }
-    }
-
-    private static Duration min(Duration a, Duration b) {
-        return a.compareTo(b) < 0 ? a : b;
-    }
-
-    private static Duration max(Duration a, Duration b) {
-        return a.compareTo(b) > 0 ? a : b;
     }
 }

@@ -13,7 +13,6 @@ import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.LegacyNames;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,9 +56,7 @@ public final class ScheduleReader {
     /**
      * Parses a single fault for immediate injection. It is written as in a scenario, but without an anchor.
      *
-     * @param id the fault's id
      * @param text YAML such as {@code kill: leader(orders-0)} or {@code {delay: {link: 2>1, latency: 50ms}, for: 5s}}
-     * @param names the nodes and partitions that the fault may refer to
      * @throws ScenarioException if the text is not a valid fault; the message quotes the text
      */
     public static FaultSpec readOne(String id, String text, ClusterNames names) {
@@ -82,13 +79,13 @@ public final class ScheduleReader {
     public List<FaultSpec> read(YamlValue list) {
         List<FaultSpec> faults = new ArrayList<>();
         Set<String> ids = new HashSet<>();
-        ParseErrors mistakes = new ParseErrors();
+        ParseErrors errors = new ParseErrors();
         int number = 0;
         for (YamlValue item : list.list()) {
             String defaultId = "f" + ++number;
-            mistakes.read(() -> withNewId(item, defaultId, ids)).ifPresent(faults::add);
+            errors.read(() -> withNewId(item, defaultId, ids)).ifPresent(faults::add);
         }
-        mistakes.throwAny();
+        errors.throwAny();
         checkAwaited(ids);
         faults.stream().filter(FaultSpec::atStart).forEach(this::requireNotAwaited);
         return faults;
@@ -178,18 +175,18 @@ public final class ScheduleReader {
     }
 
     private Anchor anchor(String id, Entries entries) {
-        List<String> given =
+        List<String> anchorKeys =
                 Stream.of("at", "after", "when").filter(entries::has).toList();
-        if (given.isEmpty()) {
+        if (anchorKeys.isEmpty()) {
             throw entries.owner()
-                    .error(
-                            "the key 'at', 'after' or 'when' is missing: specify when to inject the fault, as in 'at: 5s'");
+                    .error("the key 'at', 'after' or 'when' is missing: specify when to inject the fault, as in"
+                            + " 'at: 5s'");
         }
-        if (given.size() > 1) {
-            throw entries.owner().error("several start conditions: " + given + "; one was expected");
+        if (anchorKeys.size() > 1) {
+            throw entries.owner().error("several start conditions: " + anchorKeys + "; one was expected");
         }
-        YamlValue anchor = entries.required(given.get(0));
-        if (given.get(0).equals("at")) {
+        YamlValue anchor = entries.required(anchorKeys.get(0));
+        if (anchorKeys.get(0).equals("at")) {
             return at(anchor, entries.find("within").or(() -> entries.find("not-before")));
         }
         Duration within = entries.find("within").map(this::limited).orElse(timeLimit);
@@ -197,7 +194,7 @@ public final class ScheduleReader {
         if (notBefore.compareTo(within) >= 0) {
             throw entries.owner().error("'not-before' must be earlier than 'within'");
         }
-        return given.get(0).equals("after")
+        return anchorKeys.get(0).equals("after")
                 ? after(id, anchor, notBefore, within)
                 : when(id, anchor, notBefore, within);
     }
@@ -244,7 +241,7 @@ public final class ScheduleReader {
     }
 
     private static Duration delay(Entries entries) {
-        return entries.find("delay").map(YamlValue::duration).orElse(Duration.ZERO);
+        return entries.duration("delay", Duration.ZERO);
     }
 
     private Condition condition(String id, String key, YamlValue value) {
@@ -255,15 +252,13 @@ public final class ScheduleReader {
 
     /** Checks that every awaited fault exists and that the dependencies have no cycle. */
     private void checkAwaited(Set<String> ids) {
-        Map<String, String> next = new HashMap<>();
-        awaited.forEach((id, fault) -> next.put(id, fault.text()));
         awaited.forEach((id, fault) -> {
             if (!ids.contains(fault.text())) {
                 throw fault.error("there is no fault '" + fault.text() + "'");
             }
             Set<String> seen = new HashSet<>(Set.of(id));
-            for (String at = id; next.containsKey(at); ) {
-                at = next.get(at);
+            for (String at = id; awaited.containsKey(at); ) {
+                at = awaited.get(at).text();
                 if (!seen.add(at)) {
                     throw fault.error(
                             "the fault '" + id + "' would never be injected: these faults wait for each other: "

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Only that thread calls the fault's code, and it never holds the lock meanwhile. The lock makes a state change and its
  * event atomic, so a fault that waits for this one cannot precede it in the history.
  *
- * <p>Errors of the cluster are expected: a poll or a heal is retried, and an optional fault may fail to be injected. Any
+ * <p>Cluster errors are expected: a poll or a heal is retried, and an optional fault may fail to be injected. Any
  * other exception is a bug in the fault or its trigger. It is recorded as an error, and the fault is healed at once.
  */
 final class ScheduledFault {
@@ -64,7 +64,7 @@ final class ScheduledFault {
 
     private @Nullable Prepared prepared;
     private List<String> targets = List.of();
-    private Duration began = Duration.ZERO;
+    private Duration started = Duration.ZERO;
     private @Nullable Duration ended;
     private @Nullable String witness;
     /** Why the fault did not take effect as planned. This is an error unless the fault is optional. */
@@ -171,7 +171,7 @@ final class ScheduledFault {
             return;
         }
         try {
-            injection.begin();
+            injection.start();
         } catch (SunderException | KafkaException e) {
             setProblem("could not be injected: " + e.getMessage());
         }
@@ -228,11 +228,11 @@ final class ScheduledFault {
         poll("witness", injection::witness).ifPresent(this::recordWitness);
     }
 
-    private Optional<String> poll(String what, Supplier<Optional<String>> source) {
+    private Optional<String> poll(String subject, Supplier<Optional<String>> source) {
         try {
             return source.get();
         } catch (SunderException | KafkaException e) {
-            LOG.warn("could not poll the {} of fault {}", what, spec.id(), e);
+            LOG.warn("could not poll the {} of fault {}", subject, spec.id(), e);
             return Optional.empty();
         }
     }
@@ -250,7 +250,7 @@ final class ScheduledFault {
         error = error == null ? "failed unexpectedly: " + cause : error;
     }
 
-    /** Prevents the injection if it has not begun, and ends automatic heal retries. The caller signals the clock. */
+    /** Prevents the injection if it has not started, and ends automatic heal retries. The caller signals the clock. */
     synchronized void stop() {
         stopped = true;
     }
@@ -265,7 +265,7 @@ final class ScheduledFault {
         return state == State.ENDED || failedHealRequests >= 0;
     }
 
-    /** Heals the fault now, and waits for the attempt. Does nothing if the injection has not begun. */
+    /** Heals the fault now, and waits for the attempt. Does nothing if the injection has not started. */
     void heal() {
         if (state != State.WAITING) {
             int request = healRequests.incrementAndGet();
@@ -294,7 +294,7 @@ final class ScheduledFault {
     /** Records a fault that is still waiting as one without effects. */
     private synchronized void skip(String reason) {
         if (state == State.WAITING) {
-            began = clock.now();
+            started = clock.now();
             problem = reason;
             write("begin", Map.of("effects", FaultEffects.NONE.json()));
             recordEnd();
@@ -306,8 +306,8 @@ final class ScheduledFault {
         if (state != State.WAITING) {
             return false;
         }
-        began = clock.now();
-        ended = began;
+        started = clock.now();
+        ended = started;
         problem = "the run was stopped before it began";
         setState(State.ENDED);
         return true;
@@ -322,9 +322,12 @@ final class ScheduledFault {
         Optional.ofNullable(trigger).ifPresent(text -> details.put("trigger", text));
         prepared = ready;
         targets = resolvedTargets;
-        began = clock.now();
+        started = clock.now();
         state = State.INJECTING;
         write("begin", details);
+        if (logFailure != null) {
+            problem = "could not be injected: " + logFailure.getMessage();
+        }
         return logFailure == null;
     }
 
@@ -342,32 +345,28 @@ final class ScheduledFault {
                 .filter(text -> !text.equals(error))
                 .ifPresent(text -> details.put(spec.optional() ? "note" : "error", text));
         Optional.ofNullable(error).ifPresent(text -> details.put("error", text));
-        ended = prepared == null ? began : clock.now();
+        ended = prepared == null ? started : clock.now();
         write("end", details);
         setState(State.ENDED);
     }
 
     private synchronized void write(String phase, Map<String, Object> details) {
-        Map<String, Object> value = YamlMapping.of(
-                "id",
-                spec.id(),
-                "targets",
-                targets,
-                "phase",
-                phase,
-                "optional",
-                YamlMapping.unless(false, spec.optional()));
+        Map<String, Object> value = YamlMapping.of("id", spec.id(), "targets", targets, "phase", phase);
+        if (spec.optional()) {
+            value.put("optional", true);
+        }
         value.putAll(details);
         try {
             log.record(spec.fault().name(), value);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
+            // Nothing may end this thread early, because the end of the run waits for it.
             LOG.error("could not record the {} of fault {}", phase, spec.id(), e);
-            logFailure = e;
+            logFailure = e instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
         }
     }
 
     /** Returns and clears the exception of an event that could not be recorded. */
-    synchronized Optional<RuntimeException> takeLogFailure() {
+    synchronized Optional<RuntimeException> drainLogFailure() {
         Optional<RuntimeException> failure = Optional.ofNullable(logFailure);
         logFailure = null;
         return failure;
@@ -392,7 +391,7 @@ final class ScheduledFault {
                         Optional.ofNullable(trigger),
                         Optional.ofNullable(prepared).map(Prepared::fault),
                         targets,
-                        began,
+                        started,
                         Optional.ofNullable(ended),
                         Optional.ofNullable(witness),
                         Optional.ofNullable(error == null ? problem : error)));

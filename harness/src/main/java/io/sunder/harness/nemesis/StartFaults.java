@@ -67,7 +67,7 @@ public final class StartFaults implements AutoCloseable {
         events.forEach(event -> log.record(event.getKey(), event.getValue()));
     }
 
-    /** Returns the faults that were injected or skipped. Their times do not refer to the run's clock, which starts later. */
+    /** Returns the injected and skipped faults. Their times are not on the run's clock, which starts later. */
     public List<InjectedFault> injected() {
         return faults.stream().flatMap(fault -> fault.snapshot().stream()).toList();
     }

@@ -13,15 +13,7 @@ final class CoverageReporter {
 
     private CoverageReporter() {}
 
-    static void start() {
-        if (Boolean.getBoolean("sunder.node.coverage")) {
-            Thread thread = new Thread(CoverageReporter::report, "sunder-coverage");
-            thread.setDaemon(true);
-            thread.start();
-        }
-    }
-
-    private static void report() {
+    static void report() {
         Path file = Path.of("coverage-" + ProcessHandle.current().pid() + ".exec");
         Path draft = Path.of("coverage.draft");
         try {

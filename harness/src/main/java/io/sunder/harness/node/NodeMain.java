@@ -2,10 +2,11 @@ package io.sunder.harness.node;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,11 +31,16 @@ public final class NodeMain {
     public static void main(String[] args) throws ReflectiveOperationException {
         // A container has no pipe to the harness and does not share its terminal.
         if (!Boolean.getBoolean("sunder.node.container")) {
-            exitWithHarness(System.in);
+            startDaemon("sunder-harness-guard", NodeMain::exitWithHarness);
             ignoreTerminalSignals();
         }
-        ClockReporter.start();
-        CoverageReporter.start();
+        String clockFile = System.getProperty("sunder.node.clock", "");
+        if (!clockFile.isEmpty()) {
+            startDaemon("sunder-clock", () -> ClockReporter.report(Path.of(clockFile)));
+        }
+        if (Boolean.getBoolean("sunder.node.coverage")) {
+            startDaemon("sunder-coverage", CoverageReporter::report);
+        }
         String properties = args[1];
         List<String> format = Arrays.asList(args).subList(3, args.length);
         if (!format.isEmpty() && !new File(args[2], "meta.properties").exists()) {
@@ -63,20 +69,18 @@ public final class NodeMain {
      * Halts the node when the harness exits. The harness holds the other end of standard input and never writes to it,
      * so the read returns only when the harness dies. A paused node cannot react; the next run kills it.
      */
-    private static void exitWithHarness(InputStream fromHarness) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        while (fromHarness.read() >= 0) {
-                            // Only the end of the stream matters.
-                        }
-                    } catch (IOException e) {
-                        System.err.println("The pipe to the harness broke: " + e);
-                    }
-                    // Skip the graceful shutdown: it could be slow, and its result would not be used.
-                    Runtime.getRuntime().halt(HARNESS_EXITED);
-                },
-                "sunder-harness-guard");
+    private static void exitWithHarness() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            System.err.println("The pipe to the harness broke: " + e);
+        }
+        // Skip the graceful shutdown: it could be slow, and its result would not be used.
+        Runtime.getRuntime().halt(HARNESS_EXITED);
+    }
+
+    private static void startDaemon(String name, Runnable task) {
+        Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         thread.start();
     }

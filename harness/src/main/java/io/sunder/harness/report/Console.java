@@ -58,14 +58,7 @@ public final class Console {
     private long lastProgressNanos;
     private boolean progressPrinted;
 
-    /**
-     * Creates a console.
-     *
-     * @param out the output stream
-     * @param terminal whether the output is a terminal that supports redrawing
-     * @param colours whether to use colours
-     * @param columns the terminal's width
-     */
+    /** Creates a console that is {@code columns} wide. {@code terminal} says whether the output can be redrawn. */
     public Console(PrintStream out, boolean terminal, boolean colours, int columns) {
         this(out, terminal, colours, columns, DEFAULT_ROWS, System::nanoTime);
     }
@@ -80,10 +73,6 @@ public final class Console {
         this.columns = columns;
     }
 
-    public boolean colours() {
-        return colours;
-    }
-
     /** Prints a permanent line. */
     public synchronized void print(String line) {
         clear();
@@ -96,15 +85,18 @@ public final class Console {
         print(painted(line.colour, line.text));
     }
 
+    /** Prints a permanent line with the label {@code note}. */
+    public void note(String message) {
+        print("note      " + message);
+    }
+
     /** Prints a highlighted line with a timestamp, such as for a fault that is injected or healed. */
     public void event(Duration at, String line) {
         String text = String.format(Locale.ROOT, "  %6.1f s  %s", at.toMillis() / 1e3, line);
         print(Colour.YELLOW.of(text));
     }
 
-    /**
-     * Shows a progress message. A terminal replaces it with the next line; a log gets at most one every few seconds.
-     */
+    /** Shows a progress message. On a terminal the next line replaces it; a log gets one every few seconds. */
     public synchronized void progress(String line) {
         long now = nanos.getAsLong();
         if (terminal) {

@@ -32,12 +32,7 @@ public final class HtmlTemplates {
         }
     }
 
-    /**
-     * Renders an HTML document.
-     *
-     * @param template the template's name without {@code .html}
-     * @param model the template's variables; an empty string counts as false
-     */
+    /** Renders a template, named without {@code .html}. An empty string in the model counts as false. */
     public static String render(String template, String title, Map<String, ?> model) {
         Map<String, Object> all = new HashMap<>(model);
         all.put("title", title);

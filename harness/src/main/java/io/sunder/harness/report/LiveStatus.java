@@ -33,7 +33,7 @@ public record LiveStatus(
     public record Tally(long ok, long fail, long info) {}
 
     /** The current state of a partition; {@code replicas} is its replication factor. */
-    public record PartitionStatus(String key, OptionalInt leader, int epoch, List<Integer> isr, int replicas) {
+    public record PartitionStatus(String name, OptionalInt leader, int epoch, List<Integer> isr, int replicas) {
         private String inSync() {
             return isr.stream().map(String::valueOf).collect(Collectors.joining(","));
         }
@@ -63,7 +63,7 @@ public record LiveStatus(
                 + tally(LiveStatus::sends, before) + "  polls " + tally(LiveStatus::polls, before) + "  "
                 + partitions.stream()
                         .limit(MAX_PARTITIONS_PER_LINE)
-                        .map(one -> one.key + (one.leader.isPresent() ? " L" + one.leader.getAsInt() : " no leader")
+                        .map(one -> one.name + (one.leader.isPresent() ? " L" + one.leader.getAsInt() : " no leader")
                                 + " isr " + one.inSync())
                         .collect(Collectors.joining(", "));
         return faults.isEmpty()
@@ -73,10 +73,7 @@ public record LiveStatus(
                         .collect(Collectors.joining(", ", line + "  ! ", ""));
     }
 
-    /**
-     * Formats the time, the rates, the faults and the partitions. Unhealthy partitions come first, in case of
-     * truncation.
-     */
+    /** Formats the time, rates, faults and partitions. Unhealthy partitions come first, in case of truncation. */
     List<ScreenLine> screen(LiveStatus before) {
         List<ScreenLine> lines = new ArrayList<>();
         Duration left = elapsed.compareTo(limit) < 0 ? limit.minus(elapsed) : Duration.ZERO;
@@ -95,7 +92,7 @@ public record LiveStatus(
                         .of(String.format(
                                 Locale.ROOT,
                                 "%-9s %s, epoch %d, ISR %s (%d of %d)",
-                                one.key,
+                                one.name,
                                 one.leader.isPresent() ? "leader " + one.leader.getAsInt() : "no leader",
                                 one.epoch,
                                 one.inSync(),

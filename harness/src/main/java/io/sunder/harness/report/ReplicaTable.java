@@ -66,14 +66,14 @@ record ReplicaTable(String key, boolean open, List<String> columns, List<BrokerR
         reports.forEach(report -> brokers.add(report.broker()));
         List<BrokerRow> rows = new ArrayList<>();
         for (int broker : brokers) {
-            List<ReplicaReport> own =
+            List<ReplicaReport> ownReports =
                     reports.stream().filter(report -> report.broker() == broker).toList();
             List<List<CellLine>> cells = new ArrayList<>();
             for (int i = first; i < end; i++) {
                 ReplicaReport election = elections.get(i);
                 long until = i + 1 < elections.size() ? elections.get(i + 1).time() : Long.MAX_VALUE;
                 cells.add(Stream.concat(
-                                state(own, election).stream(),
+                                state(ownReports, election).stream(),
                                 truncations.stream()
                                         .filter(truncation -> truncation.cause().broker() == broker
                                                 && truncation.cause().timeNanos() >= election.time()
@@ -103,8 +103,8 @@ record ReplicaTable(String key, boolean open, List<String> columns, List<BrokerR
     }
 
     /** Returns the broker's state on entering the epoch, or its last known state if it never entered it. */
-    private static List<CellLine> state(List<ReplicaReport> own, ReplicaReport election) {
-        Optional<ReplicaReport> entered = own.stream()
+    private static List<CellLine> state(List<ReplicaReport> ownReports, ReplicaReport election) {
+        Optional<ReplicaReport> entered = ownReports.stream()
                 .filter(report -> !report.role().isEmpty() && report.epoch() == election.epoch())
                 .findFirst();
         if (entered.isPresent()) {
@@ -113,7 +113,7 @@ record ReplicaTable(String key, boolean open, List<String> columns, List<BrokerR
             return List.of(
                     new CellLine(role.role() + late, role.leads() ? "strong" : ""), new CellLine(offsets(role), ""));
         }
-        List<ReplicaReport> earlier = own.stream()
+        List<ReplicaReport> earlier = ownReports.stream()
                 .filter(report -> report.time() <= election.time() && report.truncatedTo() < 0)
                 .toList();
         boolean silent = earlier.isEmpty() || earlier.get(earlier.size() - 1).logEnd() < 0;

@@ -23,9 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ReportRecords {
     private static final int MAX_SAMPLED = 40_000;
 
-    /**
-     * Keeps the report small enough to open. Further records appear in counts, extents and bars, but cannot be traced.
-     */
+    /** Keeps the report small enough to open. Further records are counted and drawn, but cannot be traced. */
     private static final int MAX_WITH_FINDINGS = 200_000;
 
     private static final int MAX_ERROR_CHARS = 160;

@@ -51,8 +51,8 @@ final class ReportSeries implements HistoryVisitor {
     private final List<Optional<PartitionFinalRead>> finalReads;
     private int bucket;
 
-    /** Creates empty series. {@code keys} are the partitions that are drawn individually. */
-    ReportSeries(HistoryIndex index, List<String> keys, ReportRecords records) {
+    /** Creates empty series. {@code drawn} are the partitions that are drawn individually. */
+    ReportSeries(HistoryIndex index, List<String> drawn, ReportRecords records) {
         this.index = index;
         this.records = records;
         finalReads = IntStream.range(0, index.partitionCount())
@@ -65,7 +65,7 @@ final class ReportSeries implements HistoryVisitor {
         buckets = (int) ((to - from) / step) + 1;
         slowest = new long[buckets];
         List.of("ok", "fail", "info", "read").forEach(name -> counts.put(name, new long[buckets]));
-        keys.forEach(key -> partitions.put(key, new PartitionSeries()));
+        drawn.forEach(name -> partitions.put(name, new PartitionSeries()));
     }
 
     /** Converts nanoseconds to the report's unit: milliseconds with one decimal place. */
@@ -73,9 +73,7 @@ final class ReportSeries implements HistoryVisitor {
         return Math.round(nanos / 1e5) / 10.0;
     }
 
-    /**
-     * Closes the buckets before a time. A bucket's lag is from the slowest consumer to the last acknowledged record.
-     */
+    /** Closes the buckets before a time. Lag is measured from the slowest consumer to the last acknowledged record. */
     private void advance(long time) {
         for (; bucket < Math.min(buckets - 1, (time - from) / step); bucket++) {
             for (PartitionSeries partition : partitions.values()) {
@@ -132,12 +130,12 @@ final class ReportSeries implements HistoryVisitor {
         }
     }
 
-    private void count(String what, int more) {
-        Objects.requireNonNull(counts.get(what))[bucket] += more;
+    private void count(String series, int more) {
+        Objects.requireNonNull(counts.get(series))[bucket] += more;
     }
 
-    private @Nullable PartitionSeries partition(int key) {
-        return partitions.get(index.partitionIds().name(key));
+    private @Nullable PartitionSeries partition(int id) {
+        return partitions.get(index.partitionIds().name(id));
     }
 
     @Override
@@ -152,16 +150,19 @@ final class ReportSeries implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
-        partitions.forEach((key, partition) -> {
-            JsonNode row = event.partitions().path(key);
-            if (row.has("leader")) {
+        partitions.forEach((name, partition) -> {
+            JsonNode observed = event.partitions().path(name);
+            if (observed.has("leader")) {
                 LeaderState now = new LeaderState(
                         event.time(),
-                        row.path("leader").canConvertToInt()
-                                ? row.path("leader").asInt()
+                        observed.path("leader").canConvertToInt()
+                                ? observed.path("leader").asInt()
                                 : -1,
-                        row.path("epoch").asInt(-1),
-                        row.path("isr").valueStream().map(id -> id.asInt(-1)).toList());
+                        observed.path("epoch").asInt(-1),
+                        observed.path("isr")
+                                .valueStream()
+                                .map(id -> id.asInt(-1))
+                                .toList());
                 LeaderState before =
                         partition.states.isEmpty() ? null : partition.states.get(partition.states.size() - 1);
                 // Ignore older epochs, which come from brokers with stale metadata.
@@ -175,8 +176,8 @@ final class ReportSeries implements HistoryVisitor {
     }
 
     /** Returns the observed states of a partition, or an empty list if it is not drawn. */
-    List<LeaderState> states(String key) {
-        PartitionSeries partition = partitions.get(key);
+    List<LeaderState> states(String name) {
+        PartitionSeries partition = partitions.get(name);
         return partition == null ? List.of() : partition.states;
     }
 
@@ -188,40 +189,32 @@ final class ReportSeries implements HistoryVisitor {
         json.put("step", step / 1e6);
         json.put("counts", counts);
         json.put("slowest", Arrays.stream(slowest).mapToDouble(ReportSeries::ms).toArray());
-        json.put(
-                "partitions",
-                partitions.entrySet().stream()
-                        .map(each -> Map.of(
-                                "key",
-                                each.getKey(),
-                                "lag",
-                                each.getValue().lag,
-                                "states",
-                                each.getValue().states.stream()
-                                        .map(state -> List.of(ms(state.time), state.leader, state.epoch, state.isr))
-                                        .toList(),
-                                "offsets",
-                                offsets(each.getKey()),
-                                "cuts",
-                                index.replicas().truncations(each.getKey()).stream()
-                                        .map(truncation -> List.of(
-                                                ms(truncation.cause().timeNanos()),
-                                                truncation.from(),
-                                                truncation.to(),
-                                                truncation.cause().text()))
-                                        .toList()))
-                        .toList());
+        json.put("partitions", partitions.keySet().stream().map(this::json).toList());
         return json;
+    }
+
+    private Map<String, Object> json(String partition) {
+        PartitionSeries series = Objects.requireNonNull(partitions.get(partition));
+        var states = series.states.stream()
+                .map(state -> List.of(ms(state.time), state.leader, state.epoch, state.isr))
+                .toList();
+        List<List<Object>> cuts = new ArrayList<>();
+        for (var truncation : index.replicas().truncations(partition)) {
+            var cause = truncation.cause();
+            cuts.add(List.of(ms(cause.timeNanos()), truncation.from(), truncation.to(), cause.text()));
+        }
+        return Map.of(
+                "key", partition, "lag", series.lag, "states", states, "offsets", offsets(partition), "cuts", cuts);
     }
 
     /**
      * Returns {@code [time, broker, log end, high watermark]} for each election, truncation and missing response. Other
      * reports are sampled once per bucket.
      */
-    private List<List<Number>> offsets(String key) {
+    private List<List<Number>> offsets(String name) {
         List<List<Number>> rows = new ArrayList<>();
         Map<Integer, Long> due = new HashMap<>();
-        for (ReplicaReport report : index.replicas().of(key)) {
+        for (ReplicaReport report : index.replicas().of(name)) {
             boolean truncation = report.truncatedTo() >= 0;
             boolean decisive =
                     truncation || report.logEnd() < 0 || !report.role().isEmpty();

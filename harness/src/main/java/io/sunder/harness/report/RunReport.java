@@ -30,9 +30,11 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -67,19 +69,14 @@ public final class RunReport {
         findings = verdict.findings().stream()
                 .sorted(Comparator.comparing(Findings::anomalyClass).reversed())
                 .toList();
-        List<String> all = Stream.of(
-                        findings.stream()
-                                .flatMap(found -> found.extents().stream())
-                                .map(Extent::partition),
-                        IntStream.range(0, index.partitionCount())
-                                .mapToObj(
-                                        partition -> index.partition(partition).name())
-                                .sorted(),
-                        Stream.of("__consumer_offsets", "__transaction_state")
-                                .flatMap(topic -> index.leaders().partitionsOf(topic).stream()))
-                .flatMap(some -> some)
-                .distinct()
-                .toList();
+        Set<String> all =
+                new LinkedHashSet<>(allExtents().map(Extent::partition).toList());
+        IntStream.range(0, index.partitionCount())
+                .mapToObj(partition -> index.partition(partition).name())
+                .sorted()
+                .forEach(all::add);
+        all.addAll(index.leaders().partitionsOf("__consumer_offsets"));
+        all.addAll(index.leaders().partitionsOf("__transaction_state"));
         partitions = all.stream().limit(MAX_PARTITIONS).toList();
         records = new ReportRecords(checked, findings);
         series = new ReportSeries(index, partitions, records);
@@ -108,45 +105,31 @@ public final class RunReport {
         Optional<HistoryHeader> header = index.header();
         String name =
                 header.map(HistoryHeader::run).filter(text -> !text.isEmpty()).orElse(verdict.history());
+        String target = header.filter(runHeader -> !runHeader.target().isEmpty())
+                .map(runHeader -> " on " + runHeader.target() + ", seed " + runHeader.seed())
+                .orElse("");
+        String contract = ContractJson.write(index.contract()).properties().stream()
+                .map(field -> field.getKey() + "=" + field.getValue().asString())
+                .collect(Collectors.joining(", "));
+        var firstViolation =
+                violations().flatMap(found -> extents(found).stream()).limit(1);
+        var findingsWithExtents = findings.stream().map(found -> Map.of("found", found, "extents", extents(found)));
+        var operations = verdict.operations().entrySet().stream()
+                .map(entry -> Map.of("f", entry.getKey(), "counts", entry.getValue()));
+        List<Outage> outages = Outage.all(verdict, series);
+        var longestOutage = outages.stream().max(Comparator.comparingDouble(outage -> outage.to() - outage.from()));
+
         Map<String, Object> model = new HashMap<>();
         model.put("verdict", verdict);
         model.put("headline", headline());
-        model.put(
-                "about",
-                name
-                        + header.filter(runHeader -> !runHeader.target().isEmpty())
-                                .map(runHeader -> " on " + runHeader.target() + ", seed " + runHeader.seed())
-                                .orElse(""));
-        model.put(
-                "contract",
-                ContractJson.write(index.contract()).properties().stream()
-                        .map(field -> field.getKey() + "=" + field.getValue().asString())
-                        .collect(Collectors.joining(", ")));
-        model.put(
-                "lead",
-                findings.stream()
-                        .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
-                        .flatMap(RunReport::extents)
-                        .limit(1)
-                        .toList());
-        model.put(
-                "findings",
-                findings.stream()
-                        .map(found ->
-                                Map.of("found", found, "extents", extents(found).toList()))
-                        .toList());
-        model.put(
-                "operations",
-                verdict.operations().entrySet().stream()
-                        .map(each -> Map.of("f", each.getKey(), "counts", each.getValue()))
-                        .toList());
+        model.put("about", name + target);
+        model.put("contract", contract);
+        model.put("lead", firstViolation.toList());
+        model.put("findings", findingsWithExtents.toList());
+        model.put("operations", operations.toList());
         model.put("faults", verdict.faults().stream().map(this::fault).toList());
-        List<Outage> outages = Outage.all(verdict, series);
         model.put("outages", outages);
-        model.put(
-                "longest",
-                outages.stream().max(Comparator.comparingDouble(outage -> outage.to() - outage.from())).stream()
-                        .toList());
+        model.put("longest", longestOutage.stream().toList());
         model.put("tables", tables());
         String subject = HtmlTemplates.shellQuote(
                 run.isPresent() ? run.get().toRealPath().toString() : history.toString());
@@ -180,52 +163,53 @@ public final class RunReport {
         return HtmlTemplates.grouped(count) + " " + noun + (count == 1 ? "" : "s");
     }
 
-    private static Stream<Map<String, Object>> extents(Findings found) {
-        return found.extents().stream()
-                .map(extent -> Map.of(
-                        "key",
-                        extent.partition(),
-                        "headline",
-                        extent.headline(found.kind()),
-                        "when",
-                        extent.describeTimes(found.kind()),
-                        "from",
-                        ms(extent.fromNanos()),
-                        "to",
-                        ms(extent.toNanos()),
-                        "first",
-                        extent.offsets().isEmpty()
-                                ? -1
-                                : extent.offsets().get(0).first(),
-                        "last",
-                        extent.offsets().isEmpty()
-                                ? -1
-                                : extent.offsets()
-                                        .get(extent.offsets().size() - 1)
-                                        .last(),
-                        "causes",
-                        extent.causes().stream()
-                                .map(cause -> Map.of("at", ms(cause.timeNanos()), "text", cause.text()))
-                                .toList()));
+    /** An {@link Extent} for run.html and run.js. Times are in milliseconds; offsets are -1 if there are none. */
+    record ExtentView(
+            String key, String headline, String when, double from, double to, long first, long last, List<?> causes) {}
+
+    private static List<ExtentView> extents(Findings found) {
+        List<ExtentView> views = new ArrayList<>();
+        for (Extent extent : found.extents()) {
+            var ranges = extent.offsets();
+            views.add(new ExtentView(
+                    extent.partition(),
+                    extent.headline(found.kind()),
+                    extent.describeTimes(found.kind()),
+                    ms(extent.fromNanos()),
+                    ms(extent.toNanos()),
+                    ranges.isEmpty() ? -1 : ranges.get(0).first(),
+                    ranges.isEmpty() ? -1 : ranges.get(ranges.size() - 1).last(),
+                    extent.causes().stream()
+                            .map(cause -> Map.of("at", ms(cause.timeNanos()), "text", cause.text()))
+                            .toList()));
+        }
+        return views;
     }
 
-    private Map<String, Object> fault(FaultSummary fault) {
-        return Map.of(
-                "id",
-                fault.id(),
-                "what",
-                fault.describe(),
-                "witness",
-                fault.witness().orElse("no effect was measured"),
-                "from",
-                ms(fault.beginNanos()),
-                "to",
-                ms(fault.endNanos().orElse(index.times().lastTime())),
-                "span",
-                seconds(fault.beginNanos()) + " to "
-                        + (fault.endNanos().isPresent()
-                                ? seconds(fault.endNanos().getAsLong())
-                                : "the end"));
+    /** The findings of one kind for run.js. */
+    record FindingsView(String kind, String grade, String meaning, List<ExtentView> extents) {
+        FindingsView(Findings found) {
+            this(
+                    found.kind().json(),
+                    found.anomalyClass().json(),
+                    found.kind().description(),
+                    RunReport.extents(found));
+        }
+    }
+
+    private Stream<Extent> allExtents() {
+        return findings.stream().flatMap(found -> found.extents().stream());
+    }
+
+    /** A fault for run.html and timeline.js. Times are in milliseconds. */
+    record FaultView(String id, String what, String witness, double from, double to, String span) {}
+
+    private FaultView fault(FaultSummary fault) {
+        long from = fault.beginNanos();
+        long to = fault.endNanos().orElse(index.times().lastTime());
+        String span = seconds(from) + " to " + (fault.endNanos().isPresent() ? seconds(to) : "the end");
+        String witness = fault.witness().orElse("no effect was measured");
+        return new FaultView(fault.id(), fault.describe(), witness, ms(from), ms(to), span);
     }
 
     private List<ReplicaTable> tables() throws IOException {
@@ -237,20 +221,14 @@ public final class RunReport {
                     files.getOrDefault(partition, new TreeMap<>()).entrySet()) {
                 disks.put(file.getKey(), dump(file.getValue()));
             }
-            List<Cause> causes = findings.stream()
-                    .flatMap(found -> found.extents().stream())
+            List<Cause> causes = allExtents()
                     .filter(extent -> extent.partition().equals(partition))
                     .flatMap(extent -> extent.causes().stream())
                     .toList();
-            ReplicaTable.of(
-                            partition,
-                            index.replicas(),
-                            disks,
-                            causes,
-                            violations()
-                                    .filter(example -> example.partition().equals(partition))
-                                    .findFirst())
-                    .ifPresent(tables::add);
+            Optional<AnomalyExample> example = violationExamples()
+                    .filter(candidate -> candidate.partition().equals(partition))
+                    .findFirst();
+            ReplicaTable.of(partition, index.replicas(), disks, causes, example).ifPresent(tables::add);
         }
         return tables;
     }
@@ -263,10 +241,12 @@ public final class RunReport {
         }
     }
 
-    private Stream<AnomalyExample> violations() {
-        return findings.stream()
-                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
-                .flatMap(found -> found.examples().stream());
+    private Stream<Findings> violations() {
+        return findings.stream().filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION);
+    }
+
+    private Stream<AnomalyExample> violationExamples() {
+        return violations().flatMap(found -> found.examples().stream());
     }
 
     /** A suggested command of the form {@code sunder VERB RUN REST}. */
@@ -274,20 +254,22 @@ public final class RunReport {
 
     private List<NextCommand> commands() {
         List<NextCommand> commands = new ArrayList<>();
-        violations().filter(example -> example.offset().isPresent()).findFirst().ifPresent(example -> {
-            String place = HtmlTemplates.shellQuote(example.partition()) + " --offset "
-                    + example.offset().getAsLong();
-            commands.add(new NextCommand("Show every event of one record", "explain", " --partition " + place));
-            run.ifPresent(directory -> commands.add(
-                    new NextCommand("Show each broker's log at that offset", "explain dump", " --partition " + place)));
-        });
+        violationExamples()
+                .filter(example -> example.offset().isPresent())
+                .findFirst()
+                .ifPresent(example -> {
+                    String place = HtmlTemplates.shellQuote(example.partition()) + " --offset "
+                            + example.offset().getAsLong();
+                    commands.add(new NextCommand("Show every event of one record", "explain", " --partition " + place));
+                    run.ifPresent(directory -> commands.add(new NextCommand(
+                            "Show each broker's log at that offset", "explain dump", " --partition " + place)));
+                });
         commands.add(new NextCommand("List all anomalies as text", "check", " --limit 0"));
         if (run.isPresent()) {
             commands.add(new NextCommand("Replay the run", "replay", ""));
-            violations()
-                    .findAny()
-                    .ifPresent(any -> commands.add(
-                            new NextCommand("Find the smallest set of faults that reproduces it", "shrink", "")));
+            if (violationExamples().findAny().isPresent()) {
+                commands.add(new NextCommand("Find the smallest set of faults that reproduces it", "shrink", ""));
+            }
         }
         return commands;
     }
@@ -317,8 +299,7 @@ public final class RunReport {
         }
         omissions.add(HtmlTemplates.grouped(MAX_LOG_LINES) + " of " + HtmlTemplates.grouped(lines.size())
                 + " log lines are shown, those nearest to the anomalies; " + ServerLogs.FILE + " has all of them.");
-        double[] moments = findings.stream()
-                .flatMap(found -> found.extents().stream())
+        double[] moments = allExtents()
                 .limit(100)
                 .mapToDouble(extent -> ms(extent.toNanos()))
                 .toArray();
@@ -338,19 +319,7 @@ public final class RunReport {
         index.header().flatMap(HistoryHeader::started).ifPresent(start -> data.put("started", start.toEpochMilli()));
         data.put("faults", verdict.faults().stream().map(this::fault).toList());
         data.put("outages", outages);
-        data.put(
-                "findings",
-                findings.stream()
-                        .map(found -> Map.of(
-                                "kind",
-                                found.kind().json(),
-                                "grade",
-                                found.anomalyClass().json(),
-                                "meaning",
-                                found.kind().description(),
-                                "extents",
-                                extents(found).toList()))
-                        .toList());
+        data.put("findings", findings.stream().map(FindingsView::new).toList());
         data.put("records", records.json());
         data.put("lines", logLines());
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -55,11 +55,7 @@ final class ClusterAdmin implements AutoCloseable {
         admin = Admin.create(properties);
     }
 
-    /**
-     * Returns the admin operations for faults, backed by the same client.
-     *
-     * @param nanoTime a monotonic clock in nanoseconds
-     */
+    /** Returns the admin operations for faults, backed by the same client. {@code nanoTime} is a monotonic clock. */
     Administrator administrator(LongSupplier nanoTime) {
         return new KafkaAdministrator(admin, brokers.nodeIds(), nanoTime);
     }
@@ -81,10 +77,9 @@ final class ClusterAdmin implements AutoCloseable {
                 .toList();
         if (!operations.isEmpty()) {
             ConfigResource resource = new ConfigResource(ConfigResource.Type.GROUP, group);
-            await(
-                    "group " + group + " cannot be configured",
-                    admin.incrementalAlterConfigs(Map.of(resource, operations)).all(),
-                    TIMEOUT);
+            KafkaFuture<Void> result =
+                    admin.incrementalAlterConfigs(Map.of(resource, operations)).all();
+            await("group " + group + " cannot be configured", result);
         }
     }
 
@@ -144,9 +139,7 @@ final class ClusterAdmin implements AutoCloseable {
         return KafkaAdministrator.tryGet(admin.describeMetadataQuorum().quorumInfo());
     }
 
-    /**
-     * Returns whether eligible leader replicas (KIP-966) are enabled. New clusters enable them by default since 4.1.
-     */
+    /** Returns whether eligible leader replicas (KIP-966) are enabled, as they are by default since Kafka 4.1. */
     boolean hasEligibleLeaderReplicas() throws InterruptedException {
         FinalizedVersionRange finalized = features().finalizedFeatures().get(ELIGIBLE_LEADERS);
         return finalized != null && finalized.maxVersionLevel() >= 1;
@@ -163,8 +156,7 @@ final class ClusterAdmin implements AutoCloseable {
 
         await(
                 "the scenario's features " + levels + " cannot be set",
-                admin.updateFeatures(updates, new UpdateFeaturesOptions()).all(),
-                TIMEOUT);
+                admin.updateFeatures(updates, new UpdateFeaturesOptions()).all());
     }
 
     /** A feature that is not finalized has level 0. */
@@ -174,27 +166,24 @@ final class ClusterAdmin implements AutoCloseable {
         levels.forEach((name, level) -> {
             FinalizedVersionRange current = finalized.get(name);
             boolean raised = level > (current == null ? 0 : current.maxVersionLevel());
-            updates.put(
-                    name,
-                    new FeatureUpdate(
-                            level.shortValue(),
-                            raised ? FeatureUpdate.UpgradeType.UPGRADE : FeatureUpdate.UpgradeType.SAFE_DOWNGRADE));
+            var type = raised ? FeatureUpdate.UpgradeType.UPGRADE : FeatureUpdate.UpgradeType.SAFE_DOWNGRADE;
+            updates.put(name, new FeatureUpdate(level.shortValue(), type));
         });
         return updates;
     }
 
     private FeatureMetadata features() throws InterruptedException {
         return await(
-                "the features cannot be described", admin.describeFeatures().featureMetadata(), TIMEOUT);
+                "the features cannot be described", admin.describeFeatures().featureMetadata());
     }
 
-    private static <T> T await(String problem, KafkaFuture<T> future, Duration timeout) throws InterruptedException {
+    private static <T> T await(String problem, KafkaFuture<T> future) throws InterruptedException {
         try {
-            return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return future.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new RunException(problem + ": " + e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
-            throw new RunException(problem + ": no response within " + timeout.toSeconds() + " s", e);
+            throw new RunException(problem + ": no response within " + TIMEOUT.toSeconds() + " s", e);
         }
     }
 

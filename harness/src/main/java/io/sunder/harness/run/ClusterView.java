@@ -10,11 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The state of each partition, merged from the metadata responses of several brokers. */
-public final class ClusterView {
+public record ClusterView(SortedMap<String, ReportedState> partitions) {
+    /** The last comparison only makes the result independent of the order of the responses. */
+    private static final Comparator<ReportedState> BY_CREDIBILITY = Comparator.comparingInt(ReportedState::epoch)
+            .thenComparingInt(reported -> reported.reporters.size())
+            .thenComparing(reported -> reported.state.leader.stream().anyMatch(reported.reporters::contains))
+            .thenComparing(reported -> reported.state.toString());
 
     /**
      * The state of one partition as a broker reports it.
@@ -37,64 +44,50 @@ public final class ClusterView {
     }
 
     /** A partition's state and the ids of the brokers that reported this state. */
-    public record ReportedState(PartitionView state, List<Integer> reporters) {}
+    public record ReportedState(PartitionView state, List<Integer> reporters) {
+        private int epoch() {
+            return state.epoch;
+        }
+    }
 
-    private final SortedMap<String, ReportedState> partitions;
-
-    private ClusterView(SortedMap<String, ReportedState> partitions) {
-        this.partitions = partitions;
+    public ClusterView {
+        partitions = Collections.unmodifiableSortedMap(partitions);
     }
 
     /**
      * Merges metadata responses. An isolated broker keeps reporting stale metadata, so for each partition the highest
-     * leader epoch wins. Ties go to the most frequently reported state, then to the state reported by the leader
-     * itself.
+     * leader epoch wins. Ties go to the most frequently reported state, then to the state that the leader reports.
      *
      * @param responses the state of each partition, by broker id
      */
     public static ClusterView merge(Map<Integer, Map<String, PartitionView>> responses) {
-        SortedMap<String, List<Map.Entry<Integer, PartitionView>>> byPartition = new TreeMap<>();
-        responses.forEach((broker, states) -> states.forEach((name, state) ->
-                byPartition.computeIfAbsent(name, k -> new ArrayList<>()).add(Map.entry(broker, state))));
         SortedMap<String, ReportedState> merged = new TreeMap<>();
-        byPartition.forEach((name, reported) -> merged.put(name, choose(reported)));
+        for (Map<String, PartitionView> states : responses.values()) {
+            for (String partition : states.keySet()) {
+                merged.computeIfAbsent(
+                        partition, name -> choose(responses, name).orElseThrow());
+            }
+        }
         return new ClusterView(merged);
     }
 
     /** Merges the responses for a single partition. Returns empty if no broker described it. */
     static Optional<PartitionView> merge(Map<Integer, Map<String, PartitionView>> responses, String name) {
-        List<Map.Entry<Integer, PartitionView>> reported = new ArrayList<>();
-        responses.forEach((broker, states) ->
-                Optional.ofNullable(states.get(name)).ifPresent(state -> reported.add(Map.entry(broker, state))));
-        return reported.isEmpty()
-                ? Optional.empty()
-                : Optional.of(choose(reported).state());
+        return choose(responses, name).map(ReportedState::state);
     }
 
-    private static ReportedState choose(List<Map.Entry<Integer, PartitionView>> reported) {
-        int epoch = reported.stream()
-                .mapToInt(response -> response.getValue().epoch())
-                .max()
-                .orElseThrow();
-        Map<PartitionView, List<Integer>> groups = new HashMap<>();
-        for (Map.Entry<Integer, PartitionView> response : reported) {
-            if (response.getValue().epoch() == epoch) {
-                groups.computeIfAbsent(response.getValue(), state -> new ArrayList<>())
-                        .add(response.getKey());
+    private static Optional<ReportedState> choose(Map<Integer, Map<String, PartitionView>> responses, String name) {
+        Map<PartitionView, Set<Integer>> reporters = new HashMap<>();
+        responses.forEach((broker, states) -> {
+            if (states.containsKey(name)) {
+                reporters
+                        .computeIfAbsent(states.get(name), state -> new TreeSet<>())
+                        .add(broker);
             }
-        }
-        Comparator<Map.Entry<PartitionView, List<Integer>>> bySupport =
-                Comparator.comparingInt(group -> group.getValue().size());
-        Comparator<Map.Entry<PartitionView, List<Integer>>> byLeader =
-                Comparator.comparing(group -> group.getKey().leader().stream().anyMatch(group.getValue()::contains));
-        // The last comparison only makes the result independent of the order of the responses.
-        Comparator<Map.Entry<PartitionView, List<Integer>>> byText =
-                Comparator.comparing(group -> group.getKey().toString());
-        return groups.entrySet().stream()
-                .max(bySupport.thenComparing(byLeader).thenComparing(byText))
-                .map(group -> new ReportedState(
-                        group.getKey(), group.getValue().stream().sorted().toList()))
-                .orElseThrow();
+        });
+        return reporters.entrySet().stream()
+                .map(entry -> new ReportedState(entry.getKey(), List.copyOf(entry.getValue())))
+                .max(BY_CREDIBILITY);
     }
 
     /** Returns the state of a partition, or empty if no broker described it. */
@@ -102,19 +95,9 @@ public final class ClusterView {
         return Optional.ofNullable(partitions.get(name)).map(ReportedState::state);
     }
 
-    /** Returns all partitions, sorted by name. */
-    public Map<String, ReportedState> partitions() {
-        return Collections.unmodifiableMap(partitions);
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof ClusterView view && partitions.equals(view.partitions);
-    }
-
-    @Override
-    public int hashCode() {
-        return partitions.hashCode();
+    /** Returns the replicas of a partition with the preferred leader first, or none if no broker described it. */
+    List<Integer> replicas(String name) {
+        return partition(name).map(PartitionView::replicas).orElse(List.of());
     }
 
     @Override
@@ -122,7 +105,10 @@ public final class ClusterView {
         return partitions.toString();
     }
 
-    /** As the value of an observer event, {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3],"reported-by":[2,3]},..}}; a missing leader is -1. */
+    /**
+     * Returns the value of an observer event, in which a missing leader is -1:
+     * {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3],"reported-by":[2,3]},..}}.
+     */
     Map<String, Object> toEvent() {
         Map<String, Object> event = new LinkedHashMap<>();
         partitions.forEach((name, reported) -> {
@@ -139,12 +125,10 @@ public final class ClusterView {
 
     List<LiveStatus.PartitionStatus> toLiveStatus() {
         List<LiveStatus.PartitionStatus> all = new ArrayList<>();
-        partitions.forEach((name, reported) -> all.add(new LiveStatus.PartitionStatus(
-                name,
-                reported.state.leader,
-                reported.state.epoch,
-                reported.state.isr,
-                reported.state.replicas.size())));
+        partitions.forEach((name, reported) -> {
+            PartitionView view = reported.state();
+            all.add(new LiveStatus.PartitionStatus(name, view.leader, view.epoch, view.isr, view.replicas.size()));
+        });
         return all;
     }
 }

@@ -16,12 +16,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.ClusterException;
 import java.util.Optional;
 
-/**
- * The container daemon and images for a run in containers.
- *
- * @param daemon the daemon that creates the containers
- * @param images the images, all of which are present
- */
+/** The container daemon for a run in containers, and its images, all of which are present. */
 record ContainerPlan(DockerDaemon daemon, Images images) {
     /**
      * Chooses the runtime, and prints the choice unless local processes were requested.
@@ -35,18 +30,21 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
         }
         return switch (settings.containers().runtime()) {
             case PROCESS -> Optional.empty();
-            case DOCKER -> Optional.of(required(settings, console));
+            case DOCKER -> Optional.of(connect(settings, "", console));
             case AUTO ->
                 settings.engine() instanceof LinkEngine.Container
-                        ? Optional.of(required(settings, console))
+                        ? Optional.of(connect(settings, "", console))
                         : ifAvailable(settings, console);
         };
     }
 
-    private static ContainerPlan required(RunSettings settings, Console console) {
+    /** Connects to the daemon, finds the images, and prints the choice followed by {@code reason}. */
+    private static ContainerPlan connect(RunSettings settings, String reason, Console console) {
         DockerDaemon daemon = DockerDaemon.connect();
         Images images = images(daemon, settings, console);
-        return announce(new ContainerPlan(daemon, images), "", console);
+        console.print("runtime   docker: " + daemon.version() + ", nodes " + images.nodes() + ", links "
+                + images.links() + reason);
+        return new ContainerPlan(daemon, images);
     }
 
     private static Images images(DockerDaemon daemon, RunSettings settings, Console console) {
@@ -59,8 +57,8 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
                 engine,
                 settings.containers().images());
         if (images.engine() == EngineKind.TOXIPROXY && need == EngineRequirement.LIVE_COUNTERS) {
-            console.print(
-                    "note      Toxiproxy counts bytes only when a connection closes, so delay, throttle, slice and slow-close"
+            console.note(
+                    "Toxiproxy counts bytes only when a connection closes, so delay, throttle, slice and slow-close"
                             + " have no witness here, and stall has one only as root on Linux with ss and nsenter;"
                             + " use --toxiproxy embedded to get witnesses");
         }
@@ -86,10 +84,7 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
 
     private static Optional<ContainerPlan> ifAvailable(RunSettings settings, Console console) {
         try {
-            DockerDaemon daemon = DockerDaemon.connect();
-            Images images = images(daemon, settings, console);
-            return Optional.of(announce(
-                    new ContainerPlan(daemon, images), ", since a daemon is available and has these images", console));
+            return Optional.of(connect(settings, ", since a daemon is available and has these images", console));
         } catch (ClusterException e) {
             String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             console.print("runtime   process, since " + reason);
@@ -97,20 +92,11 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
         }
     }
 
-    private static ContainerPlan announce(ContainerPlan plan, String reason, Console console) {
-        console.print("runtime   docker: " + plan.daemon().version() + ", nodes "
-                + plan.images().nodes() + ", links " + plan.images().links() + reason);
-        return plan;
-    }
-
     /** What a scenario's faults require of the link engine, in increasing order. */
     enum EngineRequirement {
         /** Both engines can apply and witness all effects. */
         NOTHING,
-        /**
-         * An effect leaves connections open, and Toxiproxy counts bytes only on close. There, only a stall can have a
-         * witness.
-         */
+        /** An effect leaves connections open. Toxiproxy counts bytes only on close, so it witnesses only stalls. */
         LIVE_COUNTERS,
         /** An effect acts on Kafka frames, which Toxiproxy does not support. */
         KAFKA_FRAMES;

@@ -35,7 +35,7 @@ public final class FailedStartException extends ClusterException {
         HistoryHeader header = RunHeader.of(scenario, directory, Map.of(), false);
         try (RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
             faults.writeTo(journal::fault);
-            console.print("note      " + getMessage());
+            console.note(getMessage());
             journal.note("never-ready", List.of(summary));
             new ServerLogs(
                             directory.path(),
@@ -43,12 +43,12 @@ public final class FailedStartException extends ClusterException {
                             cluster.target().logPatterns(),
                             journal.started(),
                             false,
-                            (key, row) -> {})
+                            (partition, event) -> {})
                     .poll(journal.elapsed());
         }
         RunDirectory.write(
                 directory.schedule(),
-                new ScheduleFile(settings, key -> List.of())
+                new ScheduleFile(settings, partition -> List.of())
                         .text(faults.injected(), scenario.limits().time()));
     }
 }

@@ -41,9 +41,7 @@ public final class Interruption {
         return starting;
     }
 
-    /**
-     * Sets whether the run modifies external state: an existing cluster, or anything that the user's commands touch.
-     */
+    /** Sets whether the run modifies external state: an existing cluster, or whatever the user's commands touch. */
     void setCleanupRequired(boolean value) {
         cleanupRequired = value;
     }

@@ -47,9 +47,7 @@ public sealed interface LinkEngine {
                 .orElseThrow(() -> new RunException("the run's schedule names an unknown engine '" + text + "'"));
     }
 
-    /**
-     * Chooses automatically: the embedded engine for local processes, and in containers the one whose image is present.
-     */
+    /** Uses the embedded engine for local processes, and in containers the engine whose image is present. */
     record Auto() implements LinkEngine {
         @Override
         public String text() {

@@ -22,12 +22,12 @@ final class ObservedRoles implements Roles {
     private final Brokers brokers;
     private final Observer observer;
     private final ClusterAdmin admin;
-    private final List<String> keys;
+    private final List<String> partitions;
     private final List<Node> nodes;
 
-    ObservedRoles(BrokerCluster cluster, List<String> keys, Observer observer, ClusterAdmin admin) {
+    ObservedRoles(BrokerCluster cluster, List<String> partitions, Observer observer, ClusterAdmin admin) {
         this.brokers = Brokers.of(cluster);
-        this.keys = List.copyOf(keys);
+        this.partitions = List.copyOf(partitions);
         this.observer = observer;
         this.admin = admin;
         this.nodes = cluster.nodes();
@@ -76,7 +76,7 @@ final class ObservedRoles implements Roles {
 
     @Override
     public List<String> partitions() {
-        return keys;
+        return partitions;
     }
 
     @Override

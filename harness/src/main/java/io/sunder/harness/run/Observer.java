@@ -38,7 +38,7 @@ public final class Observer implements AutoCloseable {
 
     private record Response(long nanos, Map<String, PartitionView> states, Map<String, Long> served) {}
 
-    private final List<ObserverConnection> probes = new ArrayList<>();
+    private final List<ObserverConnection> connections = new ArrayList<>();
     private final Map<Integer, Response> responses = new ConcurrentHashMap<>();
     private final Set<String> watched = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService threads;
@@ -46,13 +46,7 @@ public final class Observer implements AutoCloseable {
     private final Brokers brokers;
     private final Target.RecoveryCriterion recoveryCriterion;
 
-    /**
-     * Starts polling the brokers.
-     *
-     * @param recoveryCriterion the criterion for a recovered partition
-     * @param topics the topics to watch
-     * @param nanoTime a monotonic clock in nanoseconds
-     */
+    /** Starts polling the brokers for the metadata of {@code topics}. {@code nanoTime} is a monotonic clock. */
     Observer(Brokers brokers, Target.RecoveryCriterion recoveryCriterion, List<String> topics, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.brokers = brokers;
@@ -63,20 +57,24 @@ public final class Observer implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         });
-        brokers.numbers().forEach(id -> {
-            ObserverConnection probe = new ObserverConnection(brokers, id, REQUEST_TIMEOUT);
-            probes.add(probe);
-            repeat(
-                    INTERVAL,
-                    () -> probe.describe(List.copyOf(watched))
-                            .ifPresent(states -> responses.put(
-                                    id,
-                                    new Response(
-                                            nanoTime.getAsLong(),
-                                            states,
-                                            recoveryCriterion == Target.RecoveryCriterion.SERVES
-                                                    ? probe.served(states.keySet())
-                                                    : Map.of()))));
+        for (int broker : brokers.numbers()) {
+            ObserverConnection connection = connect(broker);
+            repeat(INTERVAL, () -> pollMetadata(broker, connection));
+        }
+    }
+
+    private ObserverConnection connect(int broker) {
+        ObserverConnection connection = new ObserverConnection(brokers, broker, REQUEST_TIMEOUT);
+        connections.add(connection);
+        return connection;
+    }
+
+    private void pollMetadata(int broker, ObserverConnection connection) {
+        connection.describe(List.copyOf(watched)).ifPresent(states -> {
+            long received = nanoTime.getAsLong();
+            boolean needsOffsets = recoveryCriterion == Target.RecoveryCriterion.SERVES;
+            Map<String, Long> served = needsOffsets ? connection.served(states.keySet()) : Map.of();
+            responses.put(broker, new Response(received, states, served));
         });
     }
 
@@ -88,12 +86,11 @@ public final class Observer implements AutoCloseable {
     /** Starts polling each broker for the log end offsets and high watermarks of its replicas, and reports changes. */
     void watchOffsets(List<String> partitions, Consumer<Map<String, ?>> recorder) {
         brokers.numbers().forEach(id -> {
-            ObserverConnection probe = new ObserverConnection(brokers, id, REQUEST_TIMEOUT);
-            probes.add(probe);
+            ObserverConnection connection = connect(id);
             Map<String, Map<String, Number>> last = new HashMap<>();
             repeat(OFFSETS_INTERVAL, () -> {
-                Map<String, Long> ends = probe.endOffsets(partitions);
-                Map<String, Long> highWatermarks = ends.isEmpty() ? Map.of() : probe.highWatermarks(ends);
+                Map<String, Long> ends = connection.endOffsets(partitions);
+                Map<String, Long> highWatermarks = ends.isEmpty() ? Map.of() : connection.highWatermarks(ends);
                 Map<String, Map<String, Number>> changed = new TreeMap<>();
                 for (String partition : partitions) {
                     Map<String, Number> fields = new LinkedHashMap<>(Map.of("replica", id));
@@ -137,8 +134,7 @@ public final class Observer implements AutoCloseable {
                     case LEADER -> state.leader().isPresent();
                     case SERVES ->
                         responses.values().stream()
-                                .anyMatch(response -> nanoTime.getAsLong() - response.nanos() <= MAX_RESPONSE_AGE_NANOS
-                                        && response.served().containsKey(partition));
+                                .anyMatch(response -> isFresh(response) && response.served.containsKey(partition));
                 })
                 .isPresent();
     }
@@ -148,12 +144,9 @@ public final class Observer implements AutoCloseable {
      * controller is down, so a partition can appear recovered although a replica is not back.
      */
     List<Integer> unresponsiveIsrMembers(String partition) {
-        long now = nanoTime.getAsLong();
         return partition(partition).filter(state -> recoveryCriterion == Target.RecoveryCriterion.ISR).stream()
                 .flatMap(state -> state.isr().stream())
-                .filter(id -> Optional.ofNullable(responses.get(id))
-                        .filter(response -> now - response.nanos() > MAX_RESPONSE_AGE_NANOS)
-                        .isPresent())
+                .filter(id -> responses.containsKey(id) && !isFresh(responses.get(id)))
                 .toList();
     }
 
@@ -166,36 +159,36 @@ public final class Observer implements AutoCloseable {
     }
 
     private Map<Integer, Map<String, PartitionView>> fresh() {
-        long now = nanoTime.getAsLong();
         Map<Integer, Map<String, PartitionView>> fresh = new HashMap<>();
         responses.forEach((id, response) -> {
-            if (now - response.nanos() <= MAX_RESPONSE_AGE_NANOS) {
+            if (isFresh(response)) {
                 fresh.put(id, response.states());
             }
         });
         return fresh;
     }
 
+    private boolean isFresh(Response response) {
+        return nanoTime.getAsLong() - response.nanos() <= MAX_RESPONSE_AGE_NANOS;
+    }
+
     /** Runs a task periodically until this observer is closed. */
     void repeat(Duration interval, Runnable task) {
-        // close() cancels the task through the pool. Exceptions are caught because they would suppress later
-        // executions.
-        var unused = threads.scheduleWithFixedDelay(
-                () -> {
-                    try {
-                        task.run();
-                    } catch (RuntimeException e) {
-                        LOG.warn("observer task failed", e);
-                    }
-                },
-                0,
-                interval.toMillis(),
-                TimeUnit.MILLISECONDS);
+        Runnable guarded = () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                // An uncaught exception would suppress all later executions.
+                LOG.warn("observer task failed", e);
+            }
+        };
+        // close() cancels the task through the pool.
+        var unused = threads.scheduleWithFixedDelay(guarded, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override
     public void close() {
         threads.shutdownNow();
-        probes.forEach(ObserverConnection::close);
+        connections.forEach(ObserverConnection::close);
     }
 }

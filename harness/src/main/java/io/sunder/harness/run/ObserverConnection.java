@@ -102,25 +102,25 @@ final class ObserverConnection implements Closeable {
      * Returns the log end offset of the broker's local replica, or empty if it has no replica or the request times out.
      * The request uses the debugging replica id, so followers respond too.
      */
-    OptionalLong endOffset(String key) {
-        return endOffsets(List.of(key)).values().stream()
+    OptionalLong endOffset(String name) {
+        return endOffsets(List.of(name)).values().stream()
                 .mapToLong(Long::longValue)
                 .findFirst();
     }
 
     /** Returns the log end offsets of several local replicas, omitting those that are unavailable. */
-    Map<String, Long> endOffsets(Collection<String> keys) {
-        return endOffsets(keys, ListOffsetsRequest.DEBUGGING_REPLICA_ID);
+    Map<String, Long> endOffsets(Collection<String> partitions) {
+        return endOffsets(partitions, ListOffsetsRequest.DEBUGGING_REPLICA_ID);
     }
 
     /** Returns the end offsets that the broker reports to a consumer. */
-    Map<String, Long> served(Collection<String> keys) {
-        return keys.isEmpty() ? Map.of() : endOffsets(keys, ListOffsetsRequest.CONSUMER_REPLICA_ID);
+    Map<String, Long> served(Collection<String> partitions) {
+        return partitions.isEmpty() ? Map.of() : endOffsets(partitions, ListOffsetsRequest.CONSUMER_REPLICA_ID);
     }
 
-    private Map<String, Long> endOffsets(Collection<String> keys, int replicaId) {
+    private Map<String, Long> endOffsets(Collection<String> partitions, int replicaId) {
         Map<TopicPartition, ListOffsetsPartition> requested = new HashMap<>();
-        keys.stream()
+        partitions.stream()
                 .map(ObserverConnection::partition)
                 .forEach(partition -> requested.put(
                         partition,
@@ -143,8 +143,8 @@ final class ObserverConnection implements Closeable {
     Map<String, Long> highWatermarks(Map<String, Long> ends) {
         Map<TopicPartition, FetchRequest.PartitionData> requested =
                 new TreeMap<>(Comparator.comparing(TopicPartition::toString));
-        ends.forEach((key, end) -> requested.put(
-                partition(key), new FetchRequest.PartitionData(Uuid.ZERO_UUID, end, -1, 1, Optional.empty())));
+        ends.forEach((name, end) -> requested.put(
+                partition(name), new FetchRequest.PartitionData(Uuid.ZERO_UUID, end, -1, 1, Optional.empty())));
         Map<String, Long> highWatermarks = new HashMap<>();
         send(FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, requested).setMaxBytes(1), FetchResponse.class)
                 .stream()
@@ -155,9 +155,9 @@ final class ObserverConnection implements Closeable {
         return highWatermarks;
     }
 
-    private static TopicPartition partition(String key) {
-        int dash = key.lastIndexOf('-');
-        return new TopicPartition(key.substring(0, dash), Integer.parseInt(key.substring(dash + 1)));
+    private static TopicPartition partition(String name) {
+        int dash = name.lastIndexOf('-');
+        return new TopicPartition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
     }
 
     /** Sends a request. Any failure gives an empty result, and the next poll retries. */

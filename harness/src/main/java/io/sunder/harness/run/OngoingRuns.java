@@ -27,11 +27,6 @@ public final class OngoingRuns {
         LoggerFactory.getILoggerFactory();
     }
 
-    /** Executes a run; see {@link #execute(RunSettings, Consumer)}. */
-    public ScenarioRun.Result execute(RunSettings settings) throws InterruptedException {
-        return execute(settings, directory -> {});
-    }
-
     /**
      * Executes a run.
      *

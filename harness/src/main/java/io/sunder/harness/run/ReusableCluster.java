@@ -7,7 +7,6 @@ import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.histories.history.IoReason;
 import io.sunder.workloads.client.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,13 +48,13 @@ public final class ReusableCluster implements AutoCloseable {
         this.home = RunDirectory.create(settings.store(), "cluster", Instant.now());
         this.stop = runs.enter();
         try {
-            this.bed = run(settings).setUp(home);
+            this.bed = TestBed.setUp(run(settings).context(home));
         } catch (FailedStartException e) {
             runs.leave(stop);
             moveNodes(first);
             RunDirectory.write(first.scenario(), ScenarioWriter.text(settings.scenario()));
             e.record(settings, first, OngoingRuns.silent(), Clock.system());
-            report(first, HistoryCheck.examine(first.history()));
+            run(settings).conclude(first, HistoryCheck.examine(first.history()));
             throw e;
         } catch (RuntimeException e) {
             runs.leave(stop);
@@ -77,18 +76,14 @@ public final class ReusableCluster implements AutoCloseable {
         return home.nodes();
     }
 
-    /**
-     * Returns whether the cluster supports a scenario's faults, such as disk limits. Upgrade clusters are not reused.
-     */
+    /** Returns whether the cluster supports a scenario's faults. A cluster for upgrades is never reused. */
     public boolean supports(Scenario scenario) {
         FaultSupport provided = RunSettings.faultSupport(settings.scenario());
         return provided.additionalTargets().isEmpty()
                 && provided.and(RunSettings.faultSupport(scenario)).equals(provided);
     }
 
-    /**
-     * Starts creating the next scenario's topics in the background, while the previous run is still read and checked.
-     */
+    /** Starts creating the next scenario's topics in the background, while the previous run finishes. */
     public void prepare(Scenario next) {
         FutureTask<RunTopics> creation = new FutureTask<>(() -> {
             RunTopics topics = new RunTopics(bed.brokers());
@@ -142,14 +137,12 @@ public final class ReusableCluster implements AutoCloseable {
         return topics;
     }
 
-    /**
-     * Stops the cluster and moves the nodes' files to the last run. Writes its verdict and report if it was checked.
-     */
+    /** Stops the cluster, moves the nodes' files to the last run, and writes its verdict and report if checked. */
     public void stopAndSaveTo(RunDirectory directory, Optional<CheckedHistory> checked) {
         shutDown();
         moveNodes(directory);
-        checked.ifPresentOrElse(
-                found -> report(directory, found), () -> run(settings).condense(directory, List.of()));
+        ScenarioRun run = run(settings);
+        checked.ifPresentOrElse(history -> run.conclude(directory, history), () -> run.condense(directory, List.of()));
     }
 
     /** Returns whether the brokers have size-limited disks. Their contents are saved only when the cluster stops. */
@@ -163,20 +156,12 @@ public final class ReusableCluster implements AutoCloseable {
      */
     public void copyInto(RunDirectory directory, CheckedHistory checked) throws IOException {
         NodeData.copy(home.path(), directory.path());
-        report(directory, checked);
+        run(settings).conclude(directory, checked);
     }
 
     private void moveNodes(RunDirectory directory) {
-        try {
-            Files.move(home.nodes(), directory.nodes());
-        } catch (IOException e) {
-            throw new RunException(directory.nodes() + " cannot be written: " + IoReason.of(e), e);
-        }
-    }
-
-    private void report(RunDirectory directory, CheckedHistory checked) {
-        RunDirectory.write(directory.verdict(), checked.verdict().toPrettyJson() + "\n");
-        run(settings).report(directory, checked);
+        RunException.wrapIo(
+                directory.nodes() + " cannot be written", () -> Files.move(home.nodes(), directory.nodes()));
     }
 
     private void shutDown() {

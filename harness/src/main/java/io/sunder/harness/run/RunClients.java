@@ -7,7 +7,6 @@ import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.history.EventType;
-import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.JavaAdapter;
 import io.sunder.workloads.client.ProgramClients;
 import io.sunder.workloads.client.ProgramException;
@@ -48,7 +47,9 @@ public final class RunClients implements AutoCloseable {
     private volatile Optional<RunJournal> journal = Optional.empty();
 
     /** Starts the client programs for the initial clients, and waits until they are ready. */
-    RunClients(Scenario scenario, RunDirectory directory, Console console, Clock clock) {
+    RunClients(RunContext run) {
+        Scenario scenario = run.scenario();
+        Console console = run.console();
         Set<String> configured = ConcurrentHashMap.newKeySet();
         configured.addAll(scenario.workload().get(Workload.PRODUCER).keySet());
         configured.addAll(scenario.workload().get(Workload.CONSUMER).keySet());
@@ -72,19 +73,19 @@ public final class RunClients implements AutoCloseable {
             @Override
             public void ignored(String property) {
                 if (configured.remove(property)) {
-                    console.print("note      the client program ignores " + property);
+                    console.note("the client program ignores " + property);
                 }
             }
         };
-        this.programs = program(scenario)
-                .map(client -> new ProgramClients(
-                        command(client, console),
-                        directory.clients(),
-                        scenario.partitions(),
-                        ProgramClients.GRACE_PERIOD,
-                        notes,
-                        clock));
+        this.programs = program(scenario).map(client -> programs(run, client, scenario.partitions(), notes));
         prepare(scenario.workload());
+    }
+
+    private static ProgramClients programs(
+            RunContext run, String client, List<String> partitions, ProgramClients.Notes notes) {
+        List<String> command = command(client, run.console());
+        return new ProgramClients(
+                command, run.directory().clients(), partitions, ProgramClients.GRACE_PERIOD, notes, run.clock());
     }
 
     private void prepare(WorkloadSettings workload) {
@@ -130,20 +131,11 @@ public final class RunClients implements AutoCloseable {
         });
     }
 
-    /**
-     * Throws {@link ScenarioException} if the client program fails to start or to complete the handshake. Needs no
-     * cluster.
-     */
-    static void checkHandshake(Scenario scenario, RunDirectory directory, Console console, Clock clock) {
-        program(scenario).ifPresent(client -> {
-            console.print("client    " + client);
-            try (ProgramClients probe = new ProgramClients(
-                    command(client, console),
-                    directory.clients(),
-                    List.of(),
-                    ProgramClients.GRACE_PERIOD,
-                    alsoThrown -> {},
-                    clock)) {
+    /** Throws {@link ScenarioException} if the client program does not start or fails the handshake. */
+    static void checkHandshake(RunContext run) {
+        program(run.scenario()).ifPresent(client -> {
+            run.console().print("client    " + client);
+            try (ProgramClients probe = programs(run, client, List.of(), alsoThrown -> {})) {
                 probe.handshake();
             } catch (ProgramException e) {
                 throw invalidClient(client, e.getMessage() + "; 'sunder check client' tests it step by step");
@@ -201,7 +193,7 @@ public final class RunClients implements AutoCloseable {
     }
 
     private static ScenarioException invalidClient(String client, String problem) {
-        return new ScenarioException("client '" + client + "'", 0, 0, problem);
+        return new ScenarioException("client '" + client + "'", problem);
     }
 
     KafkaClients kafka() {

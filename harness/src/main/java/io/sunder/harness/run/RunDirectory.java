@@ -55,9 +55,8 @@ public final class RunDirectory {
         try {
             Path parent = store.toAbsolutePath().normalize().resolve(scenario);
             if (parent.toString().contains(",")) {
-                throw new RunException(
-                        "the store " + store
-                                + " has a comma in its path, which Kafka's log.dirs treats as a separator; choose another directory");
+                throw new RunException("the store " + store + " has a comma in its path, which Kafka's log.dirs treats"
+                        + " as a separator; choose another directory");
             }
             for (int later = 0; later < MAX_ATTEMPTS; later++) {
                 Path fresh = parent.resolve(STAMP.format(now.plusMillis(later)));
@@ -108,8 +107,8 @@ public final class RunDirectory {
      * @param store the directory that contains all runs
      */
     public static Stream<RunDirectory> named(String name, Path store) {
-        Path given = Path.of(name);
-        return Stream.of(given, store.resolve(given))
+        Path named = Path.of(name);
+        return Stream.of(named, store.resolve(named))
                 .flatMap(path -> Stream.concat(
                         Stream.of(path, path.resolve(LATEST)),
                         Stream.of(path).flatMap(RunDirectory::latestWithoutLink)))
@@ -210,34 +209,18 @@ public final class RunDirectory {
         }
     }
 
-    /**
-     * Deletes the nodes' logs and data. The history and the files derived from it remain.
-     *
-     * @throws RunException if a file cannot be deleted
-     */
+    /** Deletes the nodes' logs and data, or throws {@link RunException}. The history and derived files remain. */
     public void deleteNodes() {
         deleteTree(nodes());
     }
 
     private static void deleteTree(Path root) {
-        try {
-            DirectoryTree.delete(root);
-        } catch (IOException e) {
-            throw new RunException(root + " cannot be removed: " + IoReason.of(e), e);
-        }
+        RunException.wrapIo(root + " cannot be removed", () -> DirectoryTree.delete(root));
     }
 
-    /**
-     * Writes a file atomically.
-     *
-     * @throws RunException if the file cannot be written
-     */
+    /** Writes a file atomically, or throws {@link RunException}. */
     public static void write(Path file, CharSequence text) {
-        try {
-            AtomicFile.write(file, text);
-        } catch (IOException e) {
-            throw new RunException(file + " cannot be written: " + IoReason.of(e), e);
-        }
+        RunException.wrapIo(file + " cannot be written", () -> AtomicFile.write(file, text));
     }
 
     /** Returns the absolute path of the directory. */

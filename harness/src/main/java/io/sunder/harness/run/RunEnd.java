@@ -39,39 +39,62 @@ final class RunEnd {
     private final FaultScheduler nemesis;
     private final RunningWorkload workload;
     private final Observer observer;
-    private final MissingPartitions gone;
+    private final RunJournal journal;
+    private final MissingPartitions missing;
     private final Console console;
     private final Interruption stop;
     private final Clock clock;
-    private BooleanSupplier groupWaits = () -> false;
+    private final List<String> partitions;
 
-    /** {@code missing} returns those of the given partitions that the cluster definitely does not have. */
+    /** The maximum time for recovery, and again for the final read. */
+    private final Duration timeout;
+
+    private BooleanSupplier groupStalled = () -> false;
+    private boolean stoppedDuringWorkload;
+
     RunEnd(
+            RunContext run,
             TestBed bed,
             FaultScheduler nemesis,
             RunningWorkload workload,
             Observer observer,
-            Function<Collection<String>, Set<String>> missing,
-            Console console,
-            Interruption stop,
-            Clock clock) {
+            RunJournal journal) {
         this.bed = bed;
         this.nemesis = nemesis;
         this.workload = workload;
         this.observer = observer;
-        this.gone = new MissingPartitions(missing);
-        this.console = console;
-        this.stop = stop;
-        this.clock = clock;
+        this.journal = journal;
+        this.missing = new MissingPartitions(new RunTopics(bed.brokers())::missing);
+        this.console = run.console();
+        this.stop = run.stop();
+        this.clock = run.clock();
+        this.partitions = run.scenario().partitions();
+        this.timeout = run.scenario().limits().recovery();
+    }
+
+    /** Records a stop request, if there was one. The run is then incomplete even if all its faults were injected. */
+    void recordStopDuringWorkload(Duration plannedLength) {
+        stoppedDuringWorkload = stop.isRequested();
+        if (stoppedDuringWorkload) {
+            Duration elapsed = journal.elapsed();
+            console.print("stopping  healing, reading the remaining records, checking");
+            List<String> waiting = nemesis.cancelPending();
+            journal.note("stopped", List.of(Interruption.duringWorkload(elapsed, plannedLength, waiting)));
+        }
+    }
+
+    /** Records a stop request that arrived after the workload had ended. */
+    void recordStopDuringFinalRead() {
+        if (stop.isRequested() && !stoppedDuringWorkload) {
+            journal.note("stopped", List.of(Interruption.duringFinalRead(journal.elapsed())));
+        }
     }
 
     /**
      * Heals all faults. Then waits until every existing partition has recovered and the consumer group is served again.
-     *
-     * @return the problems found: nodes that exited unexpectedly or could not be restarted, and partitions that did not
-     *     recover in time
+     * Records nodes that crashed or cannot be restarted, and partitions that do not recover or no longer exist.
      */
-    List<String> heal(List<String> partitions, Duration timeout) throws InterruptedException {
+    void heal() throws InterruptedException {
         List<String> problems = new ArrayList<>();
         nemesis.healAll();
         // A heal that failed may be waiting for the links to be reset or the nodes to be restarted.
@@ -86,20 +109,21 @@ final class RunEnd {
             restore(node, state).ifPresent(problems::add);
         }
         nemesis.close();
-        awaitRecovery(partitions, timeout).forEach(partition -> problems.add("not recovered: " + describe(partition)));
+        awaitRecovery().forEach(partition -> problems.add("not recovered: " + describe(partition)));
         if (problems.isEmpty()) {
-            groupWaits = workload.groupStalled();
+            groupStalled = workload.groupStalled();
             awaitGroup();
+        } else {
+            problems.forEach(console::note);
+            journal.note("recovery", problems);
         }
-        return problems;
+        missing.confirmed().forEach(journal::gone);
     }
 
-    /**
-     * The checker measures a group's stall from the last heal, so after a slow restart the group needs time to rejoin.
-     */
+    /** The checker measures a group's stall from the last heal, so a group needs time to rejoin after it. */
     private void awaitGroup() throws InterruptedException {
         long deadline = clock.nanoTime() + HistoryCheck.GROUP_RECOVERY.toNanos();
-        while (groupWaits.getAsBoolean() && !stop.isRequested() && clock.nanoTime() - deadline < 0) {
+        while (groupStalled.getAsBoolean() && !stop.isRequested() && clock.nanoTime() - deadline < 0) {
             clock.sleep(POLL_INTERVAL.toNanos());
         }
     }
@@ -118,26 +142,18 @@ final class RunEnd {
     }
 
     /** Waits for recovery, and returns the partitions that have not recovered when the timeout expires. */
-    private List<String> awaitRecovery(List<String> partitions, Duration timeout) throws InterruptedException {
+    private List<String> awaitRecovery() throws InterruptedException {
         long start = clock.nanoTime();
         long stopRequestedAt = start;
         while (true) {
             long now = clock.nanoTime();
             if (!stop.isRequested()) {
                 // Skipped when stopping: a request to a recovering cluster may take seconds.
-                gone.poll(
-                        partitions.stream()
-                                .filter(partition ->
-                                        observer.partition(partition).isEmpty())
-                                .toList(),
-                        now);
+                missing.poll(partitions.stream().filter(this::isUndescribed).toList(), now);
             }
-            Set<String> deleted = gone.confirmed();
+            Set<String> deleted = missing.confirmed();
             List<String> unrecovered = partitions.stream()
-                    .filter(partition -> !(observer.isRecovered(partition)
-                                    && observer.unresponsiveIsrMembers(partition)
-                                            .isEmpty())
-                            && !deleted.contains(partition))
+                    .filter(partition -> !isRecovered(partition) && !deleted.contains(partition))
                     .toList();
             stopRequestedAt = stop.isRequested() ? stopRequestedAt : now;
             if (unrecovered.isEmpty()
@@ -147,6 +163,15 @@ final class RunEnd {
             }
             clock.sleep(POLL_INTERVAL.toNanos());
         }
+    }
+
+    private boolean isUndescribed(String partition) {
+        return observer.partition(partition).isEmpty();
+    }
+
+    private boolean isRecovered(String partition) {
+        return observer.isRecovered(partition)
+                && observer.unresponsiveIsrMembers(partition).isEmpty();
     }
 
     private String describe(String partition) {
@@ -161,19 +186,14 @@ final class RunEnd {
                 .orElse(partition + " (not in any broker's metadata)");
     }
 
-    /** Returns the partitions that no longer exist. The run does not wait for them. */
-    Set<String> gone() {
-        return gone.confirmed();
-    }
-
     /** Drains in-flight requests, then reads all partitions from the beginning. */
-    void readAll(Duration timeout) throws InterruptedException {
-        Set<String> deleted = gone.confirmed();
+    void readAll() throws InterruptedException {
+        Set<String> deleted = missing.confirmed();
         console.progress("healed; draining in-flight requests");
         // A send to a deleted partition stays in flight until the producer times out.
         workload.stopProducing(stop.isRequested() || !deleted.isEmpty() ? STOP_TIMEOUT : DRAIN_TIMEOUT);
         console.progress("final read");
-        FinalReader.Extent read = read(timeout, deleted);
+        FinalReader.Extent read = read(deleted);
         String progress = read.partitions().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(entry -> entry.getKey() + " " + entry.getValue().reached() + " of "
@@ -185,14 +205,13 @@ final class RunEnd {
                         ? ""
                         : read.lastError().map(error -> " (" + error + ")").orElse("")));
         if (read.complete()) {
-            // Only a complete read proves that the cluster serves: its metadata looks healthy even without a
-            // controller.
+            // Only a complete read proves that the cluster serves: metadata looks healthy even without a controller.
             awaitGroup();
         }
     }
 
-    private FinalReader.Extent read(Duration timeout, Set<String> deleted) {
-        Thread aborter = new Thread(() -> abortReadOnStop(timeout), "final-read-abort");
+    private FinalReader.Extent read(Set<String> deleted) {
+        Thread aborter = new Thread(this::abortReadOnStop, "final-read-abort");
         aborter.setDaemon(true);
         aborter.start();
         try {
@@ -202,7 +221,7 @@ final class RunEnd {
         }
     }
 
-    private void abortReadOnStop(Duration timeout) {
+    private void abortReadOnStop() {
         try {
             if (stop.await(timeout)) {
                 clock.sleep(STOP_TIMEOUT.toNanos());

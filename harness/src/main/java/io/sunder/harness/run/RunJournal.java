@@ -68,9 +68,9 @@ final class RunJournal implements AutoCloseable {
     }
 
     /** Records that a partition no longer exists. */
-    void gone(String key) {
-        console.print("note      " + key + " is gone: the cluster reports that it does not exist");
-        recorder.observe(Map.of(key, Map.of("exists", false)));
+    void gone(String partition) {
+        console.note(partition + " is gone: the cluster reports that it does not exist");
+        recorder.observe(Map.of(partition, Map.of("exists", false)));
     }
 
     /** Records that a fault was injected, took effect or was healed. */

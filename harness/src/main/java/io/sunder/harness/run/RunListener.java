@@ -21,40 +21,25 @@ public interface RunListener {
     /** Called when the workload has started. Faults may be injected manually until {@link #isOver}. Must not block. */
     default void started(LiveRun live) {}
 
-    /**
-     * Returns whether to end the workload and heal. Polled several times a second.
-     *
-     * @param elapsed the time since the workload started
-     */
+    /** Returns whether to end the workload, {@code elapsed} after its start. Polled several times a second. */
     boolean isOver(Duration elapsed);
 
-    /**
-     * Returns the time limit that a replay of this finished run needs.
-     *
-     * @param limit the scenario's time limit
-     * @param elapsed the time since the workload started
-     */
+    /** Returns the time limit for a replay, given the scenario's {@code limit} and the workload's actual duration. */
     default Duration length(Duration limit, Duration elapsed) {
         return limit;
     }
 
-    /**
-     * Returns whether producers keep sending during recovery. On a small machine, nodes restart much faster otherwise.
-     */
+    /** Returns whether producers keep sending during recovery, which slows down restarts on a small machine. */
     default boolean sendsWhileRecovering() {
         return true;
     }
 
-    /**
-     * Returns the scenario reduced to the topics that the workload uses. Other topics are only created and observed.
-     */
+    /** Returns the scenario with only the topics that the workload uses. The others are just created and observed. */
     default Scenario workloadScenario(Scenario scenario) {
         return scenario;
     }
 
-    /**
-     * Returns whether the console shows live progress. Return false if another program or the user shares the terminal.
-     */
+    /** Returns whether to show live progress. Return false if another program or the user shares the terminal. */
     default boolean showsProgress() {
         return true;
     }
@@ -62,14 +47,10 @@ public interface RunListener {
     /** Called before healing, when the workload has ended or a stop was requested. */
     default void ending(Duration elapsed) {}
 
-    /**
-     * Called before the final read, when the cluster has recovered or the recovery timeout has expired. Must not block.
-     */
+    /** Called before the final read, when the cluster has recovered or recovery has timed out. Must not block. */
     default void healed() {}
 
-    /**
-     * Called after the final read, while the history is still open. Returns the reasons why it is incomplete, if any.
-     */
+    /** Called after the final read, while the history is open. Returns the reasons why it is incomplete, if any. */
     default List<String> conclude() throws InterruptedException {
         return List.of();
     }
@@ -80,7 +61,7 @@ public interface RunListener {
     }
 
     /**
-     * A run in progress, as exposed to a {@link RunListener}. All components are thread-safe and valid until the run ends.
+     * A run in progress, as a listener sees it. All components are thread-safe and valid until the run ends.
      *
      * @param scenario the scenario, including generated random faults
      * @param firstOffsets the end offset of each existing partition before the run

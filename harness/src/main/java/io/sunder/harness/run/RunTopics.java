@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.config.ConfigResource;
@@ -91,12 +91,10 @@ final class RunTopics {
 
     private static MetadataResponseTopic describe(BrokerConnection broker, String topic, boolean autoCreate)
             throws IOException {
-        return Optional.ofNullable(
-                        broker.send(new MetadataRequest.Builder(List.of(topic), autoCreate), MetadataResponse.class)
-                                .data()
-                                .topics()
-                                .find(topic))
-                .orElse(new MetadataResponseTopic().setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
+        var response = broker.send(new MetadataRequest.Builder(List.of(topic), autoCreate), MetadataResponse.class);
+        return Objects.requireNonNullElse(
+                response.data().topics().find(topic),
+                new MetadataResponseTopic().setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
     }
 
     private static boolean isUnknown(MetadataResponseTopic topic) {
@@ -104,8 +102,8 @@ final class RunTopics {
     }
 
     /**
-     * Creates the topics that are not marked as existing, and returns the ids of all topics by name. Fails if a topic to be
-     * created already exists.
+     * Creates the topics that are not marked as existing, and returns the ids of all topics by name. Fails if a topic
+     * to be created already exists.
      *
      * @param shared whether other clients may also create topics in this cluster
      */
@@ -115,16 +113,15 @@ final class RunTopics {
             String name = "the topic " + topic.name();
             boolean exists =
                     !isUnknown(retry(name + " cannot be described", broker -> describe(broker, topic.name(), false)));
-            boolean own = created.contains(topic.name());
-            if (!own && exists != topic.existing()) {
-                throw new RunException(
-                        exists
-                                ? "the cluster has " + name
-                                        + " already, or hides it from this user; rename the scenario's topic,"
-                                        + " or set 'existing: true' if the run may write to it"
-                                : name + " has 'existing: true', but does not exist in the cluster");
+            boolean alreadyCreated = created.contains(topic.name());
+            if (!alreadyCreated && exists && !topic.existing()) {
+                throw new RunException("the cluster has " + name + " already, or hides it from this user; rename the"
+                        + " scenario's topic, or set 'existing: true' if the run may write to it");
             }
-            if (!own && !exists) {
+            if (!alreadyCreated && !exists) {
+                if (topic.existing()) {
+                    throw new RunException(name + " has 'existing: true', but does not exist in the cluster");
+                }
                 create(topic, shared);
             }
             ids.put(topic.name(), retry(name + " cannot be described", broker -> {
@@ -155,15 +152,13 @@ final class RunTopics {
                 return topic.name();
             }
             boolean mayBeOurs = mayHaveSucceeded.getAndSet(true) || !shared;
-            for (var result : broker.send(creation(topic), CreateTopicsResponse.class)
-                    .data()
-                    .topics()) {
+            var response = broker.send(creation(topic), CreateTopicsResponse.class);
+            for (var result : response.data().topics()) {
                 mayHaveSucceeded.set(mayBeOurs || result.errorCode() == Errors.REQUEST_TIMED_OUT.code());
                 if (!shared && result.errorCode() == Errors.INVALID_REPLICA_ASSIGNMENT.code()) {
                     // The brokers exist, but all may be fenced briefly, for example after a controller restart. Retry.
-                    throw new IOException(Errors.INVALID_REPLICA_ASSIGNMENT
-                            .exception(result.errorMessage())
-                            .getMessage());
+                    ApiException error = Errors.INVALID_REPLICA_ASSIGNMENT.exception(result.errorMessage());
+                    throw new IOException(error.getMessage());
                 }
                 if (!mayBeOurs || result.errorCode() != Errors.TOPIC_ALREADY_EXISTS.code()) {
                     require(result.errorCode(), result.errorMessage());
@@ -179,17 +174,16 @@ final class RunTopics {
                 .setName(topic.name())
                 .setNumPartitions(placed ? -1 : topic.partitions())
                 .setReplicationFactor((short) (placed ? -1 : topic.replicationFactor()));
-        topic.replicas()
-                .forEach(numbers -> creatable
-                        .assignments()
-                        .add(new CreatableReplicaAssignment()
-                                .setPartitionIndex(creatable.assignments().size())
-                                .setBrokerIds(
-                                        numbers.stream().map(brokers::nodeId).toList())));
+        var assignments = creatable.assignments();
+        for (List<Integer> replicas : topic.replicas()) {
+            assignments.add(new CreatableReplicaAssignment()
+                    .setPartitionIndex(assignments.size())
+                    .setBrokerIds(replicas.stream().map(brokers::nodeId).toList()));
+        }
+        var configs = creatable.configs();
         topic.config()
-                .forEach((name, value) -> creatable
-                        .configs()
-                        .add(new CreatableTopicConfig().setName(name).setValue(value)));
+                .forEach((name, value) ->
+                        configs.add(new CreatableTopicConfig().setName(name).setValue(value)));
         var request = new CreateTopicsRequestData().setTimeoutMs(REQUEST_TIMEOUT_MS);
         request.topics().add(creatable);
         return new CreateTopicsRequest.Builder(request);
@@ -204,11 +198,8 @@ final class RunTopics {
         retry("the topic " + topic + " cannot be deleted", broker -> {
             var request =
                     new DeleteTopicsRequestData().setTopicNames(List.of(topic)).setTimeoutMs(REQUEST_TIMEOUT_MS);
-            broker
-                    .send(new DeleteTopicsRequest.Builder(request), DeleteTopicsResponse.class)
-                    .data()
-                    .responses()
-                    .stream()
+            var response = broker.send(new DeleteTopicsRequest.Builder(request), DeleteTopicsResponse.class);
+            response.data().responses().stream()
                     .filter(result -> result.errorCode() != Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
                     .forEach(result -> require(result.errorCode(), result.errorMessage()));
             return topic;
@@ -228,9 +219,8 @@ final class RunTopics {
             all.put(topic.name(), retry("the configuration of " + topic.name() + " cannot be read", broker -> {
                 Map<String, String> entries = new HashMap<>(topic.config());
                 if (broker.apis().contains(ApiKeys.DESCRIBE_CONFIGS)) {
-                    for (var result : broker.send(request, DescribeConfigsResponse.class)
-                            .data()
-                            .results()) {
+                    var response = broker.send(request, DescribeConfigsResponse.class);
+                    for (var result : response.data().results()) {
                         require(result.errorCode(), result.errorMessage());
                         result.configs().stream()
                                 .filter(entry -> entry.value() != null)
@@ -244,17 +234,13 @@ final class RunTopics {
     }
 
     /** Returns the partitions that every broker reports as missing; none if any broker does not respond. */
-    Set<String> missing(Collection<String> keys) {
-        Set<String> missing = new HashSet<>(keys);
+    Set<String> missing(Collection<String> partitions) {
+        Set<String> missing = new HashSet<>(partitions);
         for (int number : brokers.numbers()) {
             try (BrokerConnection broker = brokers.connect(number, PROBE_TIMEOUT)) {
-                for (String key : List.copyOf(missing)) {
-                    MetadataResponseTopic metadata = describe(broker, key.substring(0, key.lastIndexOf('-')), false);
-                    if (metadata.errorCode() == 0
-                            ? metadata.partitions().stream()
-                                    .anyMatch(described -> key.endsWith("-" + described.partitionIndex()))
-                            : !isUnknown(metadata)) {
-                        missing.remove(key);
+                for (String partition : List.copyOf(missing)) {
+                    if (mayExist(broker, partition)) {
+                        missing.remove(partition);
                     }
                 }
             } catch (IOException e) {
@@ -262,5 +248,12 @@ final class RunTopics {
             }
         }
         return missing;
+    }
+
+    private static boolean mayExist(BrokerConnection broker, String partition) throws IOException {
+        MetadataResponseTopic topic = describe(broker, partition.substring(0, partition.lastIndexOf('-')), false);
+        return topic.errorCode() == 0
+                ? topic.partitions().stream().anyMatch(found -> partition.endsWith("-" + found.partitionIndex()))
+                : !isUnknown(topic);
     }
 }

@@ -4,7 +4,6 @@ import io.sunder.harness.fault.ConfigFault;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
@@ -12,13 +11,13 @@ import io.sunder.workloads.workload.RunningWorkload.BrokerAddress;
 import io.sunder.workloads.workload.RunningWorkload.ClusterAddresses;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /** Derives the workload's settings and addresses from a scenario. */
@@ -38,23 +37,17 @@ final class RunWorkload {
                             other.feature().filter(unsupported::contains).isEmpty())
                     .map(Workload::name)
                     .toList();
+            int last = supported.size() - 1;
+            String feature = workload.feature().get();
             throw new ScenarioException(
                     scenario.name(),
-                    0,
-                    0,
-                    "the workload " + workload.name() + " needs "
-                            + workload.feature().get()
-                            + ", which the built-in broker does not support; use --target kafka, or run the built-in broker"
-                            + " with the workload "
-                            + String.join(", ", supported.subList(0, supported.size() - 1)) + " or "
-                            + supported.get(supported.size() - 1));
+                    "the workload " + workload.name() + " needs " + feature + ", which the built-in broker does not"
+                            + " support; use --target kafka, or run the built-in broker with the workload "
+                            + String.join(", ", supported.subList(0, last)) + " or " + supported.get(last));
         }
     }
 
-    /**
-     * Returns the workload's settings. Compacted topics reject records without a key, so for them keys are enabled by
-     * default.
-     */
+    /** Returns the workload's settings. Record keys are enabled for compacted topics, which require them. */
     static WorkloadSettings settings(Scenario scenario) {
         WorkloadSettings configured = scenario.workload();
         return configured.get(Workload.RECORD_KEYS) == 0 && compacts(scenario)
@@ -74,16 +67,16 @@ final class RunWorkload {
     }
 
     private static boolean compacts(Scenario scenario) {
-        Stream<Map<String, String>> settings = Stream.of(
-                        Stream.of(scenario.cluster().properties()),
-                        scenario.topics().stream().map(TopicSpec::config),
-                        scenario.faults().stream()
-                                .map(FaultSpec::fault)
-                                .filter(fault -> fault instanceof ConfigFault config
-                                        && config.topic().isPresent())
-                                .map(fault -> ((ConfigFault) fault).settings()))
-                .flatMap(all -> all);
-        return settings.flatMap(some -> some.entrySet().stream())
+        List<Map<String, String>> settings = new ArrayList<>();
+        settings.add(scenario.cluster().properties());
+        scenario.topics().forEach(topic -> settings.add(topic.config()));
+        for (FaultSpec spec : scenario.faults()) {
+            if (spec.fault() instanceof ConfigFault config && config.topic().isPresent()) {
+                settings.add(config.settings());
+            }
+        }
+        return settings.stream()
+                .flatMap(map -> map.entrySet().stream())
                 .anyMatch(setting -> setting.getKey().endsWith("cleanup.policy")
                         && setting.getValue().toLowerCase(Locale.ROOT).contains("compact"));
     }

@@ -2,16 +2,11 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.evidence.NodeData;
 import io.sunder.harness.evidence.ServerLogs;
-import io.sunder.harness.fault.Administrator;
 import io.sunder.harness.fault.CommandFault;
-import io.sunder.harness.fault.FaultContext;
-import io.sunder.harness.nemesis.FaultScheduler;
 import io.sunder.harness.report.Console;
-import io.sunder.harness.report.LiveStatus;
 import io.sunder.harness.report.RunReport;
 import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.run.RunDirectory.RunLog;
-import io.sunder.harness.run.RunListener.LiveRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.AtomicFile;
@@ -26,9 +21,6 @@ import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.Clock;
-import io.sunder.workloads.client.ProgramException;
-import io.sunder.workloads.client.Recording.Totals;
-import io.sunder.workloads.workload.RunningWorkload;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,50 +40,35 @@ import org.slf4j.LoggerFactory;
  */
 public final class ScenarioRun {
     private static final Logger LOG = LoggerFactory.getLogger(ScenarioRun.class);
-    private static final Duration TICK = Duration.ofMillis(250);
+    private static final Duration LOG_POLL_INTERVAL = Duration.ofMillis(250);
+    private static final Duration TOPIC_POLL_INTERVAL = Duration.ofMillis(25);
     private static final Duration TOPIC_READY_TIMEOUT = Duration.ofSeconds(30);
 
     private final RunSettings settings;
     private final Scenario scenario;
-    private final TargetFit fit;
     private final String text;
     private final Console console;
     private final Interruption stop;
     private final Clock clock;
     private boolean keepData;
 
-    /**
-     * Creates a run.
-     *
-     * @param settings the scenario and its settings
-     * @param console receives progress output
-     * @param stop the signal to stop early
-     * @param clock the source of time and randomness
-     */
+    /** Creates a run that prints its progress to {@code console}, and ends early if {@code stop} is requested. */
     public ScenarioRun(RunSettings settings, Console console, Interruption stop, Clock clock) {
         this.settings = settings.withRandomFaults(clock);
         this.scenario = this.settings.scenario();
-        this.fit = new TargetFit(scenario);
         this.text = settings.scenarioFile();
         this.console = console;
         this.stop = stop;
         this.clock = clock;
     }
 
-    /**
-     * Sets whether the nodes' partition logs are kept regardless of size. Otherwise large logs are kept only as dumps.
-     */
+    /** Sets whether the nodes' partition logs are kept regardless of size. By default, large logs are only dumped. */
     public ScenarioRun keepingData(boolean enabled) {
         keepData = enabled;
         return this;
     }
 
-    /**
-     * The outcome of a run.
-     *
-     * @param directory the run directory
-     * @param verdict the verdict on its history
-     */
+    /** The directory of a finished run, and the verdict on its history. */
     public record Result(RunDirectory directory, Verdict verdict) {}
 
     /**
@@ -108,15 +85,12 @@ public final class ScenarioRun {
     /** Executes the run with a listener that decides when the workload ends and may inject faults manually. */
     public Result execute(Instant now, RunListener listener) throws InterruptedException {
         settings.requireRunnable();
-        RunDirectory directory = RunDirectory.create(settings.store(), scenario.name(), now);
-        console.print("run       " + directory.path());
-        listener.created(directory);
-        RunDirectory.write(directory.scenario(), text);
+        RunDirectory directory = createDirectory(now, listener);
         RunLog log = new RunLog(directory.log());
         directory.showLive(List.of("starting the cluster"));
         try {
-            RunClients.checkHandshake(scenario, directory, console, clock);
-            try (TestBed bed = setUp(directory)) {
+            RunClients.checkHandshake(context(directory));
+            try (TestBed bed = TestBed.setUp(context(directory))) {
                 console.print("bootstrap " + bed.cluster().bootstrapServers());
                 runOn(bed, new RunTopics(bed.brokers()), directory, listener);
             } catch (FailedStartException e) {
@@ -129,32 +103,23 @@ public final class ScenarioRun {
                 return salvage(directory, e);
             }
             console.progress("checking " + directory.history());
-            CheckedHistory checked = HistoryCheck.examine(directory.history());
-            saveVerdict(directory, checked.verdict());
-            report(directory, checked);
-            return new Result(directory, checked.verdict());
+            return conclude(directory, HistoryCheck.examine(directory.history()));
         } finally {
             directory.endLive();
             log.close();
         }
     }
 
-    /** Starts the cluster. A stop request during startup takes effect immediately, without a graceful shutdown. */
-    TestBed setUp(RunDirectory directory) {
-        stop.starting(true);
-        try {
-            TestBed bed = TestBed.setUp(settings, directory, console, stop, clock);
-            if (stop.isRequested()) {
-                bed.close();
-                throw new StoppedException();
-            }
-            return bed;
-        } catch (RuntimeException e) {
-            // A stop request closes the cluster during startup, which may then fail with any exception.
-            throw stop.isRequested() ? new StoppedException() : e;
-        } finally {
-            stop.starting(false);
-        }
+    private RunDirectory createDirectory(Instant now, RunListener listener) {
+        RunDirectory directory = RunDirectory.create(settings.store(), scenario.name(), now);
+        console.print("run       " + directory.path());
+        listener.created(directory);
+        RunDirectory.write(directory.scenario(), text);
+        return directory;
+    }
+
+    RunContext context(RunDirectory directory) {
+        return new RunContext(settings, directory, console, stop, clock);
     }
 
     /** Creates any missing topics, opens the history, and runs the workload and the faults. */
@@ -170,19 +135,10 @@ public final class ScenarioRun {
         try (ClusterAdmin admin = new ClusterAdmin(bed.brokers());
                 Observer observer = new Observer(bed.brokers(), target.recoveryCriterion(), watched, clock::nanoTime)) {
             HistoryHeader header = prepare(bed, admin, topics, observer, directory);
-            try (RunClients clients = new RunClients(scenario, directory, console, clock);
+            try (RunClients clients = new RunClients(context(directory));
                     RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
-                observer.start(journal::observed);
-                observer.watchOffsets(scenario.partitions(), journal::replicas);
-                ServerLogs logs = new ServerLogs(
-                        directory.path(),
-                        bed.logs(),
-                        target.logPatterns(),
-                        journal.started(),
-                        settings.cluster().faultSupport().adjustableClocks(),
-                        (key, row) -> journal.replicas(Map.of(key, row)));
-                observer.repeat(TICK, () -> logs.poll(journal.elapsed()));
-                runWorkload(bed, admin, observer, clients, journal, directory, listener);
+                ServerLogs logs = recordClusterState(bed, observer, journal, directory);
+                new WorkloadPhase(context(directory), bed, admin, observer, journal, listener).execute(clients);
                 saveEvidence("the nodes' last log lines", () -> logs.poll(journal.elapsed()));
             }
         } finally {
@@ -199,31 +155,41 @@ public final class ScenarioRun {
             throws InterruptedException {
         Target target = bed.cluster().target();
 
+        TargetFit fit = new TargetFit(scenario);
         fit.requireApis(admin::supports, RunHeader.isIdempotent(scenario));
-        bed.mesh()
-                .registerTopicIds(topics.ensureCreated(
-                        scenario.topics(), target.existingCluster().isPresent()));
+        boolean shared = target.existingCluster().isPresent();
+        bed.mesh().registerTopicIds(topics.ensureCreated(scenario.topics(), shared));
         admin.configureGroup(
                 ClientDefaults.group(scenario.workload().get(Workload.CONSUMER)),
                 scenario.workload().kind().groupSettings());
         ClusterView view = awaitTopics(observer, directory);
         if (target.jvm().isPresent()) {
             admin.unknownPropertyWarnings(scenario.cluster().properties().keySet(), 1)
-                    .forEach(this::note);
+                    .forEach(console::note);
         } else {
             // Some brokers connect to each other only once they have a topic to replicate.
             bed.cluster().checkMesh();
         }
-        return RunHeader.of(
-                fit.replicated(
-                        key -> view.partition(key)
-                                .map(ClusterView.PartitionView::replicas)
-                                .orElse(List.of()),
-                        this::note),
-                directory,
-                topics.configurations(scenario.topics()),
-                target.alwaysKeepsEligibleLeaders()
-                        || (admin.supports(ApiKeys.UPDATE_FEATURES) && admin.hasEligibleLeaderReplicas()));
+        Scenario actual = fit.replicated(view::replicas, console::note);
+        Map<String, Map<String, String>> configurations = topics.configurations(scenario.topics());
+        boolean eligibleLeaders = target.alwaysKeepsEligibleLeaders()
+                || (admin.supports(ApiKeys.UPDATE_FEATURES) && admin.hasEligibleLeaderReplicas());
+        return RunHeader.of(actual, directory, configurations, eligibleLeaders);
+    }
+
+    /** Starts recording leaders, ISRs, replica offsets and server logs in the background. */
+    private ServerLogs recordClusterState(TestBed bed, Observer observer, RunJournal journal, RunDirectory directory) {
+        observer.start(journal::observed);
+        observer.watchOffsets(scenario.partitions(), journal::replicas);
+        ServerLogs logs = new ServerLogs(
+                directory.path(),
+                bed.logs(),
+                bed.cluster().target().logPatterns(),
+                journal.started(),
+                settings.cluster().faultSupport().adjustableClocks(),
+                (partition, event) -> journal.replicas(Map.of(partition, event)));
+        observer.repeat(LOG_POLL_INTERVAL, () -> logs.poll(journal.elapsed()));
+        return logs;
     }
 
     private void deleteCreatedTopics(RunTopics topics) throws InterruptedException {
@@ -231,13 +197,9 @@ public final class ScenarioRun {
             try {
                 topics.delete(topic);
             } catch (RunException e) {
-                note(e.getMessage() + "; the run created it, so delete it manually");
+                console.note(e.getMessage() + "; the run created it, so delete it manually");
             }
         }
-    }
-
-    private void note(String message) {
-        console.print("note      " + message);
     }
 
     private ClusterView awaitTopics(Observer observer, RunDirectory directory) throws InterruptedException {
@@ -251,155 +213,19 @@ public final class ScenarioRun {
                         + YamlValue.keyword(settings.cluster().target().recoveryCriterion()) + "): "
                         + observer.view().toEvent() + "; see " + directory.nodes());
             }
-            clock.sleep(TICK.toNanos() / 10);
+            clock.sleep(TOPIC_POLL_INTERVAL.toNanos());
         }
         return observer.view();
     }
 
-    /** Runs the workload and the faults until the listener ends the run. Then heals and performs the final read. */
-    private void runWorkload(
-            TestBed bed,
-            ClusterAdmin admin,
-            Observer observer,
-            RunClients prepared,
-            RunJournal journal,
-            RunDirectory directory,
-            RunListener listener)
-            throws InterruptedException {
-        Administrator administrator = admin.administrator(clock::nanoTime);
-        ObservedRoles roles = new ObservedRoles(bed.cluster(), scenario.partitions(), observer, admin);
-        ScheduleFile schedule = new ScheduleFile(settings, roles::replicas);
-        FaultContext faults = new FaultContext(bed.cluster(), bed.mesh(), roles, administrator);
-        Map<String, Long> firstOffsets = fit.firstOffsets(observer::servedEndOffset);
-        try (RunClients clients = prepared.reportingTo(journal);
-                RunningWorkload workload = new RunningWorkload(
-                        RunWorkload.settings(scenario, bed.cluster().security()),
-                        RunWorkload.addresses(
-                                        listener.workloadScenario(scenario),
-                                        bed.cluster().bootstrapServers(),
-                                        bed.brokers().endpoints())
-                                .from(firstOffsets),
-                        journal.recorder(),
-                        scenario.seed(),
-                        clients.kafka(),
-                        clock);
-                RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader);
-                FaultScheduler nemesis = new FaultScheduler(
-                        scenario.faults(),
-                        faults::prepare,
-                        roles,
-                        signals,
-                        journal::fault,
-                        journal::elapsed,
-                        fault -> clock.random(scenario.seed(), fault.hashCode()));
-                SuspensionDetector suspensions =
-                        new SuspensionDetector(journal::nanos, System::currentTimeMillis, clock, journal::suspended)) {
-            bed.startFaults().writeTo(journal::fault);
-            suspensions.start();
-            workload.start();
-            nemesis.start();
-            listener.started(new LiveRun(
-                    scenario,
-                    firstOffsets,
-                    bed.cluster(),
-                    bed.mesh().links(),
-                    roles,
-                    nemesis,
-                    signals,
-                    journal::elapsed,
-                    observer,
-                    journal.recorder()));
-            RunEnd end = new RunEnd(
-                    bed, nemesis, workload, observer, new RunTopics(bed.brokers())::missing, console, stop, clock);
-            Duration length = scenario.limits().time();
-            boolean stoppedEarly;
-            try {
-                monitor(workload, nemesis, observer, journal, directory, listener);
-                directory.showLive(List.of("healing, final read, checking"));
-                listener.ending(journal.elapsed());
-                length = listener.length(length, journal.elapsed());
-                stoppedEarly = stop.isRequested();
-                if (stoppedEarly) {
-                    recordEarlyStop(nemesis, journal, length);
-                }
-                if (!listener.sendsWhileRecovering()) {
-                    workload.stopSending(scenario.limits().recovery());
-                }
-                heal(end, journal);
-            } finally {
-                var injected = Stream.concat(bed.startFaults().injected().stream(), nemesis.injected().stream());
-                RunDirectory.write(directory.schedule(), schedule.text(injected.toList(), length));
-            }
-            listener.healed();
-            end.readAll(scenario.limits().recovery());
-            listener.conclude().forEach(problem -> journal.note("client", List.of(problem)));
-            if (stop.isRequested() && !stoppedEarly) {
-                journal.note("stopped", List.of(Interruption.duringFinalRead(journal.elapsed())));
-            }
-        }
+    /** Saves the verdict, the replica dumps and the HTML report. */
+    Result conclude(RunDirectory directory, CheckedHistory checked) {
+        saveVerdict(directory, checked.verdict());
+        report(directory, checked);
+        return new Result(directory, checked.verdict());
     }
 
-    private void monitor(
-            RunningWorkload workload,
-            FaultScheduler nemesis,
-            Observer observer,
-            RunJournal journal,
-            RunDirectory directory,
-            RunListener listener)
-            throws InterruptedException {
-        Console screen = listener.showsProgress() ? console : OngoingRuns.silent();
-        while (!listener.isOver(journal.elapsed()) && !stop.await(TICK)) {
-            journal.requireWritable();
-            workload.failure().ifPresent(problem -> {
-                throw new RunException(
-                        "the workload failed: "
-                                + (problem.getCause() instanceof ProgramException refusal
-                                        ? refusal.getMessage()
-                                        : problem),
-                        problem);
-            });
-            List<LiveStatus.ActiveFault> active = nemesis.injected().stream()
-                    .filter(fault -> fault.ended().isEmpty())
-                    .map(fault -> new LiveStatus.ActiveFault(
-                            fault.id(),
-                            fault.kind(),
-                            fault.targets(),
-                            fault.began(),
-                            fault.witness().isPresent()))
-                    .toList();
-            directory.showLive(screen.live(new LiveStatus(
-                    journal.elapsed(),
-                    scenario.limits().time(),
-                    tally(workload.stats().send()),
-                    tally(workload.stats().poll()),
-                    observer.view().toLiveStatus(),
-                    active)));
-        }
-    }
-
-    private static LiveStatus.Tally tally(Totals counts) {
-        return new LiveStatus.Tally(counts.ok(), counts.fail(), counts.info());
-    }
-
-    /** Records an early stop in the history. The run is incomplete even if all its faults were injected. */
-    private void recordEarlyStop(FaultScheduler nemesis, RunJournal journal, Duration length) {
-        Duration elapsed = journal.elapsed();
-        console.print("stopping  healing, reading the remaining records, checking");
-        List<String> waiting = nemesis.cancelPending();
-        journal.note("stopped", List.of(Interruption.duringWorkload(elapsed, length, waiting)));
-    }
-
-    private void heal(RunEnd end, RunJournal journal) throws InterruptedException {
-        List<String> problems =
-                end.heal(scenario.partitions(), scenario.limits().recovery());
-        problems.forEach(this::note);
-        if (!problems.isEmpty()) {
-            journal.note("recovery", problems);
-        }
-        end.gone().forEach(journal::gone);
-    }
-
-    void report(RunDirectory directory, CheckedHistory checked) {
+    private void report(RunDirectory directory, CheckedHistory checked) {
         condense(directory, checked.verdict().findings());
         saveEvidence(
                 "the HTML report",
@@ -417,12 +243,12 @@ public final class ScenarioRun {
     }
 
     /** Saves optional evidence. A failure is reported but does not affect the verdict. */
-    private void saveEvidence(String what, EvidenceWriter writer) {
+    private void saveEvidence(String description, EvidenceWriter writer) {
         try {
             writer.run();
         } catch (IOException | RuntimeException e) {
-            LOG.warn("{} could not be saved", what, e);
-            console.print("note      " + what + " could not be saved: " + e);
+            LOG.warn("{} could not be saved", description, e);
+            console.note(description + " could not be saved: " + e);
         }
     }
 
@@ -439,10 +265,15 @@ public final class ScenarioRun {
             try {
                 CheckedHistory checked = HistoryCheck.examine(directory.history());
                 Verdict verdict = checked.verdict();
-                trySaveVerdict(directory, verdict, problem);
+                try {
+                    saveVerdict(directory, verdict);
+                } catch (RunException e) {
+                    // The run may have been aborted because the disk is full.
+                    problem.addSuppressed(e);
+                }
                 report(directory, checked);
                 if (verdict.outcome() == Outcome.INVALID) {
-                    console.print("note      the run was aborted: " + problem.getMessage());
+                    console.note("the run was aborted: " + problem.getMessage());
                     return new Result(directory, verdict);
                 }
             } catch (HistoryException e) {
@@ -452,14 +283,5 @@ public final class ScenarioRun {
             condense(directory, List.of());
         }
         throw problem;
-    }
-
-    /** Saves the verdict if possible. The run may have been aborted because the disk is full. */
-    private static void trySaveVerdict(RunDirectory directory, Verdict verdict, RuntimeException problem) {
-        try {
-            saveVerdict(directory, verdict);
-        } catch (RunException e) {
-            problem.addSuppressed(e);
-        }
     }
 }

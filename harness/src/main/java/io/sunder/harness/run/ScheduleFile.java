@@ -8,14 +8,15 @@ import io.sunder.harness.run.RunSettings.Containers;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.YamlMapping;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -56,11 +57,7 @@ public final class ScheduleFile {
         return placed.size() == topic.partitions() ? topic.withReplicas(placed) : topic;
     }
 
-    /**
-     * Returns the YAML text.
-     *
-     * @param length the time limit that a replay needs
-     */
+    /** Returns the YAML text. {@code length} is the time limit that a replay needs. */
     String text(List<InjectedFault> injected, Duration length) {
         Scenario scenario = planned.withLimits(planned.limits().withTime(length));
         Map<String, FaultSpec> specsById =
@@ -74,17 +71,13 @@ public final class ScheduleFile {
                 notInjected.add(notInjectedEntry(fault));
             }
         }
-        Map<String, Object> more = new LinkedHashMap<>();
-        if (!notInjected.isEmpty()) {
-            more.put("not-injected", notInjected);
-        }
-        more.put("run", runEntries);
-        return RecordedSchedule.text(scenario, faults, more);
+        var more = YamlMapping.of("not-injected", YamlMapping.unless(List.of(), notInjected), "run", runEntries);
+        return ScenarioWriter.text(scenario.withoutNemesis(), faults, more);
     }
 
     /** Returns a specification for a manually injected fault, scheduled at its actual injection time. */
     private static FaultSpec manualSpec(InjectedFault fault, Duration length) {
-        return new FaultSpec(fault.id(), fault.began(), length, fault.fault().orElseThrow());
+        return new FaultSpec(fault.id(), fault.started(), length, fault.fault().orElseThrow());
     }
 
     private static Map<String, Object> entry(InjectedFault fault, FaultSpec planned, Duration limit) {
@@ -104,57 +97,40 @@ public final class ScheduleFile {
         return entry;
     }
 
-    /**
-     * Returns the fault with its actual time and targets. Without a witness it had no effect, so it becomes optional.
-     */
+    /** Returns the fault with its actual time and targets. A fault without a witness becomes optional. */
     private static FaultSpec concrete(InjectedFault fault, FaultSpec planned, Duration limit) {
+        boolean optional = planned.optional() || fault.witness().isEmpty();
         if (planned.atStart()) {
-            return new FaultSpec(
-                    planned.id(),
-                    planned.anchor(),
-                    planned.duration(),
-                    planned.fault(),
-                    planned.optional() || fault.witness().isEmpty());
+            return new FaultSpec(planned.id(), planned.anchor(), planned.duration(), planned.fault(), optional);
         }
         Duration last = limit.minusMillis(1);
-        Duration start = fault.began().compareTo(last) < 0 ? fault.began() : last;
+        Duration start = fault.started().compareTo(last) < 0 ? fault.started() : last;
+        Duration duration = fault.ended().map(end -> end.minus(fault.started())).orElse(planned.duration());
         return new FaultSpec(
-                fault.id(),
-                new Anchor.At(start),
-                fault.ended().map(end -> end.minus(fault.began())).orElse(planned.duration()),
-                fault.fault().orElse(planned.fault()),
-                planned.optional() || fault.witness().isEmpty());
+                fault.id(), new Anchor.At(start), duration, fault.fault().orElseThrow(), optional);
     }
 
     private static Map<String, Object> notInjectedEntry(InjectedFault fault) {
-        Map<String, Object> entry = new LinkedHashMap<>();
-        entry.put("id", fault.id());
-        entry.put("kind", fault.kind());
-        entry.put("problem", fault.problem().orElse("the run ended before it was injected"));
-        return entry;
+        String problem = fault.problem().orElse("the run ended before it was injected");
+        return YamlMapping.of("id", fault.id(), "kind", fault.kind(), "problem", problem);
     }
 
     /** Returns the run's settings other than the scenario. */
     private static Map<String, Object> runEntries(RunSettings settings) {
-        Map<String, Object> entries = new LinkedHashMap<>();
-        entries.put("runtime", settings.containers().runtime().name().toLowerCase(Locale.ROOT));
-        entries.put("toxiproxy", settings.engine().text());
-        entries.put("ready-timeout", DurationText.format(settings.readyTimeout()));
         ImageSettings images = settings.containers().images();
-        images.kafka().ifPresent(name -> entries.put("kafka", name));
-        images.targetBroker().ifPresent(name -> entries.put("target-broker", name));
-        images.toxiproxy().ifPresent(name -> entries.put("toxiproxy-image", name));
-        return entries;
+        return YamlMapping.of(
+                "runtime", settings.containers().runtime(),
+                "toxiproxy", settings.engine().text(),
+                "ready-timeout", settings.readyTimeout(),
+                "kafka", images.kafka(),
+                "target-broker", images.targetBroker(),
+                "toxiproxy-image", images.toxiproxy());
     }
 
     /**
-     * Returns the settings for repeating a recorded run.
+     * Returns the settings for repeating a recorded run. The other parameters are those of {@link RunSettings}.
      *
-     * @param recorded the entries of {@code run} in its {@code schedule.yaml}; missing ones default as in {@code sunder
-     *     run}
-     * @param scenario the scenario to run
-     * @param text the scenario's YAML
-     * @param store the directory that contains all runs
+     * @param recorded the entries of {@code run} in {@code schedule.yaml}; missing ones have their usual defaults
      * @throws RunException if an entry is invalid
      */
     public static RunSettings replaySettings(Map<String, String> recorded, Scenario scenario, String text, Path store) {
@@ -168,11 +144,9 @@ public final class ScheduleFile {
                 store,
                 LinkEngine.of(recorded.getOrDefault("toxiproxy", "auto")),
                 DurationText.parse(recorded.getOrDefault("ready-timeout", "")).orElse(DEFAULT_READY_TIMEOUT),
-                new Containers(runtime(recorded.getOrDefault("runtime", "process")), images(images, scenario)));
-    }
-
-    private static ImageSettings images(Map<String, String> named, Scenario scenario) {
-        return ImageSettings.of(named, scenario.cluster().images(), Map.of());
+                new Containers(
+                        runtime(recorded.getOrDefault("runtime", "process")),
+                        ImageSettings.of(images, scenario.cluster().images(), Map.of())));
     }
 
     private static void copy(Map<String, String> from, String key, Map<String, String> to, String name) {
@@ -182,11 +156,10 @@ public final class ScheduleFile {
     }
 
     private static RuntimeKind runtime(String name) {
-        for (RuntimeKind kind : RuntimeKind.values()) {
-            if (kind.name().toLowerCase(Locale.ROOT).equals(name)) {
-                return kind;
-            }
+        try {
+            return RuntimeKind.of(name);
+        } catch (IllegalArgumentException e) {
+            throw new RunException("the run's schedule names an unknown runtime '" + name + "'", e);
         }
-        throw new RunException("the run's schedule names an unknown runtime '" + name + "'");
     }
 }

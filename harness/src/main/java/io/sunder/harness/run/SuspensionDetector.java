@@ -22,12 +22,11 @@ final class SuspensionDetector implements AutoCloseable {
     private static final Duration MIN_SUSPENSION = Duration.ofSeconds(2);
 
     /**
-     * A period during which the harness was suspended.
+     * A period during which the harness was suspended. Run time advances while the process is stopped, but not during
+     * system sleep.
      *
-     * @param from the run time of the last tick before it, in nanoseconds
-     * @param to the run time of the next tick; run time advances while the process is stopped, but not during system
-     *     sleep
-     * @param cause the cause
+     * @param from the run time of the last tick before the period, in nanoseconds
+     * @param to the run time of the next tick
      * @param duration the actual duration
      */
     record Gap(long from, long to, String cause, Duration duration) {
@@ -45,11 +44,8 @@ final class SuspensionDetector implements AutoCloseable {
 
         /** Returns a description for the console. */
         String describe() {
-            return String.format(
-                    Locale.ROOT,
-                    "%s for %.1f s; this time is not counted against the cluster",
-                    cause,
-                    duration.toMillis() / 1e3);
+            String seconds = String.format(Locale.ROOT, "%.1f", duration.toMillis() / 1e3);
+            return cause + " for " + seconds + " s; this time is not counted against the cluster";
         }
     }
 

@@ -35,14 +35,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 public final class TargetFit {
     private static final Map<String, ApiKeys> API_BY_FEATURE = Map.of(
-            "transactions",
-            ApiKeys.END_TXN,
-            "share groups",
-            ApiKeys.SHARE_FETCH,
-            "groups",
-            ApiKeys.OFFSET_COMMIT,
-            "idempotent producers",
-            ApiKeys.INIT_PRODUCER_ID);
+            "transactions", ApiKeys.END_TXN,
+            "share groups", ApiKeys.SHARE_FETCH,
+            "groups", ApiKeys.OFFSET_COMMIT,
+            "idempotent producers", ApiKeys.INIT_PRODUCER_ID);
 
     private final Scenario scenario;
     private final Target target;
@@ -75,7 +71,7 @@ public final class TargetFit {
         }
         scenario.faults()
                 .forEach(spec -> missingCapability(spec.fault())
-                        .ifPresent(what -> missing.add(describe(spec) + " needs " + what)));
+                        .ifPresent(capability -> missing.add(describe(spec) + " needs " + capability)));
         if (!missing.isEmpty()) {
             missing.add("change the scenario, or use --adapt");
         }
@@ -139,10 +135,11 @@ public final class TargetFit {
         scenario.topics().stream()
                 .filter(TopicSpec::existing)
                 .flatMap(TopicSpec::partitionNames)
-                .forEach(key -> offsets.put(
-                        key,
-                        end.apply(key)
-                                .orElseThrow(() -> new RunException("no broker reported the end offset of " + key))));
+                .forEach(partition -> offsets.put(
+                        partition,
+                        end.apply(partition)
+                                .orElseThrow(
+                                        () -> new RunException("no broker reported the end offset of " + partition))));
         offsets.values().removeIf(offset -> offset == 0);
         if (!offsets.isEmpty()
                 && !scenario.workload().kind().coordinatorTopics().isEmpty()) {
@@ -183,18 +180,13 @@ public final class TargetFit {
         if (brokers != cluster.brokers()) {
             notes.accept("brokers: " + brokers + ", not " + cluster.brokers());
         }
-        return new TargetFit(scenario.withCluster(new ClusterSettings(
-                                brokers,
-                                cluster.controllers(),
-                                properties,
-                                cluster.images(),
-                                acceptsFeatures() ? cluster.features() : Map.of()))
-                        .withTopics(scenario.topics().stream()
-                                .map(topic -> brokers < cluster.brokers()
-                                        ? topic.withReplicationFactor(Math.min(brokers, topic.replicationFactor()))
-                                        : topic)
-                                .toList()))
-                .withSupportedFaults(notes);
+        Map<String, Integer> features = acceptsFeatures() ? cluster.features() : Map.of();
+        var adapted = new ClusterSettings(brokers, cluster.controllers(), properties, cluster.images(), features);
+        List<TopicSpec> topics = new ArrayList<>(scenario.topics());
+        if (brokers < cluster.brokers()) {
+            topics.replaceAll(topic -> topic.withReplicationFactor(Math.min(brokers, topic.replicationFactor())));
+        }
+        return new TargetFit(scenario.withCluster(adapted).withTopics(topics)).withSupportedFaults(notes);
     }
 
     private Scenario withSupportedFaults(Consumer<String> notes) {
@@ -205,9 +197,9 @@ public final class TargetFit {
                     .filter(fault -> missingCapability(fault).isEmpty())
                     .findFirst();
             missingCapability(spec.fault())
-                    .ifPresent(what -> notes.accept(
+                    .ifPresent(capability -> notes.accept(
                             spec.id() + (fitting.isPresent() ? " is applied to client links" : " is omitted")
-                                    + ": it needs " + what));
+                                    + ": it needs " + capability));
             // Postponing an unsupported fault to the time limit also drops the faults that wait for it.
             faults.add(fitting.map(
                             fault -> new FaultSpec(spec.id(), spec.anchor(), spec.duration(), fault, spec.optional()))
@@ -282,17 +274,14 @@ public final class TargetFit {
                 && byRole.role() != Selector.PartitionRole.LAST_IN_ISR;
     }
 
-    private static String describe(FaultSpec spec) {
+    static String describe(FaultSpec spec) {
         return "the fault '" + spec.id() + "' (" + spec.fault().name() + ")";
     }
 
     private void rejectIfAny(List<String> missing) {
         if (!missing.isEmpty()) {
             throw new ScenarioException(
-                    scenario.name(),
-                    0,
-                    0,
-                    "cannot be run on " + target + ":\n        " + String.join("\n        ", missing));
+                    scenario.name(), "cannot be run on " + target + ":\n        " + String.join("\n        ", missing));
         }
     }
 }

@@ -16,15 +16,11 @@ import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.StartFaults;
-import io.sunder.harness.report.Console;
-import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
-import io.sunder.histories.history.IoReason;
 import io.sunder.workloads.client.BrokerConnection;
-import io.sunder.workloads.client.Clock;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -37,6 +33,7 @@ import java.util.stream.Collectors;
 
 /** The cluster of a run and its mesh of links. Startup verifies that all connections between nodes use the links. */
 final class TestBed implements AutoCloseable {
+    private final RunContext run;
     private final LinkMesh mesh;
     private final BrokerCluster cluster;
     private final LogPositions logs;
@@ -45,32 +42,45 @@ final class TestBed implements AutoCloseable {
 
     private StartFaults startFaults = new StartFaults(List.of(), fault -> Optional.empty());
 
-    private TestBed(LinkMesh mesh, BrokerCluster cluster, boolean meshFirst, RunDirectory directory) {
+    private TestBed(RunContext run, LinkMesh mesh, BrokerCluster cluster, boolean meshFirst) {
+        this.run = run;
         this.mesh = mesh;
         this.cluster = cluster;
         this.meshFirst = meshFirst;
-        this.logs = new LogPositions(directory.path().toAbsolutePath().normalize(), cluster.nodes());
+        this.logs = new LogPositions(run.directory().path().normalize(), cluster.nodes());
     }
 
-    /** Starts the links and the cluster. Stops everything again if that fails. */
-    static TestBed setUp(
-            RunSettings settings, RunDirectory directory, Console console, Interruption stop, Clock clock) {
-        Optional<ContainerPlan> containers = ContainerPlan.of(settings, console);
-        TestBed bed = containers.isPresent()
-                ? inContainers(settings, containers.get(), directory, console, stop)
-                : asProcesses(settings, directory, console, stop);
+    /** Starts the cluster. A stop request during startup takes effect immediately, without a graceful shutdown. */
+    static TestBed setUp(RunContext run) {
+        run.stop().starting(true);
         try {
-            requireKafkaAware(bed.mesh, settings.scenario());
-            if (stop.isRequested()) {
-                throw new Interruption.StoppedException();
+            TestBed bed = ContainerPlan.of(run.settings(), run.console())
+                    .map(plan -> inContainers(run, plan))
+                    .orElseGet(() -> asProcesses(run));
+            bed.startOrClose();
+            if (run.stop().isRequested()) {
+                bed.close();
+                throw new StoppedException();
             }
-            bed.start(settings, directory, console, stop, clock);
-            bed.workAroundApiVersions(console);
-            bed.setFeatures(settings.scenario().cluster().features());
             return bed;
         } catch (RuntimeException e) {
+            // A stop request closes the cluster during startup, which may then fail with any exception.
+            throw run.stop().isRequested() ? new StoppedException() : e;
+        } finally {
+            run.stop().starting(false);
+        }
+    }
+
+    private void startOrClose() {
+        try {
+            requireKafkaAware();
+            requireNotStopped();
+            start();
+            workAroundApiVersions();
+            setFeatures(run.scenario().cluster().features());
+        } catch (RuntimeException e) {
             try {
-                bed.close();
+                close();
             } catch (ClusterException | LinkException closeFailure) {
                 // A cluster that failed to start has also stopped its engines. Report the original failure.
                 e.addSuppressed(closeFailure);
@@ -79,76 +89,71 @@ final class TestBed implements AutoCloseable {
         }
     }
 
+    private void requireNotStopped() {
+        if (run.stop().isRequested()) {
+            throw new StoppedException();
+        }
+    }
+
     /** Rejects unsupported faults before the nodes start, rather than returning an unknown verdict after a full run. */
-    private static void requireKafkaAware(LinkMesh mesh, Scenario scenario) {
-        for (FaultSpec fault : scenario.faults()) {
+    private void requireKafkaAware() {
+        for (FaultSpec fault : run.scenario().faults()) {
             if (fault.fault().linkEffect().orElse(null) instanceof FrameEffect && !mesh.supportsKafkaFrames()) {
-                throw new LinkException(
-                        "the fault '" + fault.id() + "' (" + fault.fault().name()
-                                + ") acts on Kafka frames, which only the embedded link engine supports; run it without --toxiproxy");
+                throw new LinkException(TargetFit.describe(fault) + " acts on Kafka frames, which only the embedded"
+                        + " link engine supports; run it without --toxiproxy");
             }
         }
     }
 
-    private static TestBed inContainers(
-            RunSettings settings, ContainerPlan plan, RunDirectory directory, Console console, Interruption stop) {
+    private static TestBed inContainers(RunContext run, ContainerPlan plan) {
+        ClusterSpec spec = run.settings().cluster();
+        long seed = run.scenario().seed();
         DockerCluster cluster = DockerCluster.create(
-                plan.daemon(),
-                settings.cluster(),
-                plan.images(),
-                directory.path(),
-                settings.scenario().seed(),
-                console::progress);
+                plan.daemon(), spec, plan.images(), run.directory().path(), seed, run.console()::progress);
         cluster.disableShutdownHook();
-        stop.onForce(cluster::close);
+        run.stop().onForce(cluster::close);
         try {
-            return new TestBed(LinkMesh.connect(cluster.engines(), cluster.engineSockets()), cluster, true, directory);
+            return new TestBed(run, LinkMesh.connect(cluster.engines(), cluster.engineSockets()), cluster, true);
         } catch (RuntimeException e) {
             cluster.close();
             throw e;
         }
     }
 
-    private static TestBed asProcesses(
-            RunSettings settings, RunDirectory directory, Console console, Interruption stop) {
-        Scenario scenario = settings.scenario();
-        LinkMesh mesh = settings.engine().mesh(scenario.seed());
+    private static TestBed asProcesses(RunContext run) {
+        LinkMesh mesh = run.settings().engine().mesh(run.scenario().seed());
         try {
-            ClusterSpec spec = settings.cluster();
+            ClusterSpec spec = run.settings().cluster();
             BrokerCluster cluster = spec.target()
                     .existingCluster()
                     .<BrokerCluster>map(running -> new AttachedCluster(running, spec, mesh))
-                    .orElseGet(() -> ProcessCluster.create(spec, directory.path(), console::progress));
+                    .orElseGet(() -> ProcessCluster.create(spec, run.directory().path(), run.console()::progress));
             cluster.disableShutdownHook();
-            stop.onForce(cluster::close);
-            return new TestBed(mesh, cluster, false, directory);
+            run.stop().onForce(cluster::close);
+            return new TestBed(run, mesh, cluster, false);
         } catch (RuntimeException e) {
             mesh.close();
             throw e;
         }
     }
 
-    private void start(RunSettings settings, RunDirectory directory, Console console, Interruption stop, Clock clock) {
+    private void start() {
         mesh.add(cluster.links());
-        writeEngineAddresses(directory.links());
+        writeEngineAddresses(run.directory().links());
         warmUp();
-        long startNanos = clock.nanoTime();
-        startNodes(settings.scenario().faults(), stop);
-        double seconds = (clock.nanoTime() - startNanos) / 1e9;
-        int connections = cluster.checkMesh().values().stream()
-                .mapToInt(Integer::intValue)
-                .sum();
-        console.print(String.format(
-                Locale.ROOT,
-                "cluster   %s, %s; %d links, %s",
-                cluster.nodes().stream().map(this::name).collect(Collectors.joining(" ")),
-                cluster.target().existingCluster().isPresent()
-                        ? "existing"
-                        : String.format(Locale.ROOT, "ready in %.1f s", seconds),
-                mesh.links().size(),
-                mesh.links().stream().allMatch(link -> link.from().equals(Addresses.CLIENT))
-                        ? "none between nodes"
-                        : "all " + connections + " connections between nodes verified to use them"));
+        long startNanos = run.clock().nanoTime();
+        startNodes();
+        double seconds = (run.clock().nanoTime() - startNanos) / 1e9;
+        int connections = cluster.checkMesh().values().stream().reduce(0, Integer::sum);
+        String nodes = cluster.nodes().stream().map(this::name).collect(Collectors.joining(" "));
+        String state = cluster.target().existingCluster().isPresent()
+                ? "existing"
+                : String.format(Locale.ROOT, "ready in %.1f s", seconds);
+        String coverage = mesh.links().stream().allMatch(link -> link.from().equals(Addresses.CLIENT))
+                ? "none between nodes"
+                : "all " + connections + " connections between nodes verified to use them";
+        int links = mesh.links().size();
+        run.console().print("cluster   " + nodes + ", " + state + "; " + links + " links, " + coverage);
     }
 
     private String name(Node node) {
@@ -157,15 +162,13 @@ final class TestBed implements AutoCloseable {
     }
 
     /** Starts the nodes, and waits until they are ready and all startup faults are healed. */
-    private void startNodes(List<FaultSpec> schedule, Interruption stop) {
-        try (StartFaults faults = new StartFaults(schedule, fault -> fault.inject(cluster, mesh))) {
+    private void startNodes() {
+        try (StartFaults faults = new StartFaults(run.scenario().faults(), fault -> fault.inject(cluster, mesh))) {
             startFaults = faults;
             faults.begin();
             cluster.start();
             while (!faults.awaitOver(Duration.ofMillis(100))) {
-                if (stop.isRequested()) {
-                    throw new Interruption.StoppedException();
-                }
+                requireNotStopped();
             }
         } catch (NeverReadyException e) {
             throw new FailedStartException(e, startFaults);
@@ -180,12 +183,12 @@ final class TestBed implements AutoCloseable {
         return startFaults;
     }
 
-    private void workAroundApiVersions(Console console) {
+    private void workAroundApiVersions() {
         try (BrokerConnection broker = brokers().connect(1, Duration.ofSeconds(10))) {
             if (cluster.target().jvm().isEmpty() && broker.disconnectsOnLatestApiVersions()) {
-                console.print(
-                        "note      the target disconnects on the newest ApiVersions request, which violates KIP-511"
-                                + (mesh.links().isEmpty() ? "" : "; the links downgrade the request"));
+                String remedy = mesh.links().isEmpty() ? "" : "; the links downgrade the request";
+                String problem = "the target disconnects on the newest ApiVersions request, which violates KIP-511";
+                run.console().note(problem + remedy);
                 mesh.downgradeApiVersionsRequests();
             }
         }
@@ -206,11 +209,7 @@ final class TestBed implements AutoCloseable {
     /** Writes one line for each engine's API address, so that users can inspect or change links manually. */
     private void writeEngineAddresses(Path file) {
         String lines = mesh.engines().stream().map(engine -> engine + "\n").collect(Collectors.joining());
-        try {
-            AtomicFile.writePrivately(file, lines);
-        } catch (IOException e) {
-            throw new RunException(file + " cannot be written: " + IoReason.of(e), e);
-        }
+        RunException.wrapIo(file + " cannot be written", () -> AtomicFile.writePrivately(file, lines));
     }
 
     /**

@@ -40,29 +40,27 @@ final class KafkaSettings {
     }
 
     private static Map<String, String> ofClient(YamlValue properties, ConfigDef known, String client) {
-        Map<String, String> given = properties.strings();
-        requireNoTypo(properties, given.keySet(), known.names(), "not a setting of Kafka's " + client);
-        for (ConfigValue value : known.validate(given)) {
-            if (given.containsKey(value.name()) && !value.errorMessages().isEmpty()) {
-                throw properties
-                        .map()
-                        .get(value.name())
-                        .error(value.errorMessages().get(0));
+        Map<String, String> configured = properties.strings();
+        requireNoTypo(properties, configured.keySet(), known.names(), "not a setting of Kafka's " + client);
+        for (ConfigValue value : known.validate(configured)) {
+            if (configured.containsKey(value.name()) && !value.errorMessages().isEmpty()) {
+                YamlValue invalid = properties.map().get(value.name());
+                throw invalid.error(value.errorMessages().get(0));
             }
         }
-        return given;
+        return configured;
     }
 
     /** Parses a topic configuration. */
     static Map<String, String> ofTopic(YamlValue config) {
-        Map<String, String> given = config.strings();
-        requireNoTypo(config, given.keySet(), TOPIC_SETTINGS, "not a topic setting");
-        return given;
+        Map<String, String> configured = config.strings();
+        requireNoTypo(config, configured.keySet(), TOPIC_SETTINGS, "not a topic setting");
+        return configured;
     }
 
     /** Rejects only likely typos, because plug-ins and other versions may define other names. */
-    private static void requireNoTypo(YamlValue settings, Set<String> given, Set<String> known, String problem) {
-        for (String name : given) {
+    private static void requireNoTypo(YamlValue settings, Set<String> configured, Set<String> known, String problem) {
+        for (String name : configured) {
             Optional<String> suggestion = known.contains(name) ? Optional.empty() : Suggestion.nearest(name, known);
             if (suggestion.isPresent()) {
                 throw settings.key(name).error(problem + "; did you mean '" + suggestion.get() + "'?");

@@ -2,7 +2,6 @@ package io.sunder.harness.scenario;
 
 import io.sunder.harness.yaml.YamlValue;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -38,23 +37,12 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
 
     /** Returns a copy with additional node properties, such as the secrets that the file omits. */
     public RecordedSchedule withProperties(Map<String, String> more) {
-        return new RecordedSchedule(over(concrete, more), over(planned, more), run);
+        return new RecordedSchedule(withProperties(concrete, more), withProperties(planned, more), run);
     }
 
-    private static Scenario over(Scenario scenario, Map<String, String> more) {
+    private static Scenario withProperties(Scenario scenario, Map<String, String> more) {
         Map<String, String> properties = new HashMap<>(scenario.cluster().properties());
         properties.putAll(more);
         return scenario.withCluster(scenario.cluster().withProperties(properties));
-    }
-
-    /**
-     * Returns the YAML of a recorded schedule.
-     *
-     * @param scenario the scenario that was run
-     * @param faults the faults in the form of {@link FaultSpec#yaml}, with their outcomes
-     * @param more additional entries, including {@code run}
-     */
-    public static String text(Scenario scenario, List<Map<String, Object>> faults, Map<String, Object> more) {
-        return ScenarioWriter.text(scenario.withoutNemesis(), faults, more);
     }
 }

@@ -23,10 +23,6 @@ import org.apache.kafka.common.config.types.Password;
  * @param name the name, which is also the scenario's directory in the store
  * @param about a one-paragraph description
  * @param target the system under test, in the syntax of {@code --target}
- * @param cluster the numbers and settings of the nodes
- * @param topics the topics that the run uses
- * @param workload the settings of the clients
- * @param limits the time limits and thresholds
  * @param seed the seed of all randomness in the run
  * @param claim contract fields to check even though the configuration does not guarantee them
  * @param faults the schedule
@@ -55,8 +51,6 @@ public record Scenario(
     /**
      * The numbers and settings of the nodes.
      *
-     * @param brokers number of brokers
-     * @param controllers number of controllers
      * @param properties Kafka node properties, which override the harness's defaults
      * @param images overrides of the container images {@code kafka}, {@code target-broker} and {@code toxiproxy}
      * @param features levels of features such as {@code transaction.version}; others keep the release's default
@@ -133,11 +127,7 @@ public record Scenario(
                 .withFaults(faults.stream().map(FaultSpec::withoutSecrets).toList());
     }
 
-    /**
-     * Checks that no secret is masked.
-     *
-     * @throws ScenarioException listing the secrets that were omitted from the scenario's file
-     */
+    /** Throws a {@link ScenarioException} that lists the masked secrets, if there are any. */
     public void requireSecrets() {
         List<String> missing = new ArrayList<>();
         SecretSettings.missing(cluster.properties())
@@ -155,8 +145,6 @@ public record Scenario(
         if (!missing.isEmpty()) {
             throw new ScenarioException(
                     name,
-                    0,
-                    0,
                     "a run's files do not contain secrets, so these must be provided again in place of "
                             + Password.HIDDEN + ": " + String.join(", ", missing));
         }
@@ -212,19 +200,8 @@ public record Scenario(
 
     /** Returns a copy with a random nemesis in addition to the schedule. */
     public Scenario withNemesis(NemesisSpec newNemesis) {
-        return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                claim,
-                faults,
-                Optional.of(newNemesis),
-                expect);
+        Optional<NemesisSpec> added = Optional.of(newNemesis);
+        return new Scenario(name, about, target, cluster, topics, workload, limits, seed, claim, faults, added, expect);
     }
 
     /** Returns a copy without a random nemesis. */

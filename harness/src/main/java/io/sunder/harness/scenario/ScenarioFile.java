@@ -73,15 +73,15 @@ public final class ScenarioFile {
     public static String text(Path file) {
         try {
             if (Files.isDirectory(file)) {
-                throw new ScenarioException(file.toString(), 0, 0, "is a directory; a scenario file was expected");
+                throw new ScenarioException(file.toString(), "is a directory; a scenario file was expected");
             }
             return Files.readString(file);
         } catch (NoSuchFileException e) {
-            throw new ScenarioException(file.toString(), 0, 0, "no such file");
+            throw new ScenarioException(file.toString(), "no such file");
         } catch (CharacterCodingException e) {
-            throw new ScenarioException(file.toString(), 0, 0, "not UTF-8 text");
+            throw new ScenarioException(file.toString(), "not UTF-8 text");
         } catch (IOException e) {
-            throw new ScenarioException(file.toString(), 0, 0, "cannot be read: " + IoReason.of(e));
+            throw new ScenarioException(file.toString(), "cannot be read: " + IoReason.of(e));
         }
     }
 
@@ -102,16 +102,16 @@ public final class ScenarioFile {
      */
     static Scenario scenario(YamlValue root, UnaryOperator<ClusterSettings> overrides, boolean asPlanned) {
         ParseErrors errors = new ParseErrors();
-        Map<String, YamlValue> entries = errors.entries(root, KEYS);
-        Entries file = new Entries(root, entries);
-        var name = errors.read(() -> name(root, entries));
+        Entries file = new Entries(root, errors.entries(root, KEYS));
+        var name = errors.read(() -> name(file.required("name")));
         var about = errors.read(() -> file.find("about").map(YamlValue::text).orElse(""));
         var target =
                 errors.read(() -> file.find("target").map(ScenarioFile::target).orElse("kafka"));
-        var cluster = errors.read(() -> overrides.apply(cluster(entries)));
+        var cluster = errors.read(() -> overrides.apply(cluster(file)));
         var topics = cluster.flatMap(nodes -> errors.read(() -> TopicSpec.parse(root, file.find("topics"), nodes)));
-        var limits = errors.read(() -> limits(entries));
-        var expect = errors.read(() -> expect(entries));
+        var limits = errors.read(() -> limits(file));
+        var expect =
+                errors.read(() -> file.find("expect").map(ScenarioFile::expect).orElse("valid"));
         var workload = errors.read(() -> workload(file, expect.orElse("invalid")));
         var seed = file.find("seed").flatMap(one -> errors.read(() -> one.number(Long.MIN_VALUE, Long.MAX_VALUE)));
         var claim = file.find("claim").flatMap(one -> errors.read(() -> claim(one)));
@@ -155,11 +155,7 @@ public final class ScenarioFile {
                 cluster.controllers());
     }
 
-    private static String name(YamlValue root, Map<String, YamlValue> entries) {
-        YamlValue name = entries.get("name");
-        if (name == null) {
-            throw root.error("the key 'name' is missing");
-        }
+    private static String name(YamlValue name) {
         if (!name.text().matches("[A-Za-z0-9][A-Za-z0-9._-]{0,99}")) {
             throw name.error("'" + name.text()
                     + "' is not a valid directory name; letters, digits, '.', '_' and '-' were expected");
@@ -171,41 +167,36 @@ public final class ScenarioFile {
     }
 
     private static String target(YamlValue value) {
-        return value.isMap()
-                ? "bootstrap:"
-                        + value.entries("bootstrap", "client")
-                                .required("bootstrap")
-                                .text()
-                : value.text();
+        if (!value.isMap()) {
+            return value.text();
+        }
+        YamlValue bootstrap = value.entries("bootstrap", "client").required("bootstrap");
+        return "bootstrap:" + bootstrap.text();
     }
 
-    private static String expect(Map<String, YamlValue> entries) {
-        YamlValue expect = entries.get("expect");
-        if (expect == null) {
-            return "valid";
-        }
+    private static String expect(YamlValue expect) {
         if (!Set.of("valid", "invalid", "unknown").contains(expect.text())) {
             throw expect.error("'" + expect.text() + "' is not a verdict; valid, invalid or unknown was expected");
         }
         return expect.text();
     }
 
-    private static ClusterSettings cluster(Map<String, YamlValue> entries) {
-        int brokers = entries.containsKey("brokers") ? entries.get("brokers").integer(1, 99) : 3;
+    private static ClusterSettings cluster(Entries file) {
+        int brokers = file.integer("brokers", 1, 99, 3);
         Map<String, String> properties = new HashMap<>();
-        Optional.ofNullable(entries.get("properties")).map(YamlValue::strings).ifPresent(properties::putAll);
+        file.find("properties").map(YamlValue::strings).ifPresent(properties::putAll);
         // An existing cluster has no node properties, so this map holds its client login properties instead.
-        Optional.ofNullable(entries.get("target"))
+        file.find("target")
                 .filter(YamlValue::isMap)
                 .map(target -> target.map().get("client"))
                 .map(YamlValue::strings)
                 .ifPresent(properties::putAll);
         return new ClusterSettings(
                 brokers,
-                entries.containsKey("controllers") ? entries.get("controllers").integer(1, 9) : 1,
-                Racks.addTo(properties, Optional.ofNullable(entries.get("racks")), brokers),
-                entries.containsKey("images") ? images(entries.get("images")) : Map.of(),
-                entries.containsKey("features") ? features(entries.get("features")) : Map.of());
+                file.integer("controllers", 1, 9, 1),
+                Racks.addTo(properties, file.find("racks"), brokers),
+                file.find("images").map(ScenarioFile::images).orElse(Map.of()),
+                file.find("features").map(ScenarioFile::features).orElse(Map.of()));
     }
 
     private static Map<String, Integer> features(YamlValue features) {
@@ -223,18 +214,12 @@ public final class ScenarioFile {
         return images.strings();
     }
 
-    private static Limits limits(Map<String, YamlValue> entries) {
+    private static Limits limits(Entries file) {
         return new Limits(
-                duration(entries, "time-limit", Duration.ofSeconds(45)),
-                duration(entries, "recovery-limit", Duration.ofSeconds(60)),
-                entries.containsKey("min-acknowledged")
-                        ? entries.get("min-acknowledged").integer(1, Integer.MAX_VALUE)
-                        : 100,
-                duration(entries, "unavailable-limit", Duration.ofSeconds(1)));
-    }
-
-    private static Duration duration(Map<String, YamlValue> entries, String key, Duration defaultValue) {
-        return entries.containsKey(key) ? entries.get(key).duration() : defaultValue;
+                file.duration("time-limit", Duration.ofSeconds(45)),
+                file.duration("recovery-limit", Duration.ofSeconds(60)),
+                file.integer("min-acknowledged", 1, Integer.MAX_VALUE, 100),
+                file.duration("unavailable-limit", Duration.ofSeconds(1)));
     }
 
     private static Map<String, String> claim(YamlValue claim) {

@@ -34,11 +34,8 @@ public final class ScenarioWriter {
         return yaml(entries(scenario, faults));
     }
 
-    /**
-     * Returns the masked YAML with these faults, in the form of {@link FaultSpec#yaml}, and additional entries at the
-     * end.
-     */
-    static String text(Scenario scenario, List<Map<String, Object>> faults, Map<String, Object> more) {
+    /** Returns the masked YAML with other faults (see {@link FaultSpec#yaml}), followed by {@code more} entries. */
+    public static String text(Scenario scenario, List<Map<String, Object>> faults, Map<String, Object> more) {
         Map<String, Object> entries = entries(scenario.withoutSecrets(), faults);
         entries.putAll(more);
         return yaml(entries);

@@ -3,6 +3,7 @@ package io.sunder.harness.scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,9 +19,6 @@ import java.util.stream.Stream;
 /**
  * A topic of a run.
  *
- * @param name the topic's name
- * @param partitions the number of partitions
- * @param replicationFactor the number of replicas of each partition
  * @param replicas the brokers of each partition, preferred leader first; empty to let the cluster choose
  * @param config the Kafka topic configuration
  * @param existing whether the topic is already in an existing cluster; otherwise the run creates it
@@ -32,8 +30,6 @@ public record TopicSpec(
         List<List<Integer>> replicas,
         Map<String, String> config,
         boolean existing) {
-    private static final Set<String> KEYS =
-            Set.of("name", "partitions", "replication-factor", "replicas", "config", "existing");
     private static final TopicSpec DEFAULT_TOPIC =
             new TopicSpec("orders", 2, 3, List.of(), Map.of("min.insync.replicas", "2"));
 
@@ -70,9 +66,7 @@ public record TopicSpec(
         return new TopicSpec(name, partitions, replicationFactor, newReplicas, config, existing);
     }
 
-    /**
-     * Returns a copy with another replication factor, no explicit assignment, and {@code min.insync.replicas} capped.
-     */
+    /** Returns a copy with another replication factor, no assignment, and {@code min.insync.replicas} capped. */
     public TopicSpec withReplicationFactor(int factor) {
         Map<String, String> fitting = new HashMap<>(config);
         fitting.computeIfPresent(
@@ -111,40 +105,29 @@ public record TopicSpec(
 
     /** Returns the mapping that {@link #parse} reads back as an equal topic. */
     Map<String, Object> entries() {
-        return YamlMapping.of(
-                "name",
-                name,
-                "partitions",
-                partitions,
-                "replication-factor",
-                replicationFactor,
-                "replicas",
-                YamlMapping.unless(List.of(), replicas),
-                "existing",
-                YamlMapping.unless(false, existing),
-                "config",
-                YamlMapping.unless(Map.of(), new TreeMap<>(config)));
+        Map<String, Object> entries =
+                YamlMapping.of("name", name, "partitions", partitions, "replication-factor", replicationFactor);
+        entries.putAll(YamlMapping.of(
+                "replicas", YamlMapping.unless(List.of(), replicas),
+                "existing", YamlMapping.unless(false, existing),
+                "config", YamlMapping.unless(Map.of(), new TreeMap<>(config))));
+        return entries;
     }
 
     private static TopicSpec parse(YamlValue item, ClusterSettings cluster) {
-        Map<String, YamlValue> topic = item.map(KEYS);
-        if (!topic.containsKey("name")) {
-            throw item.error("the key 'name' is missing");
-        }
-        String name = topic.get("name").text();
+        Entries topic = item.entries("name", "partitions", "replication-factor", "replicas", "config", "existing");
+        String name = topic.required("name").text();
         if (!name.matches("[A-Za-z0-9._-]{1,249}") || name.equals(".") || name.equals("..")) {
-            throw topic.get("name").error("'" + name + "' is not a valid topic name");
+            throw topic.required("name").error("'" + name + "' is not a valid topic name");
         }
         TopicSpec spec = new TopicSpec(
                 name,
-                topic.containsKey("partitions") ? topic.get("partitions").integer(1, 1_000) : 1,
-                topic.containsKey("replication-factor")
-                        ? topic.get("replication-factor").integer(1, 99)
-                        : 3,
+                topic.integer("partitions", 1, 1_000, 1),
+                topic.integer("replication-factor", 1, 99, 3),
                 List.of(),
-                topic.containsKey("config") ? KafkaSettings.ofTopic(topic.get("config")) : Map.of(),
-                topic.containsKey("existing") && topic.get("existing").bool());
-        return topic.containsKey("replicas") ? spec.placed(topic.get("replicas"), cluster) : spec;
+                topic.find("config").map(KafkaSettings::ofTopic).orElse(Map.of()),
+                topic.find("existing").map(YamlValue::bool).orElse(false));
+        return topic.has("replicas") ? spec.placed(topic.required("replicas"), cluster) : spec;
     }
 
     /** Parses a replica assignment with one list of brokers per partition, such as {@code [[1, 2, 3], [2, 3, 1]]}. */
@@ -174,9 +157,7 @@ public record TopicSpec(
         return this;
     }
 
-    /**
-     * A run is checked against one contract. Using the weakest of several would hide violations in the stronger topics.
-     */
+    /** A run is checked against one contract. The weakest of several would hide violations in the other topics. */
     private void requireSameGuarantees(TopicSpec first, ClusterSettings cluster, YamlValue at) {
         Optional<String> difference;
         try {
@@ -192,10 +173,10 @@ public record TopicSpec(
 
     private TopicGuarantees guarantees(ClusterSettings cluster) {
         Map<String, String> effective = new HashMap<>();
-        INHERITED.forEach((property, own) -> {
+        INHERITED.forEach((property, topicSetting) -> {
             String value = cluster.properties().get(property);
             if (value != null) {
-                effective.put(own, value);
+                effective.put(topicSetting, value);
             }
         });
         effective.putAll(config);

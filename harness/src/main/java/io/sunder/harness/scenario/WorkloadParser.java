@@ -2,6 +2,7 @@ package io.sunder.harness.scenario;
 
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.Suggestion;
+import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import io.sunder.workloads.workload.Setting;
@@ -9,7 +10,6 @@ import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,9 +22,9 @@ final class WorkloadParser {
 
     /** Parses a workload. {@code expected} is the scenario's expected verdict. */
     static WorkloadSettings parse(YamlValue value, String expected) {
-        YamlValue word = value.map().get(NAME);
+        YamlValue name = value.map().get(NAME);
         WorkloadSettings settings =
-                WorkloadSettings.of(word == null ? Workload.all().get(0) : workload(word));
+                WorkloadSettings.of(name == null ? Workload.all().get(0) : workload(name));
         Set<String> known = new HashSet<>(Set.of(NAME));
         settings.kind().settings().forEach(setting -> known.add(setting.key()));
         Map<String, YamlValue> entries = value.map(known);
@@ -47,13 +47,13 @@ final class WorkloadParser {
         return settings;
     }
 
-    private static Workload workload(YamlValue word) {
+    private static Workload workload(YamlValue name) {
         return Workload.all().stream()
-                .filter(workload -> workload.name().equals(word.text()))
+                .filter(workload -> workload.name().equals(name.text()))
                 .findFirst()
-                .orElseThrow(() -> word.error("unknown workload '" + word.text() + "'; "
+                .orElseThrow(() -> name.error("unknown workload '" + name.text() + "'; "
                         + Suggestion.orAll(
-                                word.text(),
+                                name.text(),
                                 Workload.all().stream().map(Workload::name).toList())));
     }
 
@@ -82,10 +82,10 @@ final class WorkloadParser {
 
         @Override
         public String keyword(String kind, List<String> known) {
-            return word(value, kind, known);
+            return keywordOf(value, kind, known);
         }
 
-        private static String word(YamlValue value, String kind, List<String> known) {
+        private static String keywordOf(YamlValue value, String kind, List<String> known) {
             if (!known.contains(value.text())) {
                 int last = known.size() - 1;
                 throw value.error("'" + value.text() + "' is not a valid " + kind + "; "
@@ -99,7 +99,9 @@ final class WorkloadParser {
             if (value.list().isEmpty()) {
                 throw value.error("a list was expected, " + example);
             }
-            return value.list().stream().map(item -> word(item, kind, known)).toList();
+            return value.list().stream()
+                    .map(item -> keywordOf(item, kind, known))
+                    .toList();
         }
 
         @Override
@@ -114,8 +116,7 @@ final class WorkloadParser {
     }
 
     static Map<String, Object> entries(WorkloadSettings settings) {
-        Map<String, Object> entries = new LinkedHashMap<>();
-        entries.put(NAME, settings.kind().name());
+        Map<String, Object> entries = YamlMapping.of(NAME, settings.kind().name());
         settings.entries()
                 .forEach((key, value) ->
                         entries.put(key, value instanceof Duration duration ? DurationText.format(duration) : value));

@@ -1,6 +1,5 @@
 package io.sunder.harness.shrink;
 
-import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.shrink.Shrinker.Reduction;
@@ -76,11 +75,8 @@ final class LoadReductions {
     /** Returns whether any fault refers to a partition. The YAML of a fault includes all of its targets. */
     private static boolean isReferenced(Scenario scenario, String partitionName) {
         Duration limit = scenario.limits().time();
-        return scenario.faults().stream().anyMatch(fault -> refersTo(fault, partitionName, limit));
-    }
-
-    private static boolean refersTo(FaultSpec fault, String partitionName, Duration limit) {
-        return fault.yaml(limit).values().stream()
+        return scenario.faults().stream()
+                .flatMap(fault -> fault.yaml(limit).values().stream())
                 .anyMatch(value -> String.valueOf(value).contains(partitionName));
     }
 

@@ -6,7 +6,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.RunStore;
-import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.explain.Slicer.SliceException;
@@ -54,12 +54,12 @@ public final class ShrinkDirectory {
      *
      * @param task one line that identifies the task
      * @param fresh whether to delete earlier results first
-     * @throws SettingsException if the directory has the results of another task
+     * @throws UsageException if the directory has the results of another task
      */
     void open(String task, boolean fresh) {
         Path taskFile = path.resolve(TASK);
         RunStore runs = new RunStore(path);
-        runs.requireOwn(Files.exists(taskFile));
+        runs.requireOwnership(Files.exists(taskFile));
         try {
             if (fresh) {
                 new ResultFile(path).clear();
@@ -70,7 +70,7 @@ public final class ShrinkDirectory {
             }
             String earlier = Files.exists(taskFile) ? Files.readString(taskFile).strip() : task;
             if (!earlier.equals(task)) {
-                throw new SettingsException(path + " has the results of another task (" + earlier
+                throw new UsageException(path + " has the results of another task (" + earlier
                         + "); choose another directory with --folder, or start again with --fresh");
             }
         } catch (IOException e) {

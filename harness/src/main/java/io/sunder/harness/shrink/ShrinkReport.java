@@ -58,7 +58,7 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
                 | decision | step | shown | seconds | scenario |
                 |---|---|---|---|---|
                 """.formatted(
-                        task.anomaly().json(), summary(), command, task.run().folder()));
+                        task.anomaly().json(), summary(), command, task.run().directory()));
         for (Decision decision : result.decisions()) {
             String scenario = describe(decision.candidate()).replace("|", "\\|");
             text.append(format("| %s | %s | %d of %d | %.1f | %s |%n", decision, scenario));

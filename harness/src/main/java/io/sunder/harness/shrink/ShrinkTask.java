@@ -7,11 +7,11 @@ import io.sunder.harness.trial.DirectoryLock;
 import io.sunder.harness.trial.Proportion;
 import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.trial.SavedRun;
-import io.sunder.harness.trial.SettingsException;
 import io.sunder.harness.trial.Symptom;
 import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
      * Starts or resumes the shrinking. Writes the smallest scenario, a summary and a short history to the directory.
      *
      * @param fresh whether to delete the earlier results in the directory
-     * @throws SettingsException if the directory is in use, or has the results of another task
+     * @throws UsageException if the directory is in use, or has the results of another task
      */
     public ShrinkReport shrink(
             TrialRunner runner, ShrinkDirectory directory, boolean fresh, TimeBudget budget, ShrinkListener listener)
@@ -44,7 +44,8 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
         DirectoryLock lock = DirectoryLock.acquire(directory.path());
         try (lock) {
             directory.open(
-                    run.folder() + ", " + anomaly.json() + ", " + times + " times" + (exact ? ", exact" : ""), fresh);
+                    run.directory() + ", " + anomaly.json() + ", " + times + " times" + (exact ? ", exact" : ""),
+                    fresh);
             Path store = new RunStore(directory.path()).root();
             Rerun rerun = candidate -> runner.sample(run.trial(candidate, store), runner.executor());
             Shrinker shrinker = new Shrinker(
@@ -79,7 +80,7 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
         }
         directory.writeScenario(result.smallest().get(), heading(result.rate()) + "\n" + command);
         // If the original is the smallest scenario, its trials were deleted. The saved run shows the same anomaly.
-        Path evidence = result.run().filter(Files::isDirectory).orElse(run.folder());
+        Path evidence = result.run().filter(Files::isDirectory).orElse(run.directory());
         ShrinkReport report =
                 new ShrinkReport(this, result, command, Optional.of(directory.writeHistory(evidence, anomaly)));
         RunDirectory.write(directory.summary(), report.markdown());
@@ -87,6 +88,6 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
     }
 
     private String heading(Proportion rate) {
-        return "shrunk from " + run.folder() + "\nshows " + anomaly.json() + ": " + rate;
+        return "shrunk from " + run.directory() + "\nshows " + anomaly.json() + ": " + rate;
     }
 }

@@ -7,6 +7,7 @@ import io.sunder.harness.trial.TrialResult.Category;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,23 +39,14 @@ public final class CampaignHtml {
         model.put("rows", ScenarioResults.of(report.results()));
         model.put("grid", CampaignTrend.grid(trend.all()));
         model.put("unexpected", cases(report, result -> result.category() != Category.AS_EXPECTED));
-        model.put(
-                "kept",
-                cases(
-                        report,
-                        result -> result.category() == Category.AS_EXPECTED
-                                && result.directory().isPresent()));
+        Predicate<TrialResult> isKept = result -> result.directory().isPresent();
+        model.put("kept", cases(report, isKept.and(result -> result.category() == Category.AS_EXPECTED)));
         model.put("comparisons", report.comparison().stream().toList());
         // The first part of the settings is the target, which has its own column.
-        model.put(
-                "settings",
-                plan.settings().entrySet().stream()
-                        .map(entry -> Map.of(
-                                "scenario",
-                                entry.getKey(),
-                                "parts",
-                                List.of(entry.getValue().split(", ", 2))))
-                        .toList());
+        List<Map<String, Object>> settings = new ArrayList<>();
+        plan.settings()
+                .forEach((name, line) -> settings.add(Map.of("scenario", name, "parts", List.of(line.split(", ", 2)))));
+        model.put("settings", settings);
         return HtmlTemplates.render("campaign", "Sunder campaign", model);
     }
 

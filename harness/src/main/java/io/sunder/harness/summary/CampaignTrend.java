@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,21 +111,16 @@ public record CampaignTrend(List<TrendEntry> earlier, List<TrendEntry> own) {
         List<LocalDate> dates = dates(entries);
         Map<String, List<TrendEntry>> scenarios = entries.stream()
                 .collect(Collectors.groupingBy(TrendEntry::scenario, TreeMap::new, Collectors.toList()));
-        return Map.of(
-                "dates",
-                dates,
-                "scenarios",
-                scenarios.entrySet().stream()
-                        .map(each -> Map.of(
-                                "name",
-                                each.getKey(),
-                                "cells",
-                                dates.stream()
-                                        .map(date -> GridCell.of(each.getValue().stream()
-                                                .filter(entry -> entry.date().equals(date))
-                                                .toList()))
-                                        .toList()))
-                        .toList());
+        List<Map<String, Object>> rows = new ArrayList<>();
+        scenarios.forEach((name, all) -> rows.add(Map.of("name", name, "cells", cells(all, dates))));
+        return Map.of("dates", dates, "scenarios", rows);
+    }
+
+    private static List<GridCell> cells(List<TrendEntry> entries, List<LocalDate> dates) {
+        Map<LocalDate, List<TrendEntry>> byDate = entries.stream().collect(Collectors.groupingBy(TrendEntry::date));
+        return dates.stream()
+                .map(date -> GridCell.of(byDate.getOrDefault(date, List.of())))
+                .toList();
     }
 
     /** One cell of the grid. Its tone is a class in {@code page.css}. */

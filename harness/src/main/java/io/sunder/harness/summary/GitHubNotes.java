@@ -3,8 +3,6 @@ package io.sunder.harness.summary;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Category;
-import io.sunder.histories.history.IoReason;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -39,13 +37,11 @@ public final class GitHubNotes {
      */
     public static void summarize(CampaignReport report, Map<String, String> environment) {
         String file = environment.getOrDefault(SUMMARY_VARIABLE, "");
-        try {
-            if (!file.isBlank()) {
-                Files.writeString(
-                        Path.of(file), markdown(report), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-            }
-        } catch (IOException e) {
-            throw new RunException(SUMMARY_VARIABLE + " " + file + " cannot be written: " + IoReason.of(e), e);
+        if (!file.isBlank()) {
+            RunException.wrapIo(
+                    SUMMARY_VARIABLE + " " + file + " cannot be written",
+                    () -> Files.writeString(
+                            Path.of(file), markdown(report), StandardOpenOption.CREATE, StandardOpenOption.APPEND));
         }
     }
 

@@ -89,7 +89,8 @@ final class StoreHtml {
                         counts.path("ok") + " ok, " + counts.path("fail") + " failed, " + counts.path("info")
                                 + " unknown"));
         json.path("availability")
-                .forEachEntry((key, times) -> facts.put("longest outage of " + key, times.path("longest-ms") + " ms"));
+                .forEachEntry((partition, times) ->
+                        facts.put("longest outage of " + partition, times.path("longest-ms") + " ms"));
         String summary = json.path("anomalies")
                 .valueStream()
                 .filter(found -> found.path("class").asString("").equals("violation"))
@@ -133,38 +134,38 @@ final class StoreHtml {
         List<String> problems = new ArrayList<>();
         CampaignTrend known = CampaignTrend.EMPTY;
         for (Path campaign : campaigns) {
-            CampaignTrend nights;
+            CampaignTrend trend;
             try {
-                nights = CampaignTrend.read(campaign);
+                trend = CampaignTrend.read(campaign);
             } catch (RunException e) {
                 problems.add(String.valueOf(e.getMessage()));
                 continue;
             }
-            known = known.after(nights);
+            known = known.after(trend);
             FileLink link = FileLink.to(
                     store.relativize(campaign.resolve(CampaignHtml.FILE)),
                     store.resolveSibling("").relativize(campaign).toString());
-            nights.own().stream()
+            trend.own().stream()
                     .findFirst()
-                    .ifPresent(night -> days.computeIfAbsent(night.date(), StoreDay::new)
+                    .ifPresent(entry -> days.computeIfAbsent(entry.date(), StoreDay::new)
                             .campaigns
-                            .add(Map.of("link", link, "cell", GridCell.of(nights.own()))));
+                            .add(Map.of("link", link, "cell", GridCell.of(trend.own()))));
         }
         List<TrendEntry> all = new ArrayList<>(known.all());
         for (RunDirectory run : runs) {
             StoredRun stored = read(run);
             int ok = stored.verdict.equals("valid") ? 1 : 0;
             int failed = stored.verdict.equals("invalid") ? 1 : 0;
-            TrendEntry night = new TrendEntry(
+            TrendEntry entry = new TrendEntry(
                     run.startTime(),
                     String.valueOf(run.path().resolveSibling("").getFileName()),
                     ok,
                     failed,
                     1 - ok - failed);
-            days.computeIfAbsent(night.date(), StoreDay::new).runs.add(stored);
+            days.computeIfAbsent(entry.date(), StoreDay::new).runs.add(stored);
             if (!stored.verdict.equals("running")
                     && campaigns.stream().noneMatch(campaign -> run.path().startsWith(campaign.resolve("runs")))) {
-                all.add(night);
+                all.add(entry);
             }
         }
         return HtmlTemplates.render(
@@ -175,15 +176,10 @@ final class StoreHtml {
 
     /** Renders the progress displays of the runs in progress. */
     String live() {
-        return HtmlTemplates.render(
-                "live",
-                "Running now",
-                Map.of(
-                        "runs",
-                        runs.stream()
-                                .flatMap(run ->
-                                        run.live().map(screen -> Map.of("name", name(run), "screen", screen)).stream())
-                                .toList()));
+        List<Map<String, String>> screens = runs.stream()
+                .flatMap(run -> run.live().map(screen -> Map.of("name", name(run), "screen", screen)).stream())
+                .toList();
+        return HtmlTemplates.render("live", "Running now", Map.of("runs", screens));
     }
 
     /** Renders two runs side by side. Returns empty unless the names identify exactly two runs. */

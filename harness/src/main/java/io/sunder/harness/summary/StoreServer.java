@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -26,26 +27,11 @@ public final class StoreServer implements AutoCloseable {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String FILES = "/files/";
 
-    /**
-     * Content types by file extension. Other files are not served: node settings and {@code links.url} contain secrets.
-     */
-    private static final Map<String, String> TYPES = Map.of(
-            "html",
-            HTML,
-            "json",
-            TEXT,
-            "jsonl",
-            TEXT,
-            "yaml",
-            TEXT,
-            "log",
-            TEXT,
-            "xml",
-            TEXT,
-            "zst",
-            "application/zstd",
-            "gz",
-            "application/gzip");
+    /** The extensions of the text files that are served. Node settings and {@code links.url} contain secrets. */
+    private static final Set<String> TEXT_EXTENSIONS = Set.of("json", "jsonl", "yaml", "log", "xml");
+
+    private static final Map<String, String> OTHER_TYPES =
+            Map.of("html", HTML, "zst", "application/zstd", "gz", "application/gzip");
 
     private final Path store;
     private final HttpServer server;
@@ -94,15 +80,15 @@ public final class StoreServer implements AutoCloseable {
                 case "/" -> send(exchange, 200, HTML, new StoreHtml(store).overview());
                 case "/live" -> send(exchange, 200, HTML, new StoreHtml(store).live());
                 case "/compare" -> {
-                    Optional<String> page = new StoreHtml(store)
+                    Optional<String> html = new StoreHtml(store)
                             .compare(new QueryStringDecoder(exchange.getRequestURI())
                                     .parameters()
                                     .getOrDefault("run", List.of()));
                     send(
                             exchange,
-                            page.isPresent() ? 200 : 400,
-                            page.isPresent() ? HTML : TEXT,
-                            page.orElse("Go back and select exactly two runs."));
+                            html.isPresent() ? 200 : 400,
+                            html.isPresent() ? HTML : TEXT,
+                            html.orElse("Go back and select exactly two runs."));
                 }
                 default -> file(exchange, path);
             }
@@ -114,7 +100,8 @@ public final class StoreServer implements AutoCloseable {
     private void file(HttpExchange exchange, String path) throws IOException {
         File requested = new File(store.toFile(), path.startsWith(FILES) ? path.substring(FILES.length()) : "");
         Path file = requested.isFile() ? requested.toPath().toRealPath() : store;
-        String type = TYPES.get(file.toString().substring(file.toString().lastIndexOf('.') + 1));
+        String extension = file.toString().substring(file.toString().lastIndexOf('.') + 1);
+        String type = TEXT_EXTENSIONS.contains(extension) ? TEXT : OTHER_TYPES.get(extension);
         if (!requested.isFile() || !file.startsWith(store) || type == null) {
             send(exchange, 404, TEXT, "The file is not in the store, or may contain secrets.");
             return;

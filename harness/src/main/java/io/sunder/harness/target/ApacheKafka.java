@@ -1,6 +1,5 @@
 package io.sunder.harness.target;
 
-import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -9,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,21 +35,13 @@ public sealed interface ApacheKafka extends JvmTarget {
         return Optional.empty();
     }
 
-    /**
-     * Returns the jars of the default version's command line tools.
-     *
-     * @throws ClusterException if they cannot be downloaded
-     */
+    /** Returns the jars of the default version's tools, or throws {@link ClusterException} if a download fails. */
     static List<Path> tools(Path cacheDirectory, ClusterProgress progress) {
         return new ClassPathCache(cacheDirectory)
                 .get("tools-" + DEFAULT_VERSION, () -> new MavenClassPath(DEFAULT_VERSION, progress).resolveTools());
     }
 
-    /**
-     * Returns the jars of a kafka-clients release.
-     *
-     * @throws ClusterException if they cannot be downloaded
-     */
+    /** Returns the jars of a kafka-clients release, or throws {@link ClusterException} if a download fails. */
     static List<Path> clients(String version, Path cacheDirectory, ClusterProgress progress) {
         return new ClassPathCache(cacheDirectory)
                 .get("clients-" + version, () -> new MavenClassPath(version, progress).resolveClients());
@@ -89,20 +79,11 @@ public sealed interface ApacheKafka extends JvmTarget {
     }
 
     @Override
-    default Map<String, String> files(NodeLayout layout, Map<String, String> overrides) {
-        return KafkaConfiguration.files(layout, overrides);
-    }
-
-    @Override
     default List<String> formatArguments(NodeLayout layout, String cluster) {
         return KafkaConfiguration.formatArguments(layout, cluster);
     }
 
-    /**
-     * A release, downloaded from the user's Maven repositories.
-     *
-     * @param version such as {@code 4.4.0}
-     */
+    /** A release such as {@code 4.4.0}, downloaded from the user's Maven repositories. */
     record Release(String version) implements ApacheKafka {
         private static final Pattern VERSION = Pattern.compile("[0-9][0-9A-Za-z.+_-]*");
         private static final Pattern MAJOR_MINOR = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})(\\..*|-.*)?");
@@ -155,11 +136,7 @@ public sealed interface ApacheKafka extends JvmTarget {
         }
     }
 
-    /**
-     * A local build.
-     *
-     * @param directory the directory that contains {@code libs/*.jar}
-     */
+    /** A local build, in a directory that contains {@code libs/*.jar}. */
     record Home(Path directory) implements ApacheKafka {
         private static final Pattern SERVER =
                 Pattern.compile("kafka_2\\.[0-9]+-[0-9][^/]*(?<!-sources|-javadoc|-test)\\.jar");
@@ -191,11 +168,7 @@ public sealed interface ApacheKafka extends JvmTarget {
         public Optional<String> build() {
             CRC32 sum = new CRC32();
             for (Path jar : jarsIn(directory.resolve("libs"))) {
-                try {
-                    sum.update(Files.readAllBytes(jar));
-                } catch (IOException e) {
-                    throw new ClusterException(this + " cannot be read: " + IoReason.of(e), e);
-                }
+                sum.update(ClusterException.wrapIo(this + " cannot be read", () -> Files.readAllBytes(jar)));
             }
             return Optional.of(Long.toHexString(sum.getValue()));
         }

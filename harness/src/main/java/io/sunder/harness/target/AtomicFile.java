@@ -1,9 +1,8 @@
 package io.sunder.harness.target;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.channels.SeekableByteChannel;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,29 +24,27 @@ public final class AtomicFile {
 
     /** Writes text in UTF-8. */
     public static void write(Path file, CharSequence text) throws IOException {
-        write(file, StandardCharsets.UTF_8.encode(CharBuffer.wrap(text)));
+        replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     public static void write(Path file, byte[] content) throws IOException {
-        write(file, ByteBuffer.wrap(content));
+        replace(file, content);
     }
 
     /** Writes text that contains secrets. The file is readable only by its owner from the moment it is created. */
     public static void writePrivately(Path file, CharSequence text) throws IOException {
-        write(file, StandardCharsets.UTF_8.encode(CharBuffer.wrap(text)), PRIVATE);
+        replace(file, text.toString().getBytes(StandardCharsets.UTF_8), PRIVATE);
     }
 
-    private static void write(Path file, ByteBuffer content, FileAttribute<?>... attributes) throws IOException {
+    private static void replace(Path file, byte[] content, FileAttribute<?>... attributes) throws IOException {
         String writer =
                 ProcessHandle.current().pid() + "-" + Thread.currentThread().getId();
         Path temporary = file.resolveSibling(file.getFileName() + "." + writer + ".unfinished");
         try {
             Files.deleteIfExists(temporary);
             Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-            try (SeekableByteChannel channel = Files.newByteChannel(temporary, options, attributes)) {
-                while (content.hasRemaining()) {
-                    channel.write(content);
-                }
+            try (OutputStream out = Channels.newOutputStream(Files.newByteChannel(temporary, options, attributes))) {
+                out.write(content);
             }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {

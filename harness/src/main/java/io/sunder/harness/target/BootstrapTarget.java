@@ -21,9 +21,8 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * An existing cluster. Sunder cannot configure its nodes, so the scenario's properties are client security settings.
- *
- * @param servers {@code host:port,...}
+ * An existing cluster at {@code host:port,...}. Sunder cannot configure its nodes, so the scenario's properties are
+ * client security settings.
  */
 public record BootstrapTarget(String servers) implements Target {
     private static final String PREFIX = "bootstrap:";
@@ -99,10 +98,7 @@ public record BootstrapTarget(String servers) implements Target {
                         + "\n        check the address, and security.protocol and the other properties of the target's 'client'");
     }
 
-    /**
-     * Returns whether clients can use links. Responses must be unencrypted, and authentication must not depend on host
-     * names.
-     */
+    /** Returns whether clients can use links, which need plaintext and authentication independent of host names. */
     public static boolean allowsLinks(Map<String, String> security) {
         String protocol = security.getOrDefault("security.protocol", "PLAINTEXT");
         return protocol.equalsIgnoreCase("PLAINTEXT")

@@ -29,26 +29,14 @@ import org.apache.kafka.common.requests.MetadataResponse;
  * Queries one specific broker. An ordinary client switches to other brokers once it has metadata, so the source of its
  * responses is unknown.
  */
-public final class BrokerProbe {
+public record BrokerProbe(BrokerEndpoint endpoint, int timeoutMs) {
     private static final String CLIENT_ID = "sunder-probe";
 
     private static final int REQUEST_TIMEOUT_MS = 1000;
 
-    private final BrokerEndpoint endpoint;
-    private final int timeoutMs;
-
-    /**
-     * Creates a probe.
-     *
-     * @param timeoutMs the timeout for connecting and for each read
-     */
+    /** Creates a plaintext probe. The timeout applies to connecting and to each read. */
     public BrokerProbe(InetSocketAddress address, int timeoutMs) {
         this(BrokerEndpoint.plain(address), timeoutMs);
-    }
-
-    BrokerProbe(BrokerEndpoint endpoint, int timeoutMs) {
-        this.endpoint = endpoint;
-        this.timeoutMs = timeoutMs;
     }
 
     /**

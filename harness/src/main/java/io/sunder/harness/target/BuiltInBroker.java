@@ -3,15 +3,12 @@ package io.sunder.harness.target;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The built-in broker, which can run with planted defects. It accepts Kafka's settings and runs from the build output.
- */
+/** The built-in broker, which can have planted defects. It accepts Kafka's settings and runs from the build output. */
 public record BuiltInBroker() implements JvmTarget {
     /** The name of this target in scenarios, on the command line and in image settings. */
     public static final String NAME = "target-broker";
@@ -95,11 +92,6 @@ public record BuiltInBroker() implements JvmTarget {
     @Override
     public List<String> standaloneArguments() {
         return List.of("--override", "listeners=PLAINTEXT://:9092,CONTROLLER://localhost:0");
-    }
-
-    @Override
-    public Map<String, String> files(NodeLayout layout, Map<String, String> overrides) {
-        return KafkaConfiguration.files(layout, overrides);
     }
 
     @Override

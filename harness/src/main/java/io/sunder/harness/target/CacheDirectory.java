@@ -29,10 +29,7 @@ public final class CacheDirectory {
     private static final int WRITABLE_BY_OTHERS = 022;
     private static final String NAME = "sunder";
 
-    /**
-     * The properties that set the unpack directory of zstd, snappy and JNA. LZ4 has none, and works without native
-     * code.
-     */
+    /** The properties for the unpack directory of zstd, snappy and JNA. LZ4 has none, but needs no native code. */
     private static final List<String> NATIVE_SETTINGS =
             List.of("ZstdTempFolder", "org.xerial.snappy.tempdir", "jna.tmpdir");
 

@@ -3,7 +3,6 @@ package io.sunder.harness.target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -14,15 +13,9 @@ import org.slf4j.LoggerFactory;
  * Caches the resolved jars of a release, because Maven's resolver takes a second even without downloads. A cache file
  * has a format line followed by one absolute path per line. An entry with a missing jar counts as absent.
  */
-final class ClassPathCache {
+record ClassPathCache(Path cacheDirectory) {
     private static final Logger LOG = LoggerFactory.getLogger(ClassPathCache.class);
     private static final String FORMAT = "sunder-classpath/1";
-
-    private final Path directory;
-
-    ClassPathCache(Path cacheDirectory) {
-        this.directory = cacheDirectory.resolve("classpath");
-    }
 
     /** Returns the cached jars, or resolves and caches them. */
     List<Path> get(String version, Supplier<List<Path>> resolver) {
@@ -43,15 +36,8 @@ final class ClassPathCache {
             if (lines.size() < 2 || !lines.get(0).equals(FORMAT)) {
                 return Optional.empty();
             }
-            List<Path> jars = new ArrayList<>();
-            for (String line : lines.subList(1, lines.size())) {
-                Path jar = Path.of(line);
-                if (!Files.isReadable(jar)) {
-                    return Optional.empty();
-                }
-                jars.add(jar);
-            }
-            return Optional.of(jars);
+            List<Path> jars = lines.stream().skip(1).map(Path::of).toList();
+            return jars.stream().allMatch(Files::isReadable) ? Optional.of(jars) : Optional.empty();
         } catch (IOException e) {
             LOG.warn("cannot read {}; resolving the class path again: {}", file, e.toString());
             return Optional.empty();
@@ -60,6 +46,7 @@ final class ClassPathCache {
 
     /** Replaces an entry atomically. A failure only slows the next start, so it is logged as a warning. */
     void write(String version, List<Path> jars) {
+        Path directory = fileOf(version).getParent();
         StringBuilder lines = new StringBuilder(FORMAT).append('\n');
         jars.forEach(jar -> lines.append(jar).append('\n'));
         try {
@@ -71,6 +58,6 @@ final class ClassPathCache {
     }
 
     private Path fileOf(String version) {
-        return directory.resolve("kafka-" + version + ".txt");
+        return cacheDirectory.resolve("classpath").resolve("kafka-" + version + ".txt");
     }
 }

@@ -1,6 +1,10 @@
 package io.sunder.harness.target;
 
+import io.sunder.histories.history.IoReason;
 import io.sunder.histories.history.SunderException;
+import java.io.IOException;
+import org.apache.commons.io.function.IORunnable;
+import org.apache.commons.io.function.IOSupplier;
 
 /**
  * Thrown when a cluster cannot be run as requested. This is a harness error, never a verdict about the target. The
@@ -15,5 +19,28 @@ public class ClusterException extends SunderException {
 
     public ClusterException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** Restores the thread's interrupt status, and returns the exception for an activity such as "waiting for X". */
+    public static ClusterException interrupted(String activity, InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return new ClusterException("interrupted while " + activity, cause);
+    }
+
+    /** Returns the result of an I/O operation, or throws this exception with the message {@code failure: reason}. */
+    public static <T> T wrapIo(String failure, IOSupplier<T> operation) {
+        try {
+            return operation.get();
+        } catch (IOException e) {
+            throw new ClusterException(failure + ": " + IoReason.of(e), e);
+        }
+    }
+
+    /** Runs an I/O operation, or throws this exception with the message {@code failure: reason}. */
+    public static void wrapIo(String failure, IORunnable operation) {
+        wrapIo(failure, () -> {
+            operation.run();
+            return null;
+        });
     }
 }

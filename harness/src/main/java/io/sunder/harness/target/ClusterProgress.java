@@ -6,11 +6,7 @@ package io.sunder.harness.target;
  */
 @FunctionalInterface
 public interface ClusterProgress {
-    /**
-     * Reports one step.
-     *
-     * @param line a single line in the present tense
-     */
+    /** Reports one step, as a single line in the present tense. */
     void step(String line);
 
     /** Returns an instance that discards all messages. */

@@ -80,19 +80,15 @@ public interface JvmTarget extends Target {
         return List.of();
     }
 
-    /**
-     * Returns the arguments that run a single-node cluster on port 9092 of a container; empty if that is unsupported.
-     */
+    /** Returns the arguments that run a single-node cluster on port 9092 of a container; empty if unsupported. */
     default List<String> standaloneArguments() {
         return List.of();
     }
 
-    /**
-     * Returns a node's configuration files by name, including {@code server.properties}.
-     *
-     * @param overrides the user's settings, which take precedence
-     */
-    Map<String, String> files(NodeLayout layout, Map<String, String> overrides);
+    /** Returns a node's configuration files by name, including {@code server.properties} with the user's overrides. */
+    default Map<String, String> files(NodeLayout layout, Map<String, String> overrides) {
+        return KafkaConfiguration.files(layout, overrides);
+    }
 
     /**
      * Returns the arguments of {@code kafka-storage format}; empty if the server formats its data directory itself.
@@ -103,11 +99,7 @@ public interface JvmTarget extends Target {
         return List.of();
     }
 
-    /**
-     * Like {@link Target#parse}.
-     *
-     * @throws IllegalArgumentException also if the target is not a JVM target
-     */
+    /** Like {@link Target#parse}, but also throws {@link IllegalArgumentException} for other kinds of target. */
     static JvmTarget parse(String text) {
         return Target.parse(text)
                 .jvm()

@@ -1,14 +1,13 @@
 package io.sunder.harness.target;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 
 /**
  * Generates the configuration and format arguments of a Kafka-compatible server: addresses, defaults for a small
@@ -97,9 +96,7 @@ public final class KafkaConfiguration {
                 Map.entry("group.initial.rebalance.delay.ms", "0"));
     }
 
-    /**
-     * Returns few threads, small buffers and single-partition internal topics, so that three brokers fit on two CPUs.
-     */
+    /** Returns few threads, small buffers and single-partition internal topics, to fit three brokers on two CPUs. */
     private static Map<String, String> smallMachine(int brokers) {
         String replicas = Integer.toString(Math.min(3, brokers));
         String minimum = Integer.toString(Math.min(2, brokers));
@@ -170,10 +167,7 @@ public final class KafkaConfiguration {
      */
     public static String id(String text) {
         UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
-        ByteBuffer bytes =
-                ByteBuffer.allocate(16).putLong(hash.getMostSignificantBits()).putLong(hash.getLeastSignificantBits());
         // Clearing the top bit keeps the first Base64 digit below 32; '-' is digit 62.
-        bytes.put(0, (byte) (bytes.get(0) & 0x7f));
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
+        return new Uuid(hash.getMostSignificantBits() & Long.MAX_VALUE, hash.getLeastSignificantBits()).toString();
     }
 }

@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
  * Selects the lines of a target's server log that are kept as evidence. A pattern may match anywhere in a line.
  *
  * @param timestamp the line's time as group 1, in ISO 8601 with a zone; the message follows
- * @param role a replica changes role: groups {@code role} (Leader or Follower), {@code key}, {@code epoch},
+ * @param role a replica changes role: groups {@code role} (Leader or Follower), {@code partition}, {@code epoch},
  *     {@code leo}, {@code hw}
- * @param truncation a log is truncated: groups {@code key}, {@code to}, and optionally {@code from}
+ * @param truncation a log is truncated: groups {@code partition}, {@code to}, and optionally {@code from}
  * @param important other lines that are always kept
  * @param warning lines that are kept at most once a second if they differ only in numbers
  */
@@ -40,9 +40,9 @@ public record LogPatterns(Pattern timestamp, Pattern role, Pattern truncation, P
     public static final LogPatterns KAFKA = new LogPatterns(
             Pattern.compile("^\\[(\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z)\\] "),
             Pattern.compile(
-                    "(?<role>Leader|Follower) (?<key>\\S+) (?:with topic id \\S+ )?starts at leader epoch (?<epoch>\\d{1,9}) from offset (?<leo>\\d{1,18}) .*?high watermark (?<hw>\\d{1,18})"),
+                    "(?<role>Leader|Follower) (?<partition>\\S+) (?:with topic id \\S+ )?starts at leader epoch (?<epoch>\\d{1,9}) from offset (?<leo>\\d{1,18}) .*?high watermark (?<hw>\\d{1,18})"),
             Pattern.compile(
-                    "[Pp]artition[= ](?<key>[\\w.-]+)[, ].*\\] Truncating to offset (?<to>\\d{1,18})(?: from log end offset (?<from>\\d{1,18}))?"),
+                    "[Pp]artition[= ](?<partition>[\\w.-]+)[, ].*\\] Truncating to offset (?<to>\\d{1,18})(?: from log end offset (?<from>\\d{1,18}))?"),
             Pattern.compile(String.join("|", IMPORTANT_IN_KAFKA)),
             Pattern.compile("\\] (?:WARN|ERROR) "));
 

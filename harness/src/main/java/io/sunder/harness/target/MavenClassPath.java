@@ -28,7 +28,7 @@ import org.eclipse.aether.util.graph.visitor.PreorderNodeListGenerator;
 
 /**
  * Resolves a Kafka release as Maven would, with the user's settings, mirrors, credentials, local repository and offline
- * mode.
+ * mode. Throws {@link ClusterException} if the version is unknown or a download fails.
  */
 final class MavenClassPath {
     /** Used only for releases that do not depend on Log4j 2. */
@@ -57,11 +57,7 @@ final class MavenClassPath {
         this.settings = settings.transferListener(downloads).build();
     }
 
-    /**
-     * Returns the jars of the server, its runtime dependencies and a logging backend.
-     *
-     * @throws ClusterException if the version is unknown or a download fails
-     */
+    /** Returns the jars of the server, its runtime dependencies and a logging backend. */
     List<Path> resolve() {
         progress.step("resolving kafka:" + version);
         try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
@@ -74,11 +70,7 @@ final class MavenClassPath {
         }
     }
 
-    /**
-     * Returns the jars of the command line tools and their runtime dependencies, except Kafka Connect.
-     *
-     * @throws ClusterException if a download fails
-     */
+    /** Returns the jars of the command line tools and their runtime dependencies, except Kafka Connect. */
     List<Path> resolveTools() {
         progress.step("resolving the tools of kafka:" + version);
         try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
@@ -86,19 +78,12 @@ final class MavenClassPath {
         }
     }
 
-    /**
-     * Returns the jars of kafka-clients and of a logger that writes to standard error.
-     *
-     * @throws ClusterException if a download fails
-     */
+    /** Returns the jars of kafka-clients and of a logger that writes to standard error. */
     List<Path> resolveClients() {
         progress.step("resolving kafka-clients " + version);
         try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
-            return fetch(
-                    maven,
-                    collect(
-                            maven,
-                            List.of("org.slf4j:slf4j-simple:1.7.36", "org.apache.kafka:kafka-clients:" + version)));
+            List<String> roots = List.of("org.slf4j:slf4j-simple:1.7.36", "org.apache.kafka:kafka-clients:" + version);
+            return fetch(maven, collect(maven, roots));
         } catch (ClusterException e) {
             throw new ClusterException(
                     "kafka-clients " + version
@@ -111,12 +96,10 @@ final class MavenClassPath {
     /** Returns the source jars of the broker, storage and controller. Reports a failure and returns an empty list. */
     List<Path> resolveSources() {
         try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
-            return fetch(
-                    maven,
-                    Stream.of("kafka_2.13", "kafka-storage", "kafka-metadata")
-                            .<Artifact>map(
-                                    name -> new DefaultArtifact("org.apache.kafka", name, "sources", "jar", version))
-                            .toList());
+            List<Artifact> sources = Stream.of("kafka_2.13", "kafka-storage", "kafka-metadata")
+                    .<Artifact>map(name -> new DefaultArtifact("org.apache.kafka", name, "sources", "jar", version))
+                    .toList();
+            return fetch(maven, sources);
         } catch (ClusterException e) {
             progress.step("the sources of kafka:" + version + " cannot be fetched");
             return List.of();
@@ -130,8 +113,7 @@ final class MavenClassPath {
         try {
             maven.repositorySystem().resolveArtifact(maven.repositorySystemSession(), request);
         } catch (ArtifactResolutionException e) {
-            boolean offline = maven.repositorySystemSession().isOffline();
-            if (offline) {
+            if (maven.repositorySystemSession().isOffline()) {
                 throw new ClusterException(
                         "kafka:" + version + " is not in the local Maven repository " + localRepository(maven)
                                 + " and Maven is set to work offline; go online once, or name an unpacked build with"

@@ -47,11 +47,7 @@ public record NodeLayout(
         }
     }
 
-    /**
-     * A listener of a node.
-     *
-     * @param advertised the {@code host:port} that peers connect to
-     */
+    /** A listener of a node, and the {@code host:port} that its peers connect to. */
     public record NodeListener(Purpose purpose, int port, String advertised) {}
 
     /** A controller and the port on which all nodes reach it by host name. */

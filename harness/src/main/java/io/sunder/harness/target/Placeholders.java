@@ -12,27 +12,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Substitutes the placeholders of a target file for one node. See {@code docs/reference/target-file.md}. */
-final class Placeholders {
+/**
+ * Substitutes the placeholders of a target file for one node. See {@code docs/reference/target-file.md}.
+ *
+ * @param values the values of this node
+ * @param lists the values of each node in the lists {@code peers} and {@code controllers}
+ */
+record Placeholders(Map<String, String> values, Map<String, List<Map<String, String>>> lists) {
     private static final Pattern LIST = Pattern.compile("(peers|controllers): (.*)", Pattern.DOTALL);
     private static final Pattern IN_LIST = Pattern.compile("\\$([a-z][a-z0-9_]*(?:\\.host|\\.port)?)");
     private static final String ENVIRONMENT = "env.";
     static final String PROPERTY = "property.";
 
-    private final Map<String, String> values;
-    private final Map<String, List<Map<String, String>>> lists;
-
-    /** Takes the node's own values, and the values of each node in the lists {@code peers} and {@code controllers}. */
-    Placeholders(Map<String, String> values, Map<String, List<Map<String, String>>> lists) {
-        this.values = values;
-        this.lists = lists;
-    }
-
-    /**
-     * Returns the text with all placeholders substituted.
-     *
-     * @throws ScenarioException with the template's position, if a placeholder is unknown or unterminated
-     */
+    /** Substitutes all placeholders, or throws {@link ScenarioException} if one is unknown or unterminated. */
     String fill(YamlValue template) {
         return fill(template.text(), template);
     }

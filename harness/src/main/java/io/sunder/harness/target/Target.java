@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  * <p>Targets are values: equal targets are the same program. {@link #parse} accepts the result of {@code toString}.
  */
 public interface Target {
-
     /** The condition under which a partition counts as recovered. */
     enum RecoveryCriterion {
         /** The partition has a leader, and every replica is in sync. */
@@ -47,10 +46,10 @@ public interface Target {
                                 text.split(":", 2)[0],
                                 Stream.concat(
                                                 Stream.of("kafka", "kafka-home", BuiltInBroker.NAME, "bootstrap"),
-                                                TargetFile.SHIPPED.stream())
+                                                TargetFile.BUNDLED.stream())
                                         .toList())
                         + "expected kafka, kafka:VERSION, kafka-home:DIRECTORY, target-broker, bootstrap:HOST:PORT, FILE.yaml, "
-                        + String.join(", ", TargetFile.SHIPPED)));
+                        + String.join(", ", TargetFile.BUNDLED)));
     }
 
     /**
@@ -74,9 +73,7 @@ public interface Target {
         return Optional.empty();
     }
 
-    /**
-     * Returns the topology for the requested node counts. Targets without controller nodes ignore {@code controllers}.
-     */
+    /** Returns the topology for the node counts. Targets without controller nodes ignore {@code controllers}. */
     Topology topology(int brokers, int controllers);
 
     default RecoveryCriterion recoveryCriterion() {
@@ -120,11 +117,7 @@ public interface Target {
      */
     Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, InetSocketAddress> listener);
 
-    /**
-     * Validates the number of controllers.
-     *
-     * @throws ClusterException if the target does not support that many
-     */
+    /** Throws {@link ClusterException} if the target does not support this number of controllers. */
     default void requireControllers(int count) {}
 
     /** Returns the unsupported client features, out of {@code transactions} and {@code share groups}. */

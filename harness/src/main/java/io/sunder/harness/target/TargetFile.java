@@ -39,7 +39,7 @@ import org.apache.kafka.common.utils.Utils;
  */
 public final class TargetFile implements Target {
     /** The target files bundled with Sunder. Each name is a valid target. */
-    public static final List<String> SHIPPED = List.of("kfake", "tansu", "tansu-s3", "redpanda", "automq");
+    public static final List<String> BUNDLED = List.of("kfake", "tansu", "tansu-s3", "redpanda", "automq");
 
     /** Faults that need no knowledge of the program, or that the cluster itself rejects if they are unsupported. */
     private static final List<String> DEFAULT_FAULTS = List.of(
@@ -111,7 +111,7 @@ public final class TargetFile implements Target {
     /** Loads a bundled file by name, or a path that ends in {@code .yaml}; empty for anything else. */
     static Optional<Target> parse(String named) {
         try {
-            if (SHIPPED.contains(named)) {
+            if (BUNDLED.contains(named)) {
                 try (InputStream in = Objects.requireNonNull(TargetFile.class.getResourceAsStream(named + ".yaml"))) {
                     return Optional.of(new TargetFile(named, new String(in.readAllBytes(), StandardCharsets.UTF_8)));
                 }
@@ -133,14 +133,13 @@ public final class TargetFile implements Target {
     /** Returns the entries of a mapping whose keys become placeholders. */
     private static Map<String, YamlValue> named(YamlValue mapping, int max) {
         Map<String, YamlValue> entries = mapping.map();
-        entries.keySet().stream()
-                .filter(NAME.asMatchPredicate().negate())
-                .findFirst()
-                .ifPresent(key -> {
-                    throw mapping.key(key)
-                            .error(
-                                    "a name of lower-case letters, digits and '_' that is not already a placeholder was expected");
-                });
+        for (String key : entries.keySet()) {
+            if (!NAME.matcher(key).matches()) {
+                throw mapping.key(key)
+                        .error("a name of lower-case letters, digits and '_' that is not already a placeholder"
+                                + " was expected");
+            }
+        }
         if (entries.isEmpty() || entries.size() > max) {
             throw mapping.error("1 to " + max + " entries were expected");
         }
@@ -180,13 +179,10 @@ public final class TargetFile implements Target {
     private List<Port> ports(Node node) {
         Entries section = sectionOf(node);
         if (node.role() == Node.Role.SERVICE && !section.has("ports")) {
-            return List.of(new Port(
-                    "port",
-                    Purpose.INTERNAL,
-                    0,
-                    section.find("port").stream()
-                            .mapToInt(port -> port.integer(1, 65_535))
-                            .findFirst()));
+            OptionalInt fixed = section.find("port").stream()
+                    .mapToInt(port -> port.integer(1, 65_535))
+                    .findFirst();
+            return List.of(new Port("port", Purpose.INTERNAL, 0, fixed));
         }
         List<Port> ports = new ArrayList<>();
         named(section.required("ports"), MAX_PORTS).forEach((port, scalar) -> {
@@ -195,11 +191,8 @@ public final class TargetFile implements Target {
             if (!first && (purpose == Purpose.CLIENT || purpose == Purpose.DIRECT)) {
                 throw scalar.error("a broker can have only one such port");
             }
-            ports.add(new Port(
-                    port,
-                    purpose,
-                    first ? purpose.slot() : Purpose.values().length + ports.size(),
-                    OptionalInt.empty()));
+            int slot = first ? purpose.slot() : Purpose.values().length + ports.size();
+            ports.add(new Port(port, purpose, slot, OptionalInt.empty()));
         });
         if (node.isBroker() && ports.stream().noneMatch(port -> port.purpose() == Purpose.CLIENT)) {
             throw section.required("ports").error("a port for clients was expected, as in {kafka: client}");
@@ -208,11 +201,8 @@ public final class TargetFile implements Target {
     }
 
     private static Purpose purpose(Node node, YamlValue scalar) {
-        Map<String, Purpose> known = new TreeMap<>(Map.of(
-                "own",
-                Purpose.OWN,
-                "peer",
-                node.role() == Node.Role.CONTROLLER ? Purpose.CONTROLLER : Purpose.INTERNAL));
+        Purpose peer = node.role() == Node.Role.CONTROLLER ? Purpose.CONTROLLER : Purpose.INTERNAL;
+        Map<String, Purpose> known = new TreeMap<>(Map.of("own", Purpose.OWN, "peer", peer));
         if (node.isBroker()) {
             known.putAll(Map.of("client", Purpose.CLIENT, "direct", Purpose.DIRECT));
         }
@@ -237,46 +227,36 @@ public final class TargetFile implements Target {
         values.put("cluster", KafkaConfiguration.id(cluster));
         values.put("properties", KafkaConfiguration.text(properties));
         properties.forEach((key, value) -> values.put(Placeholders.PROPERTY + key, value));
-        Function<Node.Role, List<Map<String, String>>> valuesByRole = role -> all.stream()
-                .filter(other -> other.node().role() == role)
+        for (Map<String, String> service : values(all, Node.Role.SERVICE)) {
+            service.forEach((key, value) -> values.put(service.get("host") + "." + key, value));
+        }
+        Map<String, List<Map<String, String>>> lists =
+                Map.of("peers", values(all, Node.Role.BROKER), "controllers", values(all, Node.Role.CONTROLLER));
+        return NodeRecipe.read(sectionOf(layout.node()), new Placeholders(values, lists), layout);
+    }
+
+    private List<Map<String, String>> values(List<NodeLayout> all, Node.Role role) {
+        return all.stream()
+                .filter(layout -> layout.node().role() == role)
                 .map(this::values)
                 .toList();
-        valuesByRole
-                .apply(Node.Role.SERVICE)
-                .forEach(
-                        service -> service.forEach((key, value) -> values.put(service.get("host") + "." + key, value)));
-        return NodeRecipe.read(
-                sectionOf(layout.node()),
-                new Placeholders(
-                        values,
-                        Map.of(
-                                "peers",
-                                valuesByRole.apply(Node.Role.BROKER),
-                                "controllers",
-                                valuesByRole.apply(Node.Role.CONTROLLER))),
-                layout);
     }
 
     /** Returns the placeholder values of a node that other nodes can also refer to. */
     private Map<String, String> values(NodeLayout layout) {
         Node node = layout.node();
-        Map<String, String> values = new HashMap<>(Map.of(
-                "id",
-                Integer.toString(id(node)),
-                "number",
-                Integer.toString(node.id()),
-                "host",
-                node.name(),
-                "address",
-                layout.address()));
+        Map<String, String> values = new HashMap<>();
+        values.put("id", Integer.toString(id(node)));
+        values.put("number", Integer.toString(node.id()));
+        values.put("host", node.name());
+        values.put("address", layout.address());
         Iterator<Port> ports = ports(node).iterator();
         for (NodeLayout.NodeListener listener : layout.listeners()) {
             values.put(ports.next().name(), Integer.toString(listener.port()));
             if (listener.purpose() == Purpose.CLIENT || listener.purpose() == Purpose.DIRECT) {
-                values.put(YamlValue.keyword(listener.purpose()) + ".host", Utils.getHost(listener.advertised()));
-                values.put(
-                        YamlValue.keyword(listener.purpose()) + ".port",
-                        String.valueOf(Utils.getPort(listener.advertised())));
+                String prefix = YamlValue.keyword(listener.purpose());
+                values.put(prefix + ".host", Utils.getHost(listener.advertised()));
+                values.put(prefix + ".port", String.valueOf(Utils.getPort(listener.advertised())));
             }
         }
         return values;
@@ -289,17 +269,12 @@ public final class TargetFile implements Target {
     /** Returns a recipe for one node of each kind, with dummy addresses. */
     public Map<Node, NodeRecipe> samples() {
         List<NodeLayout> layouts = new ArrayList<>();
-        topology(1, 1)
-                .ports()
-                .forEach((node, ports) -> layouts.add(new NodeLayout(
-                        node,
-                        "/node/data",
-                        "127.0.0.1",
-                        ports.stream()
-                                .map(port -> new NodeLayout.NodeListener(port.purpose(), 1, "127.0.0.1:1"))
-                                .toList(),
-                        List.of(),
-                        1)));
+        topology(1, 1).ports().forEach((node, ports) -> {
+            List<NodeLayout.NodeListener> listeners = ports.stream()
+                    .map(port -> new NodeLayout.NodeListener(port.purpose(), 1, "127.0.0.1:1"))
+                    .toList();
+            layouts.add(new NodeLayout(node, "/node/data", "127.0.0.1", listeners, List.of(), 1));
+        });
         Map<Node, NodeRecipe> recipes = new LinkedHashMap<>();
         layouts.forEach(layout -> recipes.put(layout.node(), recipe(layout, layouts, Map.of(), "")));
         return recipes;
@@ -321,12 +296,9 @@ public final class TargetFile implements Target {
                             broker, broker + " lists the brokers " + known + ", and " + expected + " were expected"));
                 }
             } catch (IOException e) {
-                return Optional.of(new NotReady(
-                        broker,
-                        broker + " does not respond to Metadata at " + BrokerEndpoint.plain(listener.apply(broker))
-                                + " ("
-                                + e.getMessage() + "); does " + source
-                                + " make it listen on ${address} and its port?"));
+                String reason = broker + " does not respond to Metadata at " + text(listener.apply(broker)) + " ("
+                        + e.getMessage() + "); does " + source + " make it listen on ${address} and its port?";
+                return Optional.of(new NotReady(broker, reason));
             }
         }
         return Optional.empty();

@@ -45,15 +45,8 @@ public record Topology(Map<Node, List<Port>> ports, boolean oneProcess) {
     /** Returns a topology with Kafka's listeners on the given nodes. */
     public static Topology ofKafka(List<Node> nodes) {
         Map<Node, List<Port>> ports = new LinkedHashMap<>();
-        for (Node node : nodes) {
-            ports.put(
-                    node,
-                    node.isBroker()
-                            ? Stream.of(Purpose.INTERNAL, Purpose.CLIENT, Purpose.DIRECT)
-                                    .map(Port::of)
-                                    .toList()
-                            : List.of(Port.of(Purpose.CONTROLLER)));
-        }
+        List<Port> brokerPorts = List.of(Port.of(Purpose.INTERNAL), Port.of(Purpose.CLIENT), Port.of(Purpose.DIRECT));
+        nodes.forEach(node -> ports.put(node, node.isBroker() ? brokerPorts : List.of(Port.of(Purpose.CONTROLLER))));
         return new Topology(ports, false);
     }
 

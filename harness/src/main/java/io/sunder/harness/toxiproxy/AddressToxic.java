@@ -13,11 +13,9 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -38,9 +36,7 @@ record AddressToxic(String addresses) implements Toxic.Attributes {
         });
     }
 
-    /**
-     * Rewrites a size-prefixed response. Returns it unchanged if no address matches or kafka-clients cannot parse it.
-     */
+    /** Rewrites a size-prefixed response. Returns it unchanged if no address matches or it cannot be parsed. */
     ByteBuffer rewritten(RequestHead request, ByteBuffer frame) {
         try {
             RequestHeader header = new RequestHeader(
@@ -48,76 +44,54 @@ record AddressToxic(String addresses) implements Toxic.Attributes {
             ApiMessage body = AbstractResponse.parseResponse(
                             frame.duplicate().position(Integer.BYTES).slice(), header)
                     .data();
-            boolean changed = false;
-            for (AddressField field : fields(header.apiKey(), body).toList()) {
-                changed |= rewrite(field);
-            }
-            return changed
-                    ? InjectedError.withSizePrefix(RequestUtils.serialize(
-                            header.toResponseHeader().data(),
-                            header.toResponseHeader().headerVersion(),
-                            body,
-                            request.version()))
-                    : frame;
+            return rewrite(body) ? InjectedError.withSizePrefix(InjectedError.serializeResponse(header, body)) : frame;
         } catch (RuntimeException unreadable) {
             return frame;
         }
     }
 
-    private record AddressField(String host, int port, Consumer<String> setHost, IntConsumer setPort) {}
-
-    private static java.util.stream.Stream<AddressField> fields(ApiKeys api, ApiMessage body) {
-        return switch (api) {
-            case METADATA ->
-                ((MetadataResponseData) body)
-                        .brokers().stream()
-                                .map(endpoint -> new AddressField(
-                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
-            case DESCRIBE_CLUSTER ->
-                ((DescribeClusterResponseData) body)
-                        .brokers().stream()
-                                .map(endpoint -> new AddressField(
-                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
-            case PRODUCE ->
-                ((ProduceResponseData) body)
-                        .nodeEndpoints().stream()
-                                .map(endpoint -> new AddressField(
-                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
-            case FETCH ->
-                ((FetchResponseData) body)
-                        .nodeEndpoints().stream()
-                                .map(endpoint -> new AddressField(
-                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
-            case SHARE_FETCH ->
-                ((ShareFetchResponseData) body)
-                        .nodeEndpoints().stream()
-                                .map(endpoint -> new AddressField(
-                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
-            case SHARE_ACKNOWLEDGE ->
-                ((ShareAcknowledgeResponseData) body)
-                        .nodeEndpoints().stream()
-                                .map(endpoint -> new AddressField(
-                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
-
-            case FIND_COORDINATOR -> {
-                var found = (FindCoordinatorResponseData) body;
-                yield found.coordinators().isEmpty()
-                        ? java.util.stream.Stream.of(
-                                new AddressField(found.host(), found.port(), found::setHost, found::setPort))
-                        : found.coordinators().stream()
-                                .map(endpoint -> new AddressField(
-                                        endpoint.host(), endpoint.port(), endpoint::setHost, endpoint::setPort));
+    /** Rewrites all addresses in a response, and returns whether any has changed. */
+    private boolean rewrite(ApiMessage body) {
+        boolean changed = false;
+        if (body instanceof MetadataResponseData data) {
+            for (var node : data.brokers()) {
+                changed |= rewrite(node.host(), node.port(), node::setHost, node::setPort);
             }
-            default -> java.util.stream.Stream.empty();
-        };
+        } else if (body instanceof DescribeClusterResponseData data) {
+            for (var node : data.brokers()) {
+                changed |= rewrite(node.host(), node.port(), node::setHost, node::setPort);
+            }
+        } else if (body instanceof ProduceResponseData data) {
+            for (var node : data.nodeEndpoints()) {
+                changed |= rewrite(node.host(), node.port(), node::setHost, node::setPort);
+            }
+        } else if (body instanceof FetchResponseData data) {
+            for (var node : data.nodeEndpoints()) {
+                changed |= rewrite(node.host(), node.port(), node::setHost, node::setPort);
+            }
+        } else if (body instanceof ShareFetchResponseData data) {
+            for (var node : data.nodeEndpoints()) {
+                changed |= rewrite(node.host(), node.port(), node::setHost, node::setPort);
+            }
+        } else if (body instanceof ShareAcknowledgeResponseData data) {
+            for (var node : data.nodeEndpoints()) {
+                changed |= rewrite(node.host(), node.port(), node::setHost, node::setPort);
+            }
+        } else if (body instanceof FindCoordinatorResponseData data) {
+            changed = data.coordinators().isEmpty() && rewrite(data.host(), data.port(), data::setHost, data::setPort);
+            for (var node : data.coordinators()) {
+                changed |= rewrite(node.host(), node.port(), node::setHost, node::setPort);
+            }
+        }
+        return changed;
     }
 
-    private boolean rewrite(AddressField field) {
-        String prefix = Utils.formatAddress(field.host, field.port) + "=";
+    private boolean rewrite(String host, int port, Consumer<String> setHost, IntConsumer setPort) {
+        String prefix = Utils.formatAddress(host, port) + "=";
         for (String pair : addresses.split(",", -1)) {
             if (pair.startsWith(prefix)) {
-                field.setHost.accept(Utils.getHost(pair.substring(prefix.length())));
-                field.setPort.accept(Utils.getPort(pair.substring(prefix.length())));
+                setHost.accept(Utils.getHost(pair.substring(prefix.length())));
+                setPort.accept(Utils.getPort(pair.substring(prefix.length())));
                 return true;
             }
         }

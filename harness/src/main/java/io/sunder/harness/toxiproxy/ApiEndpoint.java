@@ -44,8 +44,8 @@ final class ApiEndpoint extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
 
         /** Returns a JSON error with the content type text/plain, as Toxiproxy does. */
-        static Response error(int status, Object value) {
-            return plain(status, ApiJson.write(value));
+        static Response error(int status, String message) {
+            return plain(status, ApiJson.write(new ErrorJson(message, status)));
         }
 
         static Response plain(int status, String line) {
@@ -56,6 +56,8 @@ final class ApiEndpoint extends SimpleChannelInboundHandler<FullHttpRequest> {
             return new Response(status, "", "");
         }
     }
+
+    private record ErrorJson(String error, int status) {}
 
     ApiEndpoint(ApiGuard guard, ToxiproxyApi api, Executor control) {
         this.guard = guard;
@@ -75,7 +77,7 @@ final class ApiEndpoint extends SimpleChannelInboundHandler<FullHttpRequest> {
                         message.content().toString(StandardCharsets.UTF_8)));
         try {
             control.execute(
-                    () -> respond(context, request.map(api::handle).orElseGet(ToxiproxyApi::refusal), keepAlive));
+                    () -> respond(context, request.map(api::handle).orElseGet(ToxiproxyApi::forbidden), keepAlive));
         } catch (RejectedExecutionException shuttingDown) {
             ProxiedConnection.close(context);
         }

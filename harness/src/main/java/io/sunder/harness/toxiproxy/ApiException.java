@@ -19,8 +19,4 @@ final class ApiException extends Exception {
     int status() {
         return status;
     }
-
-    String text() {
-        return String.valueOf(getMessage());
-    }
 }

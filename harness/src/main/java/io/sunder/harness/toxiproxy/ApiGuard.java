@@ -20,29 +20,29 @@ final class ApiGuard {
     private static final Pattern PATH = Pattern.compile("/([^/?:]*)(?::\\d+)?(/[^?]*)?(?:\\?.*)?");
 
     private final byte[] token;
-    private final BindScope reach;
+    private final BindScope bindScope;
 
     /**
      * Takes the token that must start every path. Only a loopback engine checks the Host header, because the external
      * names and ports of other engines are unknown.
      */
-    ApiGuard(String token, BindScope reach) {
+    ApiGuard(String token, BindScope bindScope) {
         if (token.isEmpty()) {
             throw new IllegalArgumentException("the token must not be empty");
         }
         this.token = token.getBytes(StandardCharsets.UTF_8);
-        this.reach = reach;
+        this.bindScope = bindScope;
     }
 
     /**
-     * Returns the path after the token; empty if the request must be rejected with {@link ToxiproxyApi#refusal}.
+     * Returns the path after the token; empty if the request must be rejected with {@link ToxiproxyApi#forbidden}.
      *
      * @param localAddress the address on which the request was received
      */
     Optional<String> path(HttpRequest request, InetSocketAddress localAddress) {
         HttpHeaders headers = request.headers();
         boolean fromBrowser = headers.contains(HttpHeaderNames.ORIGIN) || headers.contains("sec-fetch-site");
-        boolean validHost = reach == BindScope.ANYWHERE
+        boolean validHost = bindScope == BindScope.ANYWHERE
                 || headers.getAll(HttpHeaderNames.HOST).equals(List.of(EngineAddress.hostAndPort(localAddress)));
         Matcher path = PATH.matcher(request.uri());
         boolean validToken =

@@ -53,10 +53,10 @@ final class ApiJson {
         }
         ObjectNode fields = MAPPER.valueToTree(before);
         for (String name : List.copyOf(fields.propertyNames())) {
-            JsonNode given = field(object, name);
-            if (!given.isNull()) {
-                requireSameType(path + name, fields.get(name), given);
-                fields.set(name, given);
+            JsonNode value = field(object, name);
+            if (!value.isNull()) {
+                requireSameType(path + name, fields.get(name), value);
+                fields.set(name, value);
             }
         }
         @SuppressWarnings("unchecked")
@@ -64,20 +64,20 @@ final class ApiJson {
         return MAPPER.treeToValue(fields, type);
     }
 
-    private static void requireSameType(String name, JsonNode before, JsonNode given) throws ApiException {
-        boolean integral = given.isIntegralNumber() && given.canConvertToLong();
+    private static void requireSameType(String name, JsonNode before, JsonNode value) throws ApiException {
+        boolean integral = value.isIntegralNumber() && value.canConvertToLong();
         String expected = "";
-        if (before.isString() && !given.isString()) {
+        if (before.isString() && !value.isString()) {
             expected = "a string";
-        } else if (before.isBoolean() && !given.isBoolean()) {
+        } else if (before.isBoolean() && !value.isBoolean()) {
             expected = "true or false";
         } else if (before.isIntegralNumber() && !integral) {
             expected = "a whole number";
-        } else if (before.isNumber() && !given.isNumber()) {
+        } else if (before.isNumber() && !value.isNumber()) {
             expected = "a number";
         }
         if (!expected.isEmpty()) {
-            throw ApiException.badBody(name + " must be " + expected + ", not " + describe(given));
+            throw ApiException.badBody(name + " must be " + expected + ", not " + describe(value));
         }
     }
 

@@ -20,25 +20,25 @@ record BandwidthToxic(long rate) implements Toxic.Attributes {
 
     private final class Throttling extends HoldingStage {
         private final long bytesPerMs = rate;
-        private long paidUntilNanos;
+        private long busyUntilNanos;
 
         Throttling(Flow flow, ToxicMeter meter) {
             super(flow, meter, CAPACITY_BYTES);
-            this.paidUntilNanos = flow.nowNanos();
+            this.busyUntilNanos = flow.nowNanos();
         }
 
         @Override
         long dueNanos(long arrivedNanos) {
             if (isEmpty()) {
                 // Idle time earns no credit. A late timer does, or the actual rate would be too low.
-                paidUntilNanos = Math.max(paidUntilNanos, arrivedNanos);
+                busyUntilNanos = Math.max(busyUntilNanos, arrivedNanos);
             }
             return arrivedNanos;
         }
 
         @Override
         long readyNanos(Held oldest, long nowNanos) {
-            return bytesPerMs <= 0 ? nowNanos + NEVER_NANOS : paidUntilNanos + costNanos(pieceBytes(oldest.bytes()));
+            return bytesPerMs <= 0 ? nowNanos + NEVER_NANOS : busyUntilNanos + costNanos(pieceBytes(oldest.bytes()));
         }
 
         @Override
@@ -49,7 +49,7 @@ record BandwidthToxic(long rate) implements Toxic.Attributes {
 
         @Override
         void onForwarded(int bytes, long nowNanos) {
-            paidUntilNanos += costNanos(bytes);
+            busyUntilNanos += costNanos(bytes);
         }
 
         private long costNanos(int bytes) {

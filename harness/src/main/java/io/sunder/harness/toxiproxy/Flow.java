@@ -16,6 +16,7 @@ import java.util.random.RandomGenerator;
  */
 final class Flow {
     private final ProxiedConnection connection;
+    private final Stream direction;
     private final Channel source;
     private final TrafficCounters.Bytes counters;
     private final RandomGenerator random;
@@ -36,23 +37,24 @@ final class Flow {
      */
     private record ToxicStage(Toxic toxic, boolean acts, FlowStage stage) {}
 
-    /** Creates the client-to-server flow if {@code requests} is true. Both flows share the protocol state. */
+    /** Both flows of a connection share the protocol state. */
     Flow(
             ProxiedConnection connection,
             Channel source,
             DuplexChannel target,
-            TrafficCounters.Bytes counters,
+            TrafficCounters counters,
             RandomGenerator random,
-            boolean requests,
+            Stream direction,
             ProtocolState protocolState) {
         this.connection = connection;
         this.source = source;
-        this.counters = counters;
+        this.direction = direction;
+        this.counters = counters.of(direction);
         this.random = random;
         this.protocolState = protocolState;
         this.sink = new Sink(target);
         this.frameQueue = new FrameQueue(this);
-        this.frames = new FrameStage(this, protocolState, requests, frameQueue);
+        this.frames = new FrameStage(this, protocolState, direction == Stream.UPSTREAM, frameQueue);
         frameQueue.setNext(sink);
     }
 
@@ -131,7 +133,9 @@ final class Flow {
     }
 
     /** Updates the stages to match the proxy's toxics for this direction. */
-    void reconcile(List<Toxic> toxics) {
+    void reconcile(List<Toxic> all) {
+        List<Toxic> toxics =
+                all.stream().filter(toxic -> toxic.direction() == direction).toList();
         removeStagesOfOtherThan(toxics);
         for (int i = 0; i < toxics.size(); i++) {
             Toxic toxic = toxics.get(i);

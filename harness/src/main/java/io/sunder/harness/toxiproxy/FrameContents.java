@@ -38,11 +38,7 @@ final class FrameContents {
             return sameId || (!topic.isEmpty() && topic.equals(other.topic));
         }
 
-        /**
-         * Parses a name such as {@code orders-0}.
-         *
-         * @throws IllegalArgumentException if the name is malformed
-         */
+        /** Parses a name such as {@code orders-0}; throws {@link IllegalArgumentException} if it is malformed. */
         static Partition parse(String name, String id) {
             Uuid topicId = id.isEmpty() ? Uuid.ZERO_UUID : Uuid.fromString(id);
             int dash = name.lastIndexOf('-');
@@ -76,17 +72,25 @@ final class FrameContents {
             ResponseHeader.parse(frame, api.responseHeaderVersion(version));
         }
         ByteBufferAccessor body = new ByteBufferAccessor(frame);
-        return switch (api) {
-            case FETCH ->
-                isRequest
-                        ? fetched(new FetchRequestData(body, version))
-                        : fetched(new FetchResponseData(body, version));
-            case PRODUCE ->
-                isRequest
-                        ? produced(new ProduceRequestData(body, version))
-                        : produced(new ProduceResponseData(body, version));
-            default -> List.of();
-        };
+        List<Partition> found = new ArrayList<>();
+        if (api == ApiKeys.FETCH && isRequest) {
+            for (var topic : new FetchRequestData(body, version).topics()) {
+                topic.partitions().forEach(one -> add(found, topic.topic(), topic.topicId(), one.partition()));
+            }
+        } else if (api == ApiKeys.FETCH) {
+            for (var topic : new FetchResponseData(body, version).responses()) {
+                topic.partitions().forEach(one -> add(found, topic.topic(), topic.topicId(), one.partitionIndex()));
+            }
+        } else if (api == ApiKeys.PRODUCE && isRequest) {
+            for (var topic : new ProduceRequestData(body, version).topicData()) {
+                topic.partitionData().forEach(one -> add(found, topic.name(), topic.topicId(), one.index()));
+            }
+        } else if (api == ApiKeys.PRODUCE) {
+            for (var topic : new ProduceResponseData(body, version).responses()) {
+                topic.partitionResponses().forEach(one -> add(found, topic.name(), topic.topicId(), one.index()));
+            }
+        }
+        return found;
     }
 
     /**
@@ -118,38 +122,6 @@ final class FrameContents {
 
     private static List<String> ifAny(@Nullable String id) {
         return id == null ? List.of() : List.of(id);
-    }
-
-    private static List<Partition> fetched(FetchRequestData data) {
-        List<Partition> names = new ArrayList<>();
-        data.topics()
-                .forEach(topic ->
-                        topic.partitions().forEach(one -> add(names, topic.topic(), topic.topicId(), one.partition())));
-        return names;
-    }
-
-    private static List<Partition> fetched(FetchResponseData data) {
-        List<Partition> names = new ArrayList<>();
-        data.responses()
-                .forEach(topic -> topic.partitions()
-                        .forEach(one -> add(names, topic.topic(), topic.topicId(), one.partitionIndex())));
-        return names;
-    }
-
-    private static List<Partition> produced(ProduceRequestData data) {
-        List<Partition> names = new ArrayList<>();
-        data.topicData()
-                .forEach(topic ->
-                        topic.partitionData().forEach(one -> add(names, topic.name(), topic.topicId(), one.index())));
-        return names;
-    }
-
-    private static List<Partition> produced(ProduceResponseData data) {
-        List<Partition> names = new ArrayList<>();
-        data.responses()
-                .forEach(topic -> topic.partitionResponses()
-                        .forEach(one -> add(names, topic.name(), topic.topicId(), one.index())));
-        return names;
     }
 
     private static void add(List<Partition> names, String topic, Uuid id, int partition) {

@@ -95,8 +95,8 @@ final class FrameQueue extends QueueingStage {
             return;
         }
         gate.ifPresent(closed -> {
-            closed.rule().meter().entered(chunk.readableBytes());
-            closed.rule().meter().held(chunk.readableBytes());
+            closed.rule().meter().entered.add(chunk.readableBytes());
+            closed.rule().meter().held.add(chunk.readableBytes());
         });
         Waiting last = new Waiting(flow.copyOf(chunk), gate);
         queue.add(last);
@@ -135,7 +135,8 @@ final class FrameQueue extends QueueingStage {
     private Waiting takeOldest() {
         Waiting oldest = queue.remove();
         cost -= oldest.cost();
-        oldest.gate().ifPresent(gate -> gate.rule().meter().held(-oldest.bytes().readableBytes()));
+        oldest.gate()
+                .ifPresent(gate -> gate.rule().meter().held.add(-oldest.bytes().readableBytes()));
         return oldest;
     }
 

@@ -42,7 +42,7 @@ record FrameRule(
     }
 
     /**
-     * The settings of a Kafka-aware toxic.
+     * The settings of a Kafka-aware toxic. It has no stage of its own: the flow's {@link FrameStage} applies the rule.
      *
      * @param clientId selects this client's requests and their responses; empty for any
      * @param transactionalId selects requests that contain this id; empty for any
@@ -72,12 +72,6 @@ record FrameRule(
             String error = action == Action.ERROR ? "" : null;
             Long latency = action == Action.DELAY ? 0L : null;
             return new Attributes("", "", "", "", "", error, latency, latency, 100, 0, 0);
-        }
-
-        /** Returns a pass-through stage. The flow's {@link FrameStage} applies the rule, before all other toxics. */
-        @Override
-        public FlowStage stage(Flow flow, ToxicMeter meter) {
-            return new FlowStage();
         }
     }
 
@@ -150,7 +144,7 @@ record FrameRule(
         if (random.nextInt(100) >= attributes.percent()) {
             return false;
         }
-        long number = meter().nextFrame();
+        long number = meter().framesMatched.incrementAndGet();
         long first = Math.max(1, attributes.nth());
         return number >= first && (attributes.count() <= 0 || number - first < attributes.count());
     }

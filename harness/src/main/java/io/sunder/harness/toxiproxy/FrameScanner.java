@@ -34,32 +34,18 @@ final class FrameScanner {
     private int length;
     private long bodyRemaining;
     private boolean stopped;
-    private boolean sawRawHandshake;
     private Optional<RequestHead> current = Optional.empty();
     private String clientId = "";
     private byte[] clientIdBytes = new byte[0];
 
-    private FrameScanner(ProtocolState protocolState, boolean requests) {
+    FrameScanner(ProtocolState protocolState, boolean requests) {
         this.protocolState = protocolState;
         this.requests = requests;
-    }
-
-    static FrameScanner ofRequests(ProtocolState protocolState) {
-        return new FrameScanner(protocolState, true);
-    }
-
-    static FrameScanner ofResponses(ProtocolState protocolState) {
-        return new FrameScanner(protocolState, false);
     }
 
     /** Returns whether parsing has stopped. */
     boolean isOpaque() {
         return stopped || protocolState.isOpaque();
-    }
-
-    /** Returns whether a valid Kafka request has been seen on the connection. */
-    boolean isProvenKafka() {
-        return protocolState.protocol() == Protocol.KAFKA;
     }
 
     /** Returns whether the bytes scanned so far end at a frame boundary. */
@@ -77,10 +63,7 @@ final class FrameScanner {
         return (long) LENGTH_BYTES + length;
     }
 
-    /**
-     * Returns the header of the current request, or of the current response's request; empty for an unexpected
-     * response.
-     */
+    /** Returns the header of the current request, or of the request being answered; empty if that is unknown. */
     Optional<RequestHead> request() {
         return current;
     }
@@ -94,8 +77,7 @@ final class FrameScanner {
     int scan(ByteBuf bytes, int from) {
         int available = bytes.writerIndex() - from;
         if (headComplete && bodyRemaining == 0) {
-            beginFrame();
-            stopAtRawSaslTokens();
+            startFrame();
         }
         if (isOpaque()) {
             return available;
@@ -109,32 +91,27 @@ final class FrameScanner {
             // In the Kafka protocol the client always sends first.
             protocolState.stopParsing(Protocol.OTHER);
         }
-        int taken = 0;
-        while (taken < available && !headComplete && !isOpaque()) {
-            int step = Math.min(available - taken, headNeeded - headBytes);
-            bytes.getBytes(from + taken, head, headBytes, step);
+        int consumed = 0;
+        while (consumed < available && !headComplete && !isOpaque()) {
+            int step = Math.min(available - consumed, headNeeded - headBytes);
+            bytes.getBytes(from + consumed, head, headBytes, step);
             headBytes += step;
-            taken += step;
+            consumed += step;
             readHead();
         }
-        return isOpaque() ? available : taken;
+        return isOpaque() ? available : consumed;
     }
 
-    private void beginFrame() {
-        sawRawHandshake |= requests
-                && current.filter(request -> request.apiKey() == ApiKeys.SASL_HANDSHAKE.id && request.version() == 0)
-                        .isPresent();
+    private void startFrame() {
+        // SaslHandshake v0 is followed by raw tokens without Kafka headers, which cannot be parsed.
+        RequestHead previous = requests ? current.orElse(null) : null;
+        if (previous != null && previous.apiKey() == ApiKeys.SASL_HANDSHAKE.id && previous.version() == 0) {
+            protocolState.stopParsing(Protocol.OTHER);
+        }
         headComplete = false;
         headBytes = 0;
         headNeeded = LENGTH_BYTES;
         current = Optional.empty();
-    }
-
-    /** SaslHandshake v0 is followed by raw tokens without Kafka headers, which cannot be parsed. */
-    private void stopAtRawSaslTokens() {
-        if (sawRawHandshake) {
-            protocolState.stopParsing(Protocol.OTHER);
-        }
     }
 
     private void readHead() {

@@ -2,7 +2,6 @@ package io.sunder.harness.toxiproxy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.util.concurrent.ScheduledFuture;
 import io.sunder.harness.toxiproxy.FrameContents.Partition;
 import io.sunder.harness.toxiproxy.FrameQueue.Gate;
 import io.sunder.harness.toxiproxy.ProtocolState.RequestHead;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The first stage of every flow: tracks Kafka frames and applies the Kafka-aware toxics. It precedes all other toxics
@@ -22,13 +20,12 @@ import org.jspecify.annotations.Nullable;
  * pass unbuffered. With rules, the start of a frame is buffered until the rules can be evaluated. A frame that is
  * partly forwarded when a toxic is added is not affected.
  */
-final class FrameStage extends FlowStage {
+final class FrameStage extends TimedStage {
     /** Larger frames are not buffered, so their partitions are unknown. */
     private static final long MAX_BUFFERED_FRAME_BYTES = 16L << 20;
     /** Maximum time to buffer an incomplete first header, in case the protocol is not Kafka. */
     private static final long HEADER_TIMEOUT_MS = 300;
 
-    private final Flow flow;
     private final FrameScanner scanner;
     private final boolean requests;
     private final ProtocolState protocolState;
@@ -40,12 +37,11 @@ final class FrameStage extends FlowStage {
     private Optional<Gate> gate = Optional.empty();
     private Optional<FrameRule> droppingRule = Optional.empty();
     private boolean ended;
-    private @Nullable ScheduledFuture<?> headerTimer;
 
     FrameStage(Flow flow, ProtocolState protocolState, boolean requests, FrameQueue queue) {
-        this.flow = flow;
+        super(flow);
         this.protocolState = protocolState;
-        this.scanner = requests ? FrameScanner.ofRequests(protocolState) : FrameScanner.ofResponses(protocolState);
+        this.scanner = new FrameScanner(protocolState, requests);
         this.requests = requests;
         this.queue = queue;
         setNext(queue);
@@ -65,18 +61,18 @@ final class FrameStage extends FlowStage {
         if (rules.isEmpty() && !decided && !awaitsReplacement()) {
             pass();
         }
-        noteUnreadable();
+        countUnreadable();
     }
 
     private boolean isRemoved(FrameRule rule) {
         return rules.stream().noneMatch(one -> one.toxic().id() == rule.toxic().id());
     }
 
-    private void noteUnreadable() {
+    private void countUnreadable() {
         if (scanner.isOpaque()) {
             for (FrameRule rule : rules) {
                 if (unreadableFor.add(rule.toxic().id())) {
-                    rule.meter().unreadable();
+                    rule.meter().unreadable.increment();
                 }
             }
         }
@@ -85,7 +81,7 @@ final class FrameStage extends FlowStage {
     @Override
     void data(ByteBuf chunk) {
         if (ended || droppingRule.isPresent()) {
-            droppingRule.ifPresent(rule -> rule.meter().entered(chunk.readableBytes()));
+            droppingRule.ifPresent(rule -> rule.meter().entered.add(chunk.readableBytes()));
             chunk.release();
         } else if (rules.isEmpty() && undecided.isEmpty() && gate.isEmpty() && !awaitsReplacement()) {
             track(chunk);
@@ -112,18 +108,18 @@ final class FrameStage extends FlowStage {
     private void split(ByteBuf chunk) {
         while (chunk.isReadable() && !ended && droppingRule.isEmpty()) {
             int step = scanner.isOpaque() ? chunk.readableBytes() : scanner.scan(chunk, chunk.readerIndex());
-            take(chunk.readRetainedSlice(step));
+            handlePiece(chunk.readRetainedSlice(step));
         }
-        droppingRule.ifPresent(rule -> rule.meter().entered(chunk.readableBytes()));
+        droppingRule.ifPresent(rule -> rule.meter().entered.add(chunk.readableBytes()));
         chunk.release();
         if (undecided.isEmpty() || scanner.isHeadComplete()) {
-            cancelHeaderTimer();
-        } else if (headerTimer == null) {
-            headerTimer = flow.loop().schedule(this::onHeaderTimeout, HEADER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            cancelTimer();
+        } else if (timer == null) {
+            startTimer(this::onHeaderTimeout, HEADER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void take(ByteBuf piece) {
+    private void handlePiece(ByteBuf piece) {
         if (decided) {
             queue.add(piece, gate);
         } else {
@@ -132,7 +128,7 @@ final class FrameStage extends FlowStage {
         }
         if (scanner.isOpaque()) {
             pass();
-            noteUnreadable();
+            countUnreadable();
         } else if (scanner.isAtBoundary()) {
             decided = false;
             gate = Optional.empty();
@@ -197,7 +193,7 @@ final class FrameStage extends FlowStage {
     /** Replaces the request with a placeholder, and registers the frame as its response. */
     private void injectError(FrameRule rule, ByteBuffer frame) {
         RequestHead request = scanner.request().orElseThrow();
-        rule.meter().entered((int) scanner.frameBytes());
+        rule.meter().entered.add((int) scanner.frameBytes());
         protocolState.replaceResponse(request.correlationId(), frame);
         replace(InjectedError.placeholder(request));
     }
@@ -209,7 +205,7 @@ final class FrameStage extends FlowStage {
     }
 
     private void applyRule(FrameRule rule) {
-        rule.meter().frameAffected();
+        rule.meter().framesAffected.increment();
         switch (rule.action()) {
             case HOLD -> gate = Optional.of(new Gate(flow, rule, Gate.NEVER));
             case DELAY -> gate = Optional.of(new Gate(flow, rule, rule.latencyNanos(flow.random())));
@@ -220,7 +216,7 @@ final class FrameStage extends FlowStage {
             }
             case CLOSE -> {
                 drop(rule);
-                rule.meter().connectionAffected();
+                rule.meter().affectedConnections.increment();
                 close();
                 return;
             }
@@ -233,7 +229,7 @@ final class FrameStage extends FlowStage {
 
     private void drop(FrameRule rule) {
         for (ByteBuf piece : undecided) {
-            rule.meter().entered(piece.readableBytes());
+            rule.meter().entered.add(piece.readableBytes());
             piece.release();
         }
         undecided.clear();
@@ -260,17 +256,9 @@ final class FrameStage extends FlowStage {
     }
 
     private void onHeaderTimeout() {
-        headerTimer = null;
-        if (!scanner.isHeadComplete() && !scanner.isProvenKafka()) {
+        timer = null;
+        if (!scanner.isHeadComplete() && protocolState.protocol() != ProtocolState.Protocol.KAFKA) {
             pass();
-        }
-    }
-
-    private void cancelHeaderTimer() {
-        ScheduledFuture<?> pending = headerTimer;
-        headerTimer = null;
-        if (pending != null) {
-            pending.cancel(false);
         }
     }
 
@@ -278,7 +266,7 @@ final class FrameStage extends FlowStage {
     void end() {
         if (!ended) {
             ended = true;
-            cancelHeaderTimer();
+            cancelTimer();
             pass();
             queue.end();
         }
@@ -291,7 +279,7 @@ final class FrameStage extends FlowStage {
 
     @Override
     void discard() {
-        cancelHeaderTimer();
+        cancelTimer();
         undecided.forEach(ByteBuf::release);
         undecided.clear();
     }

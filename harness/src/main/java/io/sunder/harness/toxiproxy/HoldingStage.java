@@ -30,7 +30,9 @@ abstract class HoldingStage extends QueueingStage {
     }
 
     /** Returns the earliest departure time of a chunk that arrived at the given time. */
-    abstract long dueNanos(long arrivedNanos);
+    long dueNanos(long arrivedNanos) {
+        return arrivedNanos;
+    }
 
     /** Returns when the next piece of the oldest chunk may be forwarded; at most {@code nowNanos} means immediately. */
     abstract long readyNanos(Held oldest, long nowNanos);
@@ -54,8 +56,8 @@ abstract class HoldingStage extends QueueingStage {
     @Override
     void data(ByteBuf chunk) {
         int bytes = chunk.readableBytes();
-        meter.entered(bytes);
-        meter.held(bytes);
+        meter.entered.add(bytes);
+        meter.held.add(bytes);
         long now = flow.nowNanos();
         enqueue(new Held(flow.compact(chunk), now, dueNanos(now)));
         pump();
@@ -89,7 +91,7 @@ abstract class HoldingStage extends QueueingStage {
             }
             int bytes = Math.min(pieceBytes(oldest.bytes()), oldest.bytes().readableBytes());
             ByteBuf piece = take(oldest, bytes);
-            meter.held(-bytes);
+            meter.held.add(-bytes);
             next().data(piece);
             onForwarded(bytes, now);
             if (flushesEachPiece()) {
@@ -115,7 +117,7 @@ abstract class HoldingStage extends QueueingStage {
         boolean any = !queue.isEmpty();
         for (Held held = queue.poll(); held != null; held = queue.poll()) {
             cost -= held.cost();
-            meter.held(-held.bytes().readableBytes());
+            meter.held.add(-held.bytes().readableBytes());
             next().data(held.bytes());
         }
         if (any) {
@@ -148,7 +150,7 @@ abstract class HoldingStage extends QueueingStage {
     void discard() {
         cancelTimer();
         for (Held held = queue.poll(); held != null; held = queue.poll()) {
-            meter.held(-held.bytes().readableBytes());
+            meter.held.add(-held.bytes().readableBytes());
             held.bytes().release();
         }
         cost = 0;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.requests.ResponseHeader;
 
 /**
  * An error that the engine returns instead of the broker's response, serialized by Kafka's own classes.
@@ -63,11 +65,7 @@ public record InjectedError(Errors error) {
         if (response == null) {
             return Optional.empty();
         }
-        ByteBuffer written = RequestUtils.serialize(
-                header.toResponseHeader().data(),
-                header.toResponseHeader().headerVersion(),
-                response.data(),
-                header.apiVersion());
+        ByteBuffer written = serializeResponse(header, response.data());
         // Parse it again, because an old version may lack the error field. DescribeLogDirs v1 does.
         boolean carried = AbstractResponse.parseResponse(written.duplicate(), header)
                 .errorCounts()
@@ -75,14 +73,18 @@ public record InjectedError(Errors error) {
         return carried ? Optional.of(withSizePrefix(written)) : Optional.empty();
     }
 
-    /**
-     * Returns a size-prefixed request without side effects that every broker supports, with the same correlation id.
-     */
+    /** Returns a size-prefixed request with the same correlation id that has no effect and works on every broker. */
     static ByteBuffer placeholder(RequestHead request) {
         short version = 0;
         return withSizePrefix(new ApiVersionsRequest(new ApiVersionsRequestData(), version)
                 .serializeWithHeader(
                         new RequestHeader(ApiKeys.API_VERSIONS, version, request.clientId(), request.correlationId())));
+    }
+
+    /** Serializes the response to a request, without a size prefix. */
+    static ByteBuffer serializeResponse(RequestHeader request, ApiMessage body) {
+        ResponseHeader header = request.toResponseHeader();
+        return RequestUtils.serialize(header.data(), header.headerVersion(), body, request.apiVersion());
     }
 
     static ByteBuffer withSizePrefix(ByteBuffer content) {

@@ -23,7 +23,7 @@ record LimitDataToxic(long bytes) implements Toxic.Attributes {
         @Override
         void data(ByteBuf chunk) {
             int size = chunk.readableBytes();
-            meter.entered(size);
+            meter.entered.add(size);
             long remaining = closed ? 0 : Math.max(0, bytes - passedBytes);
             if (size < remaining) {
                 passedBytes += size;
@@ -41,7 +41,7 @@ record LimitDataToxic(long bytes) implements Toxic.Attributes {
         private void close() {
             if (!closed) {
                 closed = true;
-                meter.connectionAffected();
+                meter.affectedConnections.increment();
                 next().flush();
                 flow.terminate();
                 next().end();

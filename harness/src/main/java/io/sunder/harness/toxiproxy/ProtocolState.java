@@ -3,7 +3,6 @@ package io.sunder.harness.toxiproxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -98,17 +97,12 @@ final class ProtocolState {
         return Objects.requireNonNull(replacements.remove(request.correlationId()));
     }
 
-    /**
-     * Returns the request with a response's correlation id, and removes it and all earlier requests from those in
-     * flight.
-     */
+    /** Returns the request with a response's correlation id, and stops tracking it and all earlier requests. */
     Optional<RequestHead> onResponse(int correlationId) {
-        int before = 0;
-        for (Iterator<RequestHead> each = inFlight.iterator(); each.hasNext(); before++) {
-            RequestHead request = each.next();
+        for (RequestHead request : inFlight) {
             if (request.correlationId() == correlationId) {
-                for (int i = 0; i <= before; i++) {
-                    inFlight.remove();
+                while (inFlight.remove().correlationId() != correlationId) {
+                    // Earlier requests will not get a response.
                 }
                 responseListener.accept(request);
                 return Optional.of(request);

@@ -15,7 +15,6 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -34,9 +33,9 @@ final class ProxiedConnection {
     private final DuplexChannel client;
     private final SplittableRandom random;
     private @Nullable Channel server;
-    private @Nullable Flow request;
-    private @Nullable Flow response;
-    private boolean established;
+    /** The upstream and the downstream flow; empty until the connection is established. */
+    private List<Flow> flows = List.of();
+
     private boolean counted;
     private boolean closing;
     private boolean resetPending;
@@ -112,14 +111,10 @@ final class ProxiedConnection {
             close(upstream);
             return;
         }
-        established = true;
         ProtocolState protocolState = new ProtocolState();
-        Flow toServer =
-                new Flow(this, client, upstream, counters.of(Stream.UPSTREAM), random.split(), true, protocolState);
-        Flow toClient =
-                new Flow(this, upstream, client, counters.of(Stream.DOWNSTREAM), random.split(), false, protocolState);
-        request = toServer;
-        response = toClient;
+        Flow toServer = new Flow(this, client, upstream, counters, random.split(), Stream.UPSTREAM, protocolState);
+        Flow toClient = new Flow(this, upstream, client, counters, random.split(), Stream.DOWNSTREAM, protocolState);
+        flows = List.of(toServer, toClient);
         counted = true;
         counters.opened.increment();
         client.pipeline().addLast(new Relay(toServer, toClient));
@@ -128,22 +123,13 @@ final class ProxiedConnection {
     }
 
     boolean isEstablished() {
-        return established;
+        return !flows.isEmpty();
     }
 
     /** Updates both flows to match the proxy's current toxics. */
     void reconcile() {
-        Flow toServer = request;
-        Flow toClient = response;
-        if (toServer != null && toClient != null) {
-            List<Toxic> toxics = proxy.toxics();
-            toServer.reconcile(of(Stream.UPSTREAM, toxics));
-            toClient.reconcile(of(Stream.DOWNSTREAM, toxics));
-        }
-    }
-
-    private static List<Toxic> of(Stream stream, List<Toxic> toxics) {
-        return toxics.stream().filter(toxic -> toxic.direction() == stream).toList();
+        List<Toxic> toxics = proxy.toxics();
+        flows.forEach(flow -> flow.reconcile(toxics));
     }
 
     /** Sets whether closing sends a TCP RST instead of a FIN. */
@@ -201,19 +187,12 @@ final class ProxiedConnection {
 
     private List<Channel> channels() {
         // Include an upstream channel that is still connecting, so that it is closed too.
-        List<Channel> channels = new ArrayList<>(2);
-        channels.add(client);
-        if (server != null) {
-            channels.add(server);
-        }
-        return channels;
+        return server == null ? List.of(client) : List.of(client, server);
     }
 
     /** Called when a flow finishes. Closes the connection once both have. */
     void flowFinished() {
-        Flow toServer = request;
-        Flow toClient = response;
-        if (toServer != null && toClient != null && toServer.isFinished() && toClient.isFinished()) {
+        if (flows.stream().allMatch(Flow::isFinished)) {
             closeNow();
         }
     }
@@ -227,14 +206,8 @@ final class ProxiedConnection {
             counted = false;
             counters.closed.increment();
         }
-        for (Flow flow : flows()) {
-            flow.sinkClosed();
-        }
+        flows.forEach(Flow::sinkClosed);
         listener.forget(this);
-    }
-
-    private List<Flow> flows() {
-        return request != null && response != null ? List.of(request, response) : List.of();
     }
 
     /** Closes a channel without waiting. Channel events trigger the cleanup. */

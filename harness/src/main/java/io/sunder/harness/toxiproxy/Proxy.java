@@ -1,8 +1,8 @@
 package io.sunder.harness.toxiproxy;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A named proxy with its addresses and toxics. All methods except {@link #toxics} run on the control thread. */
@@ -99,39 +99,34 @@ final class Proxy {
         if (toxics.stream().anyMatch(other -> other.name().equals(toxic.name()))) {
             throw new ApiException(409, "toxic already exists");
         }
-        change(before -> {
-            List<Toxic> after = new ArrayList<>(before);
-            after.add(toxic);
-            return after;
-        });
+        List<Toxic> after = new ArrayList<>(toxics);
+        after.add(toxic);
+        after.sort(Comparator.comparing(Toxic::direction));
+        setToxics(after);
     }
 
     /** Replaces a toxic with a new version. */
     void replace(Toxic changed) throws ApiException {
-        change(before -> before.stream()
+        setToxics(toxics.stream()
                 .map(toxic -> toxic.id() == changed.id() ? changed : toxic)
                 .toList());
     }
 
     void remove(Toxic removed) throws ApiException {
-        change(before ->
-                before.stream().filter(toxic -> toxic.id() != removed.id()).toList());
+        setToxics(toxics.stream().filter(toxic -> toxic.id() != removed.id()).toList());
     }
 
     /** Enables the proxy and removes all its toxics. */
     void reset() throws ApiException {
         start();
-        change(before -> List.of());
+        setToxics(List.of());
     }
 
-    private void change(UnaryOperator<List<Toxic>> edit) throws ApiException {
-        List<Toxic> edited = new ArrayList<>(edit.apply(toxics));
-        edited.sort((a, b) -> a.direction().compareTo(b.direction()));
+    private void setToxics(List<Toxic> edited) throws ApiException {
         // Publish first, so that a connection opened concurrently also sees the change.
         toxics = List.copyOf(edited);
-        ProxyListener open = listener;
-        if (open != null) {
-            open.onEachConnection(ProxiedConnection::reconcile);
+        if (listener != null) {
+            listener.onEachConnection(ProxiedConnection::reconcile);
         }
     }
 }

@@ -77,7 +77,7 @@ final class ProxyListener {
         try {
             return HostPort.parse(listen);
         } catch (ApiException e) {
-            throw new ApiException(e.status(), "listen tcp: " + e.text());
+            throw new ApiException(e.status(), "listen tcp: " + e.getMessage());
         }
     }
 

@@ -1,21 +1,17 @@
 package io.sunder.harness.toxiproxy;
 
-import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** A stage with a queue. It forwards bytes when they are due, and the end of the stream after the last byte. */
-abstract class QueueingStage extends FlowStage {
-    final Flow flow;
+abstract class QueueingStage extends TimedStage {
 
     /** Whether the end of the stream is pending behind the queued bytes. */
     boolean ended;
 
     private boolean pumping;
-    private @Nullable ScheduledFuture<?> timer;
 
     QueueingStage(Flow flow) {
-        this.flow = flow;
+        super(flow);
     }
 
     abstract boolean isEmpty();
@@ -55,17 +51,10 @@ abstract class QueueingStage extends FlowStage {
 
     /** Schedules the next pump, replacing any earlier timer. {@code Long.MAX_VALUE} means never. */
     final void wakeAfter(long waitNanos) {
-        cancelTimer();
-        if (waitNanos != Long.MAX_VALUE) {
-            timer = flow.loop().schedule(flow::advance, waitNanos, TimeUnit.NANOSECONDS);
-        }
-    }
-
-    final void cancelTimer() {
-        ScheduledFuture<?> pending = timer;
-        timer = null;
-        if (pending != null) {
-            pending.cancel(false);
+        if (waitNanos == Long.MAX_VALUE) {
+            cancelTimer();
+        } else {
+            startTimer(flow::advance, waitNanos, TimeUnit.NANOSECONDS);
         }
     }
 }

@@ -1,9 +1,7 @@
 package io.sunder.harness.toxiproxy;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Drops incoming bytes, and resets both sides (TCP RST) a fixed time after the first bytes or the end of the stream.
@@ -17,20 +15,18 @@ record ResetPeerToxic(long timeout) implements Toxic.Attributes {
         return new Resetting(flow, meter);
     }
 
-    private final class Resetting extends FlowStage {
-        private final Flow flow;
+    private final class Resetting extends TimedStage {
         private final ToxicMeter meter;
-        private @Nullable ScheduledFuture<?> pending;
 
         Resetting(Flow flow, ToxicMeter meter) {
-            this.flow = flow;
+            super(flow);
             this.meter = meter;
             flow.connection().armReset(true);
         }
 
         @Override
         void data(ByteBuf chunk) {
-            meter.entered(chunk.readableBytes());
+            meter.entered.add(chunk.readableBytes());
             chunk.release();
             scheduleReset();
         }
@@ -41,14 +37,14 @@ record ResetPeerToxic(long timeout) implements Toxic.Attributes {
         }
 
         private void scheduleReset() {
-            if (pending == null) {
+            if (timer == null) {
                 if (flow.connection().claimReset()) {
-                    meter.connectionAffected();
+                    meter.affectedConnections.increment();
                 }
                 if (timeout <= 0) {
                     flow.connection().abort();
                 } else {
-                    pending = flow.loop().schedule(flow.connection()::abort, timeout, TimeUnit.MILLISECONDS);
+                    startTimer(flow.connection()::abort, timeout, TimeUnit.MILLISECONDS);
                 }
             }
         }
@@ -60,12 +56,11 @@ record ResetPeerToxic(long timeout) implements Toxic.Attributes {
 
         @Override
         void removed() {
-            ScheduledFuture<?> reset = pending;
-            if (reset == null) {
+            if (timer == null) {
                 flow.connection().armReset(false);
             } else {
                 // Bytes were already dropped, so reset immediately.
-                reset.cancel(false);
+                cancelTimer();
                 flow.connection().abort();
             }
         }
@@ -74,7 +69,7 @@ record ResetPeerToxic(long timeout) implements Toxic.Attributes {
         void replace(FlowStage previous) {
             if (previous instanceof Resetting reset) {
                 // A scheduled reset keeps its original delay.
-                pending = reset.pending;
+                timer = reset.timer;
             } else {
                 previous.removed();
             }
@@ -82,9 +77,9 @@ record ResetPeerToxic(long timeout) implements Toxic.Attributes {
 
         @Override
         void discard() {
-            ScheduledFuture<?> reset = pending;
-            if (reset != null) {
-                reset.cancel(false);
+            // Keep the timer, so that later bytes do not schedule another reset.
+            if (timer != null) {
+                timer.cancel(false);
             }
         }
     }

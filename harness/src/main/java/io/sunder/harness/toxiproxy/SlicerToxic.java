@@ -34,11 +34,6 @@ record SlicerToxic(long averageSize, long sizeVariation, long delay) implements 
         }
 
         @Override
-        long dueNanos(long arrivedNanos) {
-            return arrivedNanos;
-        }
-
-        @Override
         long readyNanos(Held oldest, long nowNanos) {
             return readyNanos;
         }

@@ -1,8 +1,6 @@
 package io.sunder.harness.toxiproxy;
 
-import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Delays the end of the stream.
@@ -15,13 +13,11 @@ record SlowCloseToxic(long delay) implements Toxic.Attributes {
         return new Postponing(flow, meter);
     }
 
-    private final class Postponing extends FlowStage {
-        private final Flow flow;
+    private final class Postponing extends TimedStage {
         private final ToxicMeter meter;
-        private @Nullable ScheduledFuture<?> pending;
 
         Postponing(Flow flow, ToxicMeter meter) {
-            this.flow = flow;
+            super(flow);
             this.meter = meter;
         }
 
@@ -31,20 +27,14 @@ record SlowCloseToxic(long delay) implements Toxic.Attributes {
                 next().end();
                 return;
             }
-            meter.connectionAffected();
-            pending = flow.loop().schedule(this::passEnd, Math.max(0, delay), TimeUnit.MILLISECONDS);
-        }
-
-        private void passEnd() {
-            pending = null;
-            next().end();
+            meter.affectedConnections.increment();
+            startTimer(() -> next().end(), Math.max(0, delay), TimeUnit.MILLISECONDS);
         }
 
         @Override
         void removed() {
-            ScheduledFuture<?> late = pending;
-            if (late != null && late.cancel(false)) {
-                passEnd();
+            if (cancelTimer()) {
+                next().end();
             }
         }
 

@@ -1,9 +1,7 @@
 package io.sunder.harness.toxiproxy;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Drops all bytes, and closes the connection after an idle timeout.
@@ -16,47 +14,36 @@ record TimeoutToxic(long timeout) implements Toxic.Attributes {
         return new Dropping(flow, meter);
     }
 
-    private final class Dropping extends FlowStage {
-        private final Flow flow;
+    private final class Dropping extends TimedStage {
         private final ToxicMeter meter;
-        private @Nullable ScheduledFuture<?> timer;
         private boolean closed;
 
         Dropping(Flow flow, ToxicMeter meter) {
-            this.flow = flow;
+            super(flow);
             this.meter = meter;
             restartTimer();
         }
 
         @Override
         void data(ByteBuf chunk) {
-            meter.entered(chunk.readableBytes());
+            meter.entered.add(chunk.readableBytes());
             chunk.release();
             restartTimer();
         }
 
         private void restartTimer() {
-            cancelTimer();
             if (timeout > 0 && !closed) {
-                timer = flow.loop().schedule(this::terminate, timeout, TimeUnit.MILLISECONDS);
-            }
-        }
-
-        private void cancelTimer() {
-            ScheduledFuture<?> pending = timer;
-            timer = null;
-            if (pending != null) {
-                pending.cancel(false);
+                startTimer(this::terminate, timeout, TimeUnit.MILLISECONDS);
+            } else {
+                cancelTimer();
             }
         }
 
         private void terminate() {
             if (!closed) {
-                closed = true;
-                cancelTimer();
-                meter.connectionAffected();
+                meter.affectedConnections.increment();
                 flow.terminate();
-                next().end();
+                end();
             }
         }
 
@@ -89,11 +76,6 @@ record TimeoutToxic(long timeout) implements Toxic.Attributes {
             } else {
                 previous.removed();
             }
-        }
-
-        @Override
-        void discard() {
-            cancelTimer();
         }
     }
 }

@@ -23,21 +23,15 @@ record Toxic(
         Attributes attributes,
         ToxicMeter meter) {
 
-    /**
-     * The behavior and settings of a toxic type. Implementations are records whose components are the JSON attributes.
-     */
+    /** The behavior and settings of a toxic type. Implemented by records whose components are the JSON attributes. */
     interface Attributes {
-        /** Creates the stage that applies the toxic to one flow. */
-        FlowStage stage(Flow flow, ToxicMeter meter);
-    }
-
-    /** Forwards everything unchanged. */
-    private record Noop() implements Attributes {
-        @Override
-        public FlowStage stage(Flow flow, ToxicMeter meter) {
+        /** Creates the stage that applies the toxic to one flow. By default, it forwards everything unchanged. */
+        default FlowStage stage(Flow flow, ToxicMeter meter) {
             return new FlowStage();
         }
     }
+
+    private record Noop() implements Attributes {}
 
     /** All toxic types, with their default attributes. */
     static final Map<String, Attributes> TYPES = Map.ofEntries(

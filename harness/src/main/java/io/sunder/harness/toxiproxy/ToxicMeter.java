@@ -13,44 +13,25 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** The counters of one toxic, across all connections. Thread-safe. */
 final class ToxicMeter {
-    private final LongAdder entered = new LongAdder();
-    private final LongAdder held = new LongAdder();
-    private final LongAdder affectedConnections = new LongAdder();
-    private final AtomicLong framesMatched = new AtomicLong();
-    private final LongAdder framesAffected = new LongAdder();
+    /** Bytes that have entered the toxic. */
+    final LongAdder entered = new LongAdder();
+
+    /** Bytes that the toxic currently holds. */
+    final LongAdder held = new LongAdder();
+
+    /** Connections that the toxic closed or reset, or whose close it delayed. */
+    final LongAdder affectedConnections = new LongAdder();
+
+    /** Connections that cannot be parsed as frames. */
+    final LongAdder unreadable = new LongAdder();
+
+    /** Frames that match a Kafka-aware toxic, whether or not it acts on them. */
+    final AtomicLong framesMatched = new AtomicLong();
+
+    final LongAdder framesAffected = new LongAdder();
     private final LongAdder framesAbandoned = new LongAdder();
-    private final LongAdder unreadable = new LongAdder();
     private final LongAccumulator maxWaitNanos = new LongAccumulator(Math::max, 0);
     private final Set<FrameQueue.Gate> waiting = ConcurrentHashMap.newKeySet();
-
-    void entered(int bytes) {
-        entered.add(bytes);
-    }
-
-    /** Adjusts the number of held bytes; negative when bytes are released. */
-    void held(int bytes) {
-        held.add(bytes);
-    }
-
-    /** Counts a connection that the toxic closed or reset, or whose close it delayed. */
-    void connectionAffected() {
-        affectedConnections.increment();
-    }
-
-    /** Counts a frame that matches a Kafka-aware toxic, and returns its number, starting at 1. */
-    long nextFrame() {
-        return framesMatched.incrementAndGet();
-    }
-
-    /** Counts a frame that the toxic acted on. */
-    void frameAffected() {
-        framesAffected.increment();
-    }
-
-    /** Counts a connection that cannot be parsed as frames. */
-    void unreadable() {
-        unreadable.increment();
-    }
 
     void startWait(FrameQueue.Gate gate) {
         waiting.add(gate);

@@ -38,10 +38,6 @@ final class ToxiproxyApi {
 
     private final Engine engine;
 
-    private interface Action {
-        Response handle() throws ApiException;
-    }
-
     /** The immutable fields of a toxic in a request. */
     private record ToxicSpec(String name, String type, String stream) {}
 
@@ -71,23 +67,15 @@ final class ToxiproxyApi {
         }
     }
 
-    private record ErrorJson(String error, int status) {
-        static ErrorJson of(ApiException e) {
-            return new ErrorJson(e.text(), e.status());
-        }
-    }
-
     ToxiproxyApi(Engine engine) {
         this.engine = engine;
     }
 
     /** Returns the response to a request that the guard rejects. */
-    static Response refusal() {
+    static Response forbidden() {
         return Response.error(
                 403,
-                new ErrorJson(
-                        "refused; every path must start with the address in the run's links.url, and requests from web pages are rejected",
-                        403));
+                "refused; every path must start with the address in the run's links.url, and requests from web pages are rejected");
     }
 
     Response handle(Request request) {
@@ -106,40 +94,39 @@ final class ToxiproxyApi {
             return Response.plain(403, "User agent not allowed");
         }
         try {
-            return action(request.method() + " " + shape, path, request.body()).handle();
+            return dispatch(request.method() + " " + shape, path, request.body());
         } catch (ApiException e) {
-            return Response.error(e.status(), ErrorJson.of(e));
+            return Response.error(e.status(), e.getMessage());
         } catch (RuntimeException e) {
             // Respond with the error instead of leaving the client waiting.
-            return Response.error(500, new ErrorJson("internal error: " + e, 500));
+            return Response.error(500, "internal error: " + e);
         }
     }
 
-    private Action action(String call, List<String> path, String body) {
+    private Response dispatch(String call, List<String> path, String body) throws ApiException {
         String proxy = path.size() > 1 ? path.get(1) : "";
         String toxic = path.size() > 3 ? path.get(3) : "";
         return switch (call) {
             case "GET version" ->
-                () -> new Response(200, "application/json;charset=utf-8", "{\"version\": \"" + VERSION + "\"}\n");
-            case "GET proxies" -> this::proxies;
-            case "POST proxies" -> () -> createProxy(body);
-            case "GET proxies/*" -> () -> Response.json(200, ProxyJson.of(engine.proxy(proxy)));
-            case "POST proxies/*", "PATCH proxies/*" -> () -> updateProxy(engine.proxy(proxy), body);
-            case "DELETE proxies/*" -> () -> deleteProxy(proxy);
+                new Response(200, "application/json;charset=utf-8", "{\"version\": \"" + VERSION + "\"}\n");
+            case "GET proxies" -> proxies();
+            case "POST proxies" -> Response.json(201, ProxyJson.of(engine.add(parseProxy(ApiJson.read(body), ""))));
+            case "GET proxies/*" -> Response.json(200, ProxyJson.of(engine.proxy(proxy)));
+            case "POST proxies/*", "PATCH proxies/*" -> updateProxy(engine.proxy(proxy), body);
+            case "DELETE proxies/*" -> deleteProxy(proxy);
             case "GET proxies/*/toxics" ->
-                () -> Response.json(200, toJson(engine.proxy(proxy).toxics()));
-            case "POST proxies/*/toxics" -> () -> createToxic(engine.proxy(proxy), body);
+                Response.json(200, toJson(engine.proxy(proxy).toxics()));
+            case "POST proxies/*/toxics" -> createToxic(engine.proxy(proxy), body);
             case "GET proxies/*/toxics/*" ->
-                () -> Response.json(200, ToxicJson.of(engine.proxy(proxy).toxic(toxic)));
-            case "POST proxies/*/toxics/*", "PATCH proxies/*/toxics/*" ->
-                () -> updateToxic(engine.proxy(proxy), toxic, body);
-            case "DELETE proxies/*/toxics/*" -> () -> deleteToxic(engine.proxy(proxy), toxic);
-            case "POST reset" -> this::reset;
-            case "POST populate" -> () -> populate(body);
+                Response.json(200, ToxicJson.of(engine.proxy(proxy).toxic(toxic)));
+            case "POST proxies/*/toxics/*", "PATCH proxies/*/toxics/*" -> updateToxic(engine.proxy(proxy), toxic, body);
+            case "DELETE proxies/*/toxics/*" -> deleteToxic(engine.proxy(proxy), toxic);
+            case "POST reset" -> reset();
+            case "POST populate" -> populate(body);
             default ->
                 call.endsWith(" metrics")
-                        ? () -> new Response(200, METRICS, engine.metrics().toPrometheusText())
-                        : () -> Response.empty(405);
+                        ? new Response(200, METRICS, engine.metrics().toPrometheusText())
+                        : Response.empty(405);
         };
     }
 
@@ -151,10 +138,6 @@ final class ToxiproxyApi {
         Map<String, ProxyJson> byName = new TreeMap<>();
         engine.proxies().forEach(proxy -> byName.put(proxy.name(), ProxyJson.of(proxy)));
         return Response.json(200, byName);
-    }
-
-    private Response createProxy(String body) throws ApiException {
-        return Response.json(201, ProxyJson.of(engine.add(parseProxy(ApiJson.read(body), ""))));
     }
 
     /** Parses a proxy definition. {@code where} identifies the proxy in the message about a missing field. */
@@ -197,7 +180,7 @@ final class ToxiproxyApi {
                 created.add(ProxyJson.of(engine.addOrReplace(spec)));
             }
         } catch (ApiException e) {
-            result.put("error", e.text());
+            result.put("error", e.getMessage());
             result.put("status", e.status());
             status = e.status();
         }

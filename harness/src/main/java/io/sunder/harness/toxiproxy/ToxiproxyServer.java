@@ -2,6 +2,7 @@ package io.sunder.harness.toxiproxy;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -19,7 +20,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 /**
  * The embedded engine: serves Toxiproxy's HTTP API and the proxies created through it. It binds only loopback addresses
@@ -48,21 +48,23 @@ public final class ToxiproxyServer implements AutoCloseable {
         ANYWHERE
     }
 
-    private ToxiproxyServer(EventLoopGroup loops, ExecutorService control, Engine engine, Channel api, String token) {
-        this.loops = loops;
-        this.control = control;
-        this.engine = engine;
-        this.api = api;
+    private ToxiproxyServer(InetSocketAddress address, long seed, BindScope bindScope, String token)
+            throws IOException {
+        ApiGuard guard = new ApiGuard(token, bindScope);
         this.token = token;
+        this.loops = startLoops();
+        this.control = Executors.newSingleThreadExecutor(ToxiproxyServer::controlThread);
+        this.engine = new Engine(loops, seed, bindScope);
+        ChannelFuture bound = apiBootstrap(guard).bind(address).awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            control.shutdown();
+            shutDownLoops();
+            throw new IOException("cannot serve the link engine's API on " + address, bound.cause());
+        }
+        this.api = bound.channel();
     }
 
-    /**
-     * Starts a server on loopback, with a new token.
-     *
-     * @param address the API address; port 0 selects a free port
-     * @param seed the random seed for toxicity, jitter and slice sizes
-     * @throws IOException if the address is not a loopback address or cannot be bound
-     */
+    /** Starts a server on loopback, with a new token. The overload below describes the parameters and errors. */
     public static ToxiproxyServer start(InetSocketAddress address, long seed) throws IOException {
         return start(address, seed, BindScope.LOOPBACK, EngineAddress.newToken());
     }
@@ -82,19 +84,7 @@ public final class ToxiproxyServer implements AutoCloseable {
         if (bindScope == BindScope.LOOPBACK && !loopback) {
             throw new IOException("the link engine's API is served on loopback only, not on " + address);
         }
-        ApiGuard guard = new ApiGuard(token, bindScope);
-        EventLoopGroup loops = startLoops();
-        ExecutorService control = Executors.newSingleThreadExecutor(ToxiproxyServer::controlThread);
-        Engine engine = new Engine(loops, seed, bindScope);
-        var bound = apiBootstrap(loops, () -> new ApiEndpoint(guard, new ToxiproxyApi(engine), control))
-                .bind(address)
-                .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            control.shutdown();
-            shutDown(loops);
-            throw new IOException("cannot serve the link engine's API on " + address, bound.cause());
-        }
-        return new ToxiproxyServer(loops, control, engine, bound.channel(), token);
+        return new ToxiproxyServer(address, seed, bindScope, token);
     }
 
     /**
@@ -114,7 +104,7 @@ public final class ToxiproxyServer implements AutoCloseable {
         return thread;
     }
 
-    private static ServerBootstrap apiBootstrap(EventLoopGroup loops, Supplier<ApiEndpoint> endpoint) {
+    private ServerBootstrap apiBootstrap(ApiGuard guard) {
         return new ServerBootstrap()
                 .group(loops)
                 .channel(NioServerSocketChannel.class)
@@ -126,7 +116,7 @@ public final class ToxiproxyServer implements AutoCloseable {
                         channel.pipeline()
                                 .addLast(new HttpServerCodec())
                                 .addLast(new HttpObjectAggregator(MAX_BODY_BYTES))
-                                .addLast(endpoint.get());
+                                .addLast(new ApiEndpoint(guard, new ToxiproxyApi(engine), control));
                     }
                 });
     }
@@ -164,10 +154,10 @@ public final class ToxiproxyServer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        shutDown(loops);
+        shutDownLoops();
     }
 
-    private static void shutDown(EventLoopGroup loops) {
+    private void shutDownLoops() {
         loops.shutdownGracefully(0, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

@@ -1,8 +1,6 @@
 package io.sunder.harness.trial;
 
 import io.sunder.harness.run.RunException;
-import io.sunder.histories.history.IoReason;
-import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -23,11 +21,11 @@ public final class DirectoryLock implements AutoCloseable {
     /**
      * Locks a directory, and creates it if it does not exist.
      *
-     * @throws SettingsException if the directory is already locked
+     * @throws UsageException if the directory is already locked
      * @throws RunException if the directory cannot be written
      */
     public static DirectoryLock acquire(Path directory) {
-        try {
+        return RunException.wrapIo(directory + " cannot be used", () -> {
             Files.createDirectories(directory);
             FileChannel channel =
                     FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -39,19 +37,13 @@ public final class DirectoryLock implements AutoCloseable {
                 // This process already holds the lock.
             }
             channel.close();
-            throw new SettingsException(directory
+            throw new UsageException(directory
                     + " is in use by another command; wait for it, or choose another directory with --folder");
-        } catch (IOException e) {
-            throw new RunException(directory + " cannot be used: " + IoReason.of(e), e);
-        }
+        });
     }
 
     @Override
     public void close() {
-        try {
-            channel.close();
-        } catch (IOException e) {
-            throw new RunException("a directory lock cannot be released: " + IoReason.of(e), e);
-        }
+        RunException.wrapIo("a directory lock cannot be released", channel::close);
     }
 }

@@ -107,7 +107,7 @@ public final class Reproduction {
             replay.violations().forEach(node.putObject("anomalies")::put);
             node.put("seconds", Math.round(replay.seconds() * 10) / 10.0)
                     .put("message", replay.message())
-                    .put("folder", replay.folder());
+                    .put("folder", replay.runPath());
         }
         put(root.putObject("reproduced"), symptom.rate(replays));
         ObjectNode byAnomaly = root.putObject("by-anomaly");

@@ -4,9 +4,7 @@ import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.trial.TrialResult.Liveness;
 import io.sunder.harness.trial.TrialResult.Status;
-import io.sunder.histories.history.IoReason;
 import io.sunder.histories.history.LegacyNames;
-import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.ArrayUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.JsonNode;
@@ -47,7 +46,7 @@ public final class ResultFile {
 
     /** Appends a result, and returns it. */
     public synchronized TrialResult add(TrialResult result) {
-        try {
+        return RunException.wrapIo(file + " cannot be written", () -> {
             Files.createDirectories(file.toAbsolutePath().getParent());
             int length = completeLines().length;
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -55,9 +54,7 @@ public final class ResultFile {
             }
             Files.writeString(file, line(result), StandardOpenOption.APPEND);
             return result;
-        } catch (IOException e) {
-            throw new RunException(file + " cannot be written: " + IoReason.of(e), e);
-        }
+        });
     }
 
     /** Replaces all results. */
@@ -67,11 +64,7 @@ public final class ResultFile {
 
     /** Deletes the file. */
     public synchronized void clear() {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            throw new RunException(file + " cannot be deleted: " + IoReason.of(e), e);
-        }
+        RunException.wrapIo(file + " cannot be deleted", () -> Files.deleteIfExists(file));
     }
 
     /** Returns all results in the order in which they were added. */
@@ -101,16 +94,9 @@ public final class ResultFile {
 
     /** Returns bytes, because an incomplete line may end in the middle of a character. */
     private byte[] completeLines() {
-        try {
-            byte[] bytes = exists() ? Files.readAllBytes(file) : new byte[0];
-            int end = bytes.length;
-            while (end > 0 && bytes[end - 1] != '\n') {
-                end--;
-            }
-            return Arrays.copyOf(bytes, end);
-        } catch (IOException e) {
-            throw new RunException(file + " cannot be read: " + IoReason.of(e), e);
-        }
+        byte[] bytes =
+                exists() ? RunException.wrapIo(file + " cannot be read", () -> Files.readAllBytes(file)) : new byte[0];
+        return Arrays.copyOf(bytes, ArrayUtils.lastIndexOf(bytes, (byte) '\n') + 1);
     }
 
     private TrialResult parse(String line, int number) {
@@ -163,7 +149,7 @@ public final class ResultFile {
         result.details().forEach(detail -> node.withArrayProperty("details").add(detail));
         return node.put("message", result.message())
                         .put("seconds", Math.round(result.seconds() * 10) / 10.0)
-                        .put("folder", result.folder())
+                        .put("folder", result.runPath())
                 + "\n";
     }
 }

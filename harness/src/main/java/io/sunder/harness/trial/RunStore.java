@@ -41,7 +41,7 @@ public final class RunStore {
      * @param owned whether the parent directory has the files that the caller wrote there earlier
      * @throws RunException if the store has runs and is not owned
      */
-    public void requireOwn(boolean owned) {
+    public void requireOwnership(boolean owned) {
         if (!owned && !runs().isEmpty()) {
             throw new RunException(root + " has runs that this command did not create and would delete;"
                     + " choose another directory with --folder");
@@ -53,12 +53,8 @@ public final class RunStore {
         Set<Path> kept =
                 results.stream().flatMap(result -> locate(result).stream()).collect(Collectors.toSet());
         for (Path run : runs()) {
-            try {
-                if (!kept.contains(run)) {
-                    DirectoryTree.delete(run);
-                }
-            } catch (IOException e) {
-                throw new RunException(run + " cannot be deleted: " + IoReason.of(e), e);
+            if (!kept.contains(run)) {
+                RunException.wrapIo(run + " cannot be deleted", () -> DirectoryTree.delete(run));
             }
         }
         subdirectories(root).forEach(RunDirectory::repairLatest);
@@ -84,7 +80,7 @@ public final class RunStore {
                 .map(Path::normalize)
                 .filter(run -> run.startsWith(root) && isRun(run) && Files.isDirectory(run));
         if (found.isEmpty()) {
-            return result.withFolder("");
+            return result.withRunPath("");
         }
         Path name = root.relativize(found.get());
         // Two machines may start a run in the same millisecond.
@@ -101,7 +97,7 @@ public final class RunStore {
         }
         // A relative path stays relative, so that the summaries are valid on another machine too.
         Path inStore = destination.root.relativize(copy);
-        return result.withFolder(
+        return result.withRunPath(
                 destination.parent.resolve("runs").resolve(inStore).toString());
     }
 
@@ -109,18 +105,15 @@ public final class RunStore {
     public void unlink() {
         for (Path directory :
                 Stream.concat(Stream.of(root), subdirectories(root).stream()).toList()) {
-            try {
-                if (Files.isSymbolicLink(directory.resolve("latest"))) {
-                    Files.delete(directory.resolve("latest"));
-                }
-            } catch (IOException e) {
-                throw new RunException(directory + " cannot be changed: " + IoReason.of(e), e);
+            Path link = directory.resolve("latest");
+            if (Files.isSymbolicLink(link)) {
+                RunException.wrapIo(directory + " cannot be changed", () -> Files.delete(link));
             }
         }
     }
 
     private Optional<Path> locate(TrialResult result) {
-        return Optional.of(Path.of(result.folder()))
+        return Optional.of(Path.of(result.runPath()))
                 .filter(run -> run.getNameCount() >= 2)
                 .map(run -> root.resolve(run.subpath(run.getNameCount() - 2, run.getNameCount())));
     }

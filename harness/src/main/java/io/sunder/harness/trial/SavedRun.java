@@ -18,17 +18,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * A finished run, with everything that is needed to repeat it.
  *
- * @param folder the real path of the run directory, because the link {@code latest} changes with each run
+ * @param directory the real path of the run directory, because the link {@code latest} changes with each run
  * @param schedule the scenario and settings that were run
  * @param outcome the verdict
  * @param anomalies the kinds of its violations, the most severe first
  */
-public record SavedRun(Path folder, RecordedSchedule schedule, Outcome outcome, List<AnomalyKind> anomalies) {
+public record SavedRun(Path directory, RecordedSchedule schedule, Outcome outcome, List<AnomalyKind> anomalies) {
     public SavedRun {
         anomalies = List.copyOf(anomalies);
     }
@@ -54,6 +55,31 @@ public record SavedRun(Path folder, RecordedSchedule schedule, Outcome outcome, 
         return new SavedRun(run.path(), recorded, verdict.outcome(), violations);
     }
 
+    /** Returns this run with more node properties, which must include the secrets that were not saved. */
+    public SavedRun withProperties(Map<String, String> properties) {
+        RecordedSchedule changed = schedule.withProperties(properties);
+        changed.concrete().requireSecrets();
+        return new SavedRun(directory, changed, outcome, anomalies);
+    }
+
+    /**
+     * Returns the run's anomalies that have these names, or all of them if there are no names.
+     *
+     * @throws UsageException if the run lacks one of them
+     */
+    public List<AnomalyKind> select(List<String> names) {
+        List<String> found = anomalies.stream().map(AnomalyKind::json).toList();
+        for (String name : names) {
+            if (!found.contains(name)) {
+                throw new UsageException("the run has no violation '" + name + "'; it has: "
+                        + (found.isEmpty() ? "none" : String.join(", ", found)));
+            }
+        }
+        return anomalies.stream()
+                .filter(kind -> names.isEmpty() || names.contains(kind.json()))
+                .toList();
+    }
+
     /**
      * Returns the scenario to repeat.
      *
@@ -73,16 +99,16 @@ public record SavedRun(Path folder, RecordedSchedule schedule, Outcome outcome, 
         RunDirectory run = RunDirectory.named(name, store)
                 .filter(candidate -> Files.isRegularFile(candidate.schedule()))
                 .findFirst()
-                .orElseThrow(() -> new ScenarioException(name, 0, 0, whyNotFound(Path.of(name), store)));
+                .orElseThrow(() -> new ScenarioException(name, notFoundMessage(Path.of(name), store)));
         try {
             return RunDirectory.of(run.path().toRealPath());
         } catch (IOException e) {
-            throw new ScenarioException(run.path().toString(), 0, 0, "cannot be read: " + IoReason.of(e));
+            throw new ScenarioException(run.path().toString(), "cannot be read: " + IoReason.of(e));
         }
     }
 
-    private static String whyNotFound(Path given, Path store) {
-        return Stream.of(given, store.resolve(given)).anyMatch(path -> Files.exists(path.resolve("scenario.yaml")))
+    private static String notFoundMessage(Path path, Path store) {
+        return Stream.of(path, store.resolve(path)).anyMatch(run -> Files.exists(run.resolve("scenario.yaml")))
                 ? "the run was aborted before its schedule.yaml was written; run its scenario.yaml instead"
                 : "no such run: neither a directory with a schedule.yaml nor the name of a run in " + store;
     }

@@ -1,6 +1,7 @@
 package io.sunder.harness.trial;
 
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.UnknownReason;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
  * @param liveness the findings about progress, which never make a verdict invalid
  * @param message one sentence that says why the run is not valid; empty if it is valid
  * @param seconds the duration of the trial
- * @param folder the path of the run directory; empty if it was deleted or never created
+ * @param runPath the path of the run directory; empty if it was deleted or never created
  * @param details sentences about the first violation: its truncations and elections, then the faults around it
  */
 public record TrialResult(
@@ -36,7 +37,7 @@ public record TrialResult(
         Liveness liveness,
         String message,
         double seconds,
-        String folder,
+        String runPath,
         List<String> details) {
 
     public TrialResult {
@@ -54,7 +55,7 @@ public record TrialResult(
 
         /** Returns the name in files and messages, such as {@code harness-error}. */
         public String json() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return YamlValue.keyword(this);
         }
 
         /**
@@ -102,8 +103,7 @@ public record TrialResult(
                     .mapToLong(partition -> partition.longestMs())
                     .max()
                     .orElse(0);
-            // A failure of the harness, such as a fault that was not healed, can keep a correct cluster from
-            // recovering.
+            // A harness failure, such as a fault that was not healed, can keep a correct cluster from recovering.
             boolean clusterFailed = verdict.hasUnknown(UnknownReason.Category.CLUSTER)
                     && !verdict.hasUnknown(UnknownReason.Category.HARNESS);
             return new Liveness(unavailableMs, !clusterFailed);
@@ -179,32 +179,32 @@ public record TrialResult(
 
     /** Returns the run directory, unless it was deleted or never created. */
     public Optional<RunDirectory> directory() {
-        return folder.isEmpty() ? Optional.empty() : Optional.of(RunDirectory.of(Path.of(folder)));
+        return runPath.isEmpty() ? Optional.empty() : Optional.of(RunDirectory.of(Path.of(runPath)));
     }
 
     /** Deletes the run directory, if any, and returns this result without it. */
     public TrialResult deleteRun() {
         directory().ifPresent(RunDirectory::delete);
-        return withFolder("");
+        return withRunPath("");
     }
 
     public TrialResult withKey(TrialKey key) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, folder, details);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details);
     }
 
     public TrialResult withStatus(Status status) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, folder, details);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details);
     }
 
     public TrialResult withSeconds(double seconds) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, folder, details);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details);
     }
 
-    public TrialResult withFolder(String folder) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, folder, details);
+    public TrialResult withRunPath(String runPath) {
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details);
     }
 
     public TrialResult withDetails(List<String> details) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, folder, details);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details);
     }
 }

@@ -187,7 +187,7 @@ public final class TrialRunner {
             String message = e instanceof SunderException ? String.valueOf(e.getMessage()) : "unexpected error: " + e;
             RunDirectory directory = created.get();
             result = TrialResult.of(trial.key(), Status.HARNESS_ERROR, trial.expected(), Map.of(), message)
-                    .withFolder(directory == null ? "" : directory.path().toString());
+                    .withRunPath(directory == null ? "" : directory.path().toString());
         }
         if (isStopped() && !countsIfStopped.test(result)) {
             result.deleteRun();

@@ -69,8 +69,8 @@ final class AppendedEvents implements AutoCloseable {
     private final HistoryRecorder history;
     private final Clock clock;
     private final Thread tailer;
-    private final PartitionIds keys = new PartitionIds();
-    private final EventParser parser = new EventParser(JSON, keys, new ValueIds());
+    private final PartitionIds partitionIds = new PartitionIds();
+    private final EventParser parser = new EventParser(JSON, partitionIds, new ValueIds());
     private final HistoryReader.OpenOperations operations = new HistoryReader.OpenOperations();
 
     /** The values sent to each partition, indexed by their text. */
@@ -188,9 +188,9 @@ final class AppendedEvents implements AutoCloseable {
                 "expected a map from partition to end offset");
     }
 
-    private void remember(String key, JsonNode value) {
-        JsonNode before = sent.computeIfAbsent(key, first -> new HashMap<>()).put(value.asString(), value);
-        require(before == null, value + " is sent to " + key + " a second time; each send needs a unique value");
+    private void remember(String name, JsonNode value) {
+        JsonNode before = sent.computeIfAbsent(name, first -> new HashMap<>()).put(value.asString(), value);
+        require(before == null, value + " is sent to " + name + " a second time; each send needs a unique value");
     }
 
     private void requireAllowed(Event event) {
@@ -199,12 +199,11 @@ final class AppendedEvents implements AutoCloseable {
                         IntStream.range(0, event.sends()).map(event::sendPartition),
                         IntStream.range(0, event.groups()).map(event::groupPartition),
                         IntStream.range(0, named).map(event::partition))
-                .flatMap(ids -> ids.mapToObj(keys::name))
-                .forEach(
-                        key -> require(
-                                allowed.contains(key),
-                                key
-                                        + " is not a partition of the scenario's topics, so its guarantees are unknown (add the topic to 'topics')"));
+                .flatMap(ids -> ids.mapToObj(partitionIds::name))
+                .forEach(name -> require(
+                        allowed.contains(name),
+                        name + " is not a partition of the scenario's topics, so its guarantees are unknown"
+                                + " (add the topic to 'topics')"));
     }
 
     private static void require(boolean holds, String problem) {
@@ -229,8 +228,8 @@ final class AppendedEvents implements AutoCloseable {
             ConsumerClient consumer = consumers.get();
             try {
                 int process = FINAL_READER;
-                for (String key : sent.keySet()) {
-                    read(consumer, key, firstOffsets.getOrDefault(key, 0L), process--, deadline);
+                for (String name : sent.keySet()) {
+                    read(consumer, name, firstOffsets.getOrDefault(name, 0L), process--, deadline);
                 }
             } catch (KafkaException e) {
                 problems.add("the final read of your topics failed: " + ClientErrors.text(e));
@@ -241,34 +240,34 @@ final class AppendedEvents implements AutoCloseable {
         return problems;
     }
 
-    private void read(ConsumerClient consumer, String key, long first, int process, long deadline) {
-        int dash = key.lastIndexOf('-');
+    private void read(ConsumerClient consumer, String name, long first, int process, long deadline) {
+        int dash = name.lastIndexOf('-');
         TopicPartition partition =
-                new TopicPartition(key.substring(0, dash), Integer.parseInt(key.substring(dash + 1)));
-        history.invokeEndOffsets(process, List.of(key));
+                new TopicPartition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
+        history.invokeEndOffsets(process, List.of(name));
         long end = consumer.endOffsets(
                         List.of(partition),
                         Duration.ofNanos(Math.max(POLL_TIMEOUT.toNanos(), deadline - clock.nanoTime())))
                 .get(partition);
-        history.okEndOffsets(process, Map.of(key, end));
-        history.assign(EventType.INVOKE, process, List.of(key), true, null);
+        history.okEndOffsets(process, Map.of(name, end));
+        history.assign(EventType.INVOKE, process, List.of(name), true, null);
         consumer.assignFromBeginning(List.of(partition));
-        history.assign(EventType.OK, process, List.of(key), true, null);
+        history.assign(EventType.OK, process, List.of(name), true, null);
         while (consumer.position(partition, POLL_TIMEOUT).orElse(0) < end && deadline - clock.nanoTime() > 0) {
             history.invokePoll(process);
             ArrayNode value = JSON.createArrayNode();
-            ArrayNode records = value.addArray().add("poll").addObject().putArray(key);
+            ArrayNode records = value.addArray().add("poll").addObject().putArray(name);
             for (ConsumerRecord<byte[], byte[]> consumed : consumer.poll(POLL_TIMEOUT)) {
                 if (consumed.offset() < first) {
                     continue;
                 }
-                JsonNode known = sent.get(key).get(text(consumed));
+                JsonNode known = sent.get(name).get(text(consumed));
                 if (known == null) {
                     // Not a violation: a missing send event is far more likely than a record invented by the broker.
                     history.completePoll(EventType.FAIL, process, "a record without an appended send");
-                    problems.add("offset " + consumed.offset() + " of " + key
-                            + " has a record without a send event; append every send, using the record's text or its header "
-                            + VALUE_HEADER + " as the value");
+                    problems.add("offset " + consumed.offset() + " of " + name
+                            + " has a record without a send event; append every send, using the record's text or"
+                            + " its header " + VALUE_HEADER + " as the value");
                     return;
                 }
                 records.addArray().add(consumed.offset()).add(known);

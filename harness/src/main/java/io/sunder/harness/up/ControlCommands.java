@@ -85,10 +85,7 @@ public final class ControlCommands {
         }
     }
 
-    /**
-     * Converts a command such as {@code pause 2 for 5s} to scenario YAML. Text that starts with a brace is YAML
-     * already.
-     */
+    /** Converts a command such as {@code pause 2 for 5s} to YAML. Text that starts with a brace is YAML already. */
     private static String yaml(String command) {
         if (command.startsWith("{")) {
             return command;

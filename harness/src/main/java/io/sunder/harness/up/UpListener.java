@@ -59,11 +59,7 @@ public final class UpListener implements RunListener, AutoCloseable {
 
     private record Parts(LiveRun live, ControlCommands commands, ControlSocket socket, AppendedEvents events) {}
 
-    /**
-     * Creates the listener.
-     *
-     * @param command a program and its arguments, or empty to read commands from standard input
-     */
+    /** Creates the listener. {@code command} is a program and its arguments, or empty to read standard input. */
     public UpListener(Scenario userScenario, List<String> command, Console console, Interruption stop, Clock clock) {
         this.userScenario = userScenario;
         this.command = List.copyOf(command);
@@ -92,8 +88,6 @@ public final class UpListener implements RunListener, AutoCloseable {
         if (topic.startsWith(COPY_PREFIX)) {
             throw new ScenarioException(
                     "topic '" + topic + "'",
-                    0,
-                    0,
                     "'sunder up' reserves the prefix " + COPY_PREFIX + " for its own workload; choose another name");
         }
         return COPY_PREFIX + topic;
@@ -136,16 +130,12 @@ public final class UpListener implements RunListener, AutoCloseable {
             } else {
                 console.print("command   " + String.join(" ", command));
                 ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-                builder.environment()
-                        .putAll(Map.of(
-                                "SUNDER_BOOTSTRAP",
-                                live.cluster().bootstrapServers(),
-                                "SUNDER_HISTORY",
-                                appended.toString(),
-                                "SUNDER_RUN",
-                                runPath.toString()));
+                Map<String, String> environment = builder.environment();
+                environment.put("SUNDER_BOOTSTRAP", live.cluster().bootstrapServers());
+                environment.put("SUNDER_HISTORY", appended.toString());
+                environment.put("SUNDER_RUN", runPath.toString());
                 guard = Optional.of(new OrphanGuard(runPath.toAbsolutePath().toString()));
-                builder.environment().putAll(guard.get().environment());
+                environment.putAll(guard.get().environment());
                 process = Optional.of(builder.start());
             }
         } catch (IOException e) {
@@ -224,25 +214,20 @@ public final class UpListener implements RunListener, AutoCloseable {
 
     @Override
     public List<String> conclude() throws InterruptedException {
-        Parts current = parts.orElseThrow();
-        Map<String, String> overrides = new HashMap<>(current.live().cluster().security());
+        LiveRun live = parts.orElseThrow().live();
+        AppendedEvents events = parts.orElseThrow().events();
+        Map<String, String> overrides = new HashMap<>(live.cluster().security());
         overrides.putAll(userScenario.workload().get(Workload.CONSUMER));
         Map<String, Object> properties = ClientDefaults.consumer(
-                current.live().cluster().bootstrapServers(), "sunder-final-appended", overrides, Optional.empty());
-        problems.addAll(current.events()
-                .finish(
-                        () -> KafkaClients.network().consumer(properties),
-                        current.live().firstOffsets(),
-                        stop.isRequested()
-                                ? STOP_TIMEOUT
-                                : userScenario.limits().recovery()));
+                live.cluster().bootstrapServers(), "sunder-final-appended", overrides, Optional.empty());
+        Duration timeout =
+                stop.isRequested() ? STOP_TIMEOUT : userScenario.limits().recovery();
+        problems.addAll(events.finish(() -> KafkaClients.network().consumer(properties), live.firstOffsets(), timeout));
         console.print(
-                current.events().count() == 0
+                events.count() == 0
                         ? "appended  no events: the verdict covers only Sunder's own clients"
                         : String.format(
-                                Locale.ROOT,
-                                "appended  %,d events of yours are in the history",
-                                current.events().count()));
+                                Locale.ROOT, "appended  %,d events of yours are in the history", events.count()));
         return problems;
     }
 

@@ -44,11 +44,7 @@ public final class ParseErrors {
         return entries;
     }
 
-    /**
-     * Throws the collected errors, if any.
-     *
-     * @throws ScenarioException with one line per error, in file order
-     */
+    /** Throws a {@link ScenarioException} with one line per collected error, in file order, if there are any. */
     public void throwAny() {
         if (!found.isEmpty()) {
             throw new ScenarioException(found);

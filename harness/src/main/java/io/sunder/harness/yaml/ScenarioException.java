@@ -11,17 +11,15 @@ public final class ScenarioException extends SunderException {
 
     private final int line;
 
-    /**
-     * Creates an exception for one error.
-     *
-     * @param source the file name
-     * @param line the 1-based line, or 0 if unknown
-     * @param column the 1-based column
-     * @param problem what is wrong and what was expected
-     */
+    /** Creates an exception for one error at a 1-based line and column. Line 0 means that the position is unknown. */
     public ScenarioException(String source, int line, int column, String problem) {
         super(line == 0 ? source + ": " + problem : source + ":" + line + ":" + column + ": " + problem);
         this.line = line;
+    }
+
+    /** Creates an exception for one error without a position. {@code source} names the file or the scenario. */
+    public ScenarioException(String source, String problem) {
+        this(source, 0, 0, problem);
     }
 
     /** Combines several errors, one per line, indented to align after the {@code sunder: } prefix of the first. */

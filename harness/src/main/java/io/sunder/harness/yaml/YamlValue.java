@@ -65,13 +65,13 @@ public final class YamlValue {
                             new ScenarioException(source, 1, 1, "the file is empty; a " + path + " was expected"));
             return new YamlValue(source, path, root);
         } catch (StackOverflowError e) { // the parser recurses for each nesting level
-            throw new ScenarioException(source, 0, 0, "is nested too deeply for a " + path);
+            throw new ScenarioException(source, "is nested too deeply for a " + path);
         } catch (MarkedYamlEngineException e) {
             int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
             int column = e.getProblemMark().map(mark -> mark.getColumn() + 1).orElse(0);
             throw new ScenarioException(source, line, column, "not YAML: " + e.getProblem());
         } catch (YamlEngineException e) {
-            throw new ScenarioException(source, 0, 0, "not YAML: " + e.getMessage());
+            throw new ScenarioException(source, "not YAML: " + e.getMessage());
         }
     }
 
@@ -207,7 +207,7 @@ public final class YamlValue {
         return new Entries(this, map(Set.of(known)));
     }
 
-    /** Like {@link #entries}, but a value that is not a mapping is shorthand for the single key {@code bare}. */
+    /** Like {@link #entries}, but a value that is not a mapping is shorthand for the single key {@code defaultKey}. */
     public Entries entriesOr(String defaultKey, String... others) {
         Set<String> known = new HashSet<>(Set.of(others));
         known.add(defaultKey);
@@ -252,6 +252,16 @@ public final class YamlValue {
 
         public Optional<YamlValue> find(String key) {
             return Optional.ofNullable(byKey.get(key));
+        }
+
+        /** Returns the integer value of an optional key. */
+        public int integer(String key, int min, int max, int defaultValue) {
+            return has(key) ? required(key).integer(min, max) : defaultValue;
+        }
+
+        /** Returns the duration value of an optional key. */
+        public Duration duration(String key, Duration defaultValue) {
+            return has(key) ? required(key).duration() : defaultValue;
         }
 
         /** Returns the value of a required key. */

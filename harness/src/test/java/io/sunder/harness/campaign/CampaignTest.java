@@ -11,13 +11,13 @@ import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.trial.Results;
-import io.sunder.harness.trial.SettingsException;
 import io.sunder.harness.trial.Trial;
 import io.sunder.harness.trial.TrialExecutor;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Category;
 import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.harness.trial.TrialRunner;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ class CampaignTest {
             TrialResult result = scenario.seed() == 2
                     ? Results.invalid(scenario.name(), 2)
                     : Results.valid(scenario.name(), scenario.seed());
-            return result.withFolder(run.path().toString());
+            return result.withRunPath(run.path().toString());
         };
         return campaign.run(new TrialRunner(new OngoingRuns(), executor, System::nanoTime), (trial, result) -> {});
     }
@@ -90,7 +90,7 @@ class CampaignTest {
         Files.writeString(file, "name: a\nbrokers: 5\n");
 
         assertThatThrownBy(() -> run(campaign("1..2", file.toString())))
-                .isInstanceOf(SettingsException.class)
+                .isInstanceOf(UsageException.class)
                 .hasMessageContainingAll("3 brokers", "5 brokers", "--fresh");
         assertThat(executed).hasSize(1);
     }

@@ -24,7 +24,7 @@ class KeepPolicyTest {
         RunDirectory run = RunDirectory.create(store, "a", Instant.EPOCH);
         Files.writeString(run.history(), "{}");
         Files.createDirectories(run.nodes().resolve("broker-1/data"));
-        TrialResult kept = policy.apply(result.withFolder(run.path().toString()));
+        TrialResult kept = policy.apply(result.withRunPath(run.path().toString()));
         assertEquals(Files.exists(run.path()), kept.directory().isPresent());
         return run;
     }

@@ -39,7 +39,7 @@ class AdminFaultsIT {
         assertEquals("the controller held a preferred election of orders-0", witnesses.get("preferred"));
         assertEquals("topic orders reported the settings {flush.messages=5000}", witnesses.get("configured"));
         assertTrue(witnesses.get("throttled").contains("at most 20000 a second"), ended.output());
-        assertTrue(witnesses.get("lagged").contains("all brokers told"), ended.output());
+        assertTrue(witnesses.get("lagged").contains("all brokers reported"), ended.output());
         assertEquals("the controller held an unclean election of orders-0", witnesses.get("ordered"));
         JsonNode lost = verdict().path("anomalies").path("vanished-read");
         assertEquals("allowed", lost.path("class").asString(), ended.output());

@@ -209,13 +209,29 @@ class ArgumentsTest {
         "NAME quickstart, check scenario, scenario check",
         "NAME bash, setup completion, completion",
         "NAME ../histories/examples/lost-write.jsonl --anomaly lost-write, explain slice, slice",
-        "explain ../histories/examples/lost-write.jsonl --offset 1 NAME orders-0, --partition, --key"
+        "explain ../histories/examples/lost-write.jsonl --offset 1 NAME orders-0, --partition, --key",
+        "explain ../histories/examples/lost-write.jsonl NAME --offset 1, --partition orders-0, orders-0",
+        "explain ../histories/examples/lost-write.jsonl --offset 1 --json NAME, --partition orders-0, orders-0"
     })
     void anOldCommandOrOptionNameStillWorks(String line, String name, String old) {
         Ended ended = sunder(line.replace("NAME", name).split(" "));
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
         assertEquals(ended, sunder(line.replace("NAME", old).split(" ")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dump latest --node 3 orders-0, explain dump latest --node 3 --partition orders-0",
+        "explain dump latest --partition orders-0, explain dump latest --partition orders-0",
+        "explain slice latest --event 3, explain slice latest --event 3",
+        "serve --port=0 runs, report serve --port=0 --store runs",
+        "selftest --keep d --only=KIP-101, selftest --folder d --defect=KIP-101",
+        "bench check --keep --rounds 3 --folder d, bench check --keep --times 3 --scratch d",
+        "bench hunt --folder d, bench hunt --folder d"
+    })
+    void oldArgumentsAreTranslatedOnlyInTheirCommands(String old, String current) {
+        assertEquals(current, String.join(" ", LegacyArguments.translate(old.split(" "))));
     }
 
     @Test

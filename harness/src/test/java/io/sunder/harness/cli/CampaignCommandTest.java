@@ -7,9 +7,9 @@ import io.sunder.harness.campaign.Seeds;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.trial.DirectoryLock;
 import io.sunder.harness.trial.Results;
-import io.sunder.harness.trial.SettingsException;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Status;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ class CampaignCommandTest {
     void twoCampaignsDoNotWorkInOneDirectory() {
         DirectoryLock lock = DirectoryLock.acquire(folder);
         assertEquals(ExitCode.USAGE, Main.execute("campaign", "quickstart", "--folder", folder.toString()));
-        assertThrows(SettingsException.class, () -> DirectoryLock.acquire(folder));
+        assertThrows(UsageException.class, () -> DirectoryLock.acquire(folder));
         lock.close();
         DirectoryLock.acquire(folder).close();
     }

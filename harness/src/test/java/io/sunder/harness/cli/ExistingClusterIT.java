@@ -145,14 +145,14 @@ class ExistingClusterIT {
                 faults:
                   - {when: {acked: 10}, for: 1s, node: controller, effects: [pause], run: "kill -STOP %1$d", heal: "kill -CONT %1$d",
                      witness: "grep -q stopped /proc/%1$d/status && echo id $SUNDER_BROKER_ID"}
-                  - {at: 0s, run: "touch struck", heal: "true", witness: "true", optional: true}
+                  - {at: 0s, run: "touch injected", heal: "true", witness: "true", optional: true}
                 """.formatted(kafka.pid()));
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
         assertThat(ended.output())
                 .contains("broker-1 (id 7), existing; 0 links", "succeeded after it: id 7", "cannot show an effect")
                 .containsPattern("replica-read +[1-9]");
-        assertThat(folder.resolve("struck")).doesNotExist();
+        assertThat(folder.resolve("injected")).doesNotExist();
         await().untilAsserted(() ->
                 assertEquals(Set.of("precious"), owner.listTopics().names().get()));
         assertEquals(1, start(List.of("grep"), "-rq sesame store").waitFor(), "the password is in the run's folder");

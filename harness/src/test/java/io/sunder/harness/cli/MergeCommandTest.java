@@ -40,7 +40,7 @@ class MergeCommandTest {
         }
         new ResultFile(folder.resolve(name))
                 .add(Results.of(scenario, seed, status, Map.of())
-                        .withFolder(status == Status.VALID ? "" : "/another/machine/" + RUN));
+                        .withRunPath(status == Status.VALID ? "" : "/another/machine/" + RUN));
     }
 
     @ParameterizedTest
@@ -74,7 +74,7 @@ class MergeCommandTest {
         addResult("b", "quickstart", 2, Status.INVALID);
         assertEquals(ExitCode.INVALID, sunder("merge ~a ~b --folder ~all"));
         assertThat(new ResultFile(folder.resolve("all")).latest()).hasSize(2).allSatisfy(result -> {
-            Path page = Path.of(result.folder(), "report.html");
+            Path page = Path.of(result.runPath(), "report.html");
             assertThat(page).hasContent("of " + result.key().seed());
             assertThat(folder.resolve("all/summary.html"))
                     .content()

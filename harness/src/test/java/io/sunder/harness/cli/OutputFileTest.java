@@ -38,10 +38,10 @@ class OutputFileTest {
     @Test
     void aFileIsReplacedWithoutTouchingItsNeighbours() throws IOException {
         Path file = Files.writeString(folder.resolve("a"), "before");
-        Path other = Files.writeString(folder.resolve("a.unfinished"), "somebody's");
+        Path other = Files.writeString(folder.resolve("a.unfinished"), "unrelated");
         write(file);
         assertEquals("text", Files.readString(file));
-        assertEquals("somebody's", Files.readString(other));
+        assertEquals("unrelated", Files.readString(other));
         assertThrows(
                 HistoryException.class,
                 () -> OutputFile.write(file, out -> {

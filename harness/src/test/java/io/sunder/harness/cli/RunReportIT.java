@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sunder.harness.run.ReportFile;
 import io.sunder.harness.summary.StoreServer;
 import io.sunder.histories.history.HistorySource;
 import java.io.IOException;
@@ -169,7 +170,7 @@ class RunReportIT {
                                     "orders|first-leader-dies|defect-kip-101|was killed",
                                     Matcher.quoteReplacement(name)));
         }
-        browser.open(ReportCommand.write(history, ReportCommand.reportOf(history)));
+        browser.open(ReportFile.write(history, ReportFile.of(history)));
         assertThat(List.of("header", "h1", "#who", "#traced", "#steps"))
                 .allMatch(part -> browser.text(part).contains("</script><script>"));
         assertThat(browser.all("#broken, img")).isEmpty();
@@ -177,7 +178,7 @@ class RunReportIT {
 
     @Test
     void aValidHistoryHasAReport() {
-        browser.open(ReportCommand.write(
+        browser.open(ReportFile.write(
                 Path.of("../histories/examples/healed-partition.jsonl"), folder.resolve("valid.html")));
         assertThat(browser.text("h1")).startsWith("No guarantee was violated");
     }

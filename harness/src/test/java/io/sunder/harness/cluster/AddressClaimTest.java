@@ -49,12 +49,12 @@ class AddressClaimTest {
     void aClosedClaimIsFreeAgain() {
         AddressClaim claim = take(directory);
         int number = claim.addresses().number();
-        int base = claim.addresses().firstPort();
+        int base = claim.addresses().marker().getPort();
         claim.close();
         claim.close();
         try (AddressClaim again = take(directory)) {
             assertEquals(number, again.addresses().number());
-            assertEquals(base, again.addresses().firstPort());
+            assertEquals(base, again.addresses().marker().getPort());
         }
     }
 
@@ -65,7 +65,7 @@ class AddressClaimTest {
             wildcard.bind(new InetSocketAddress(base + 1));
             List<String> messages = new ArrayList<>();
             try (AddressClaim claim = AddressClaim.acquire(directory, Topology.ofKafka(NODES), messages::add, base)) {
-                assertEquals(base + 100, claim.addresses().firstPort());
+                assertEquals(base + 100, claim.addresses().marker().getPort());
                 assertTrue(messages.get(0).contains(base + "-" + (base + 3)), messages.toString());
                 assertTrue(messages.get(0).contains(":" + (base + 1)), messages.toString());
                 assertTrue(messages.get(0).contains((base + 100) + "-"), messages.toString());
@@ -85,7 +85,7 @@ class AddressClaimTest {
             leftBehind.bind(node);
             try (AddressClaim claim = take(directory)) {
                 assertNotEquals(number, claim.addresses().number());
-                assertEquals(BASE, claim.addresses().firstPort());
+                assertEquals(BASE, claim.addresses().marker().getPort());
             }
         }
     }

@@ -53,7 +53,7 @@ class TargetFileClusterTest {
 
     @Test
     void everyShippedFileCanBeRead() {
-        TargetFile.SHIPPED.forEach(name -> assertThat(Target.parse(name).file()).isPresent());
+        TargetFile.BUNDLED.forEach(name -> assertThat(Target.parse(name).file()).isPresent());
     }
 
     @Test

@@ -74,10 +74,7 @@ class RefusingDaemonTest {
         var refused = assertThrows(
                 ClusterException.class,
                 () -> daemon.call(
-                        "create the container of broker-1",
-                        () -> client.createContainerCmd("sunder/kafka:4.4.0")
-                                .exec()
-                                .getId()));
+                        "create the container of broker-1", docker -> docker.createContainerCmd("sunder/kafka:4.4.0")));
         return String.valueOf(refused.getMessage());
     }
 

@@ -45,7 +45,7 @@ class AdminFaultsTest {
     void aReassignmentIsRevertedByTheHeal() {
         Injection fault = build(ROTATION);
         assertTrue(fault.witness().isEmpty());
-        fault.begin();
+        fault.start();
 
         assertEquals(Optional.of("orders-0 moved from [1, 2, 3] to [2, 3, 1]"), fault.witness());
         fault.heal();
@@ -57,7 +57,7 @@ class AdminFaultsTest {
     @Test
     void aReassignmentInProgressIsAWitness() {
         Injection fault = build(ROTATION);
-        fault.begin();
+        fault.start();
         administrator.reassigning = true;
         assertEquals(Optional.of("orders-0 was moving from [1, 2, 3] to [2, 3, 1]"), fault.witness());
     }
@@ -66,7 +66,7 @@ class AdminFaultsTest {
     void aReassignmentThatTimedOutIsReverted() {
         administrator.trouble = Optional.of(new IllegalStateException("no response"));
         Injection fault = build(ROTATION);
-        assertThrows(IllegalStateException.class, fault::begin);
+        assertThrows(IllegalStateException.class, fault::start);
         assertEquals(List.of(2, 3, 1), administrator.replicas);
 
         administrator.trouble = Optional.empty();
@@ -78,14 +78,14 @@ class AdminFaultsTest {
     void onlyOneFaultMovesAPartitionAtATime() {
         Injection first = build(ROTATION);
         Injection second = build(ROTATION);
-        first.begin();
-        assertThrows(FaultException.class, second::begin);
+        first.start();
+        assertThrows(FaultException.class, second::start);
         second.heal();
         assertEquals(List.of(2, 3, 1), administrator.replicas, "the first fault is unaffected");
         first.heal();
 
         Injection third = build(ROTATION);
-        third.begin();
+        third.start();
         assertEquals(List.of(2, 3, 1), administrator.replicas);
     }
 
@@ -93,16 +93,16 @@ class AdminFaultsTest {
     @Test
     void noElectionIsHeldDuringAReassignment() {
         Injection move = build(ROTATION);
-        move.begin();
+        move.start();
         Injection election = build(new ElectFault("orders-0", new Selector.ById(2)));
-        assertThrows(FaultException.class, election::begin);
+        assertThrows(FaultException.class, election::start);
         assertEquals(List.of(2, 3, 1), administrator.replicas);
         move.heal();
 
         Injection later = build(new ElectFault("orders-0", new Selector.ById(2)));
-        later.begin();
+        later.start();
         assertEquals(List.of(2, 1, 3), administrator.replicas);
-        build(ROTATION).begin();
+        build(ROTATION).start();
         assertEquals(List.of(3, 2, 1), administrator.replicas, "an election releases its lock");
     }
 
@@ -110,9 +110,9 @@ class AdminFaultsTest {
     void aShuffleElectsOnlyInSyncFollowersAndStopsAtTheHeal() {
         roles.isr = List.of(1, 3);
         Injection shuffle = build(SHUFFLE);
-        shuffle.begin();
+        shuffle.start();
         await().atMost(60, SECONDS).until(() -> administrator.rounds.size() >= 3);
-        assertThrows(FaultException.class, build(ROTATION)::begin);
+        assertThrows(FaultException.class, build(ROTATION)::start);
         shuffle.heal();
         shuffle.heal();
 
@@ -120,14 +120,14 @@ class AdminFaultsTest {
         assertEquals(Set.of(Map.of("orders-0", List.of(3, 1, 2))), Set.copyOf(administrator.rounds));
         await().atMost(60, SECONDS).during(Duration.ofMillis(150)).until(() -> administrator.rounds.size() == rounds);
         assertEquals(Optional.of("the controller held " + rounds + " elections"), shuffle.witness());
-        build(ROTATION).begin();
+        build(ROTATION).start();
     }
 
     @Test
     void aShuffleWithRejectedElectionsContinuesWithoutAWitness() {
         administrator.trouble = Optional.of(new IllegalStateException("refused"));
         Injection shuffle = build(SHUFFLE);
-        shuffle.begin();
+        shuffle.start();
         await().atMost(60, SECONDS).until(() -> administrator.rounds.size() >= 3);
         shuffle.heal();
         assertEquals(Optional.empty(), shuffle.witness());
@@ -151,7 +151,7 @@ class AdminFaultsTest {
         administrator.settings.put(ORDERS, new HashMap<>(Map.of("flush.ms", "7", "retention.ms", "5")));
         Injection fault = build(FLUSHING);
         assertTrue(fault.witness().isEmpty());
-        fault.begin();
+        fault.start();
 
         assertEquals(Optional.of("topic orders reported the settings {flush.messages=1, flush.ms=9}"), fault.witness());
         fault.heal();
@@ -163,7 +163,7 @@ class AdminFaultsTest {
     void settingsWhoseChangeFailedHalfWayAreRestored() {
         administrator.trouble = Optional.of(new IllegalStateException("no response"));
         Injection fault = build(FLUSHING);
-        assertThrows(IllegalStateException.class, fault::begin);
+        assertThrows(IllegalStateException.class, fault::start);
         administrator.trouble = Optional.empty();
         fault.heal();
         assertEquals(Map.of(), administrator.settings(ORDERS));
@@ -184,26 +184,26 @@ class AdminFaultsTest {
         FaultContext some = new FaultContext(new FakeCluster(), mesh, roles, unreachable);
         Injection first = FaultFixture.prepare(some, FLUSHING);
         Injection second = FaultFixture.prepare(some, FLUSHING);
-        first.begin();
+        first.start();
         unreachable.trouble = Optional.of(new IllegalStateException("no controller"));
         assertThrows(IllegalStateException.class, first::heal);
         unreachable.trouble = Optional.empty();
-        assertThrows(FaultException.class, second::begin);
+        assertThrows(FaultException.class, second::start);
         second.heal();
 
         first.heal();
         assertEquals(Map.of(), unreachable.settings(ORDERS));
         Injection third = FaultFixture.prepare(some, FLUSHING);
-        third.begin();
+        third.start();
         third.heal();
         assertEquals(Map.of(), unreachable.settings(ORDERS));
     }
 
     @Test
     void twoFaultsCannotChangeTheSameSetting() {
-        build(FLUSHING).begin();
+        build(FLUSHING).start();
         Injection second = build(ConfigFault.ofTopic("orders", Map.of("flush.ms", "3")));
-        assertThrows(FaultException.class, second::begin);
+        assertThrows(FaultException.class, second::start);
         second.heal();
         assertEquals("9", administrator.settings(ORDERS).get("flush.ms"));
     }
@@ -211,7 +211,7 @@ class AdminFaultsTest {
     @Test
     void aThrottleIsSetAtLeaderAndFollowersAndIsGoneAfterwards() {
         Injection fault = build(THROTTLE);
-        fault.begin();
+        fault.start();
 
         assertEquals(
                 Map.of("leader.replication.throttled.rate", "1000", "follower.replication.throttled.rate", "1000"),
@@ -234,7 +234,7 @@ class AdminFaultsTest {
     void aPartlyAppliedThrottleIsRemoved() {
         administrator.trouble = Optional.of(new IllegalStateException("no response"));
         Injection fault = build(THROTTLE);
-        assertThrows(IllegalStateException.class, fault::begin);
+        assertThrows(IllegalStateException.class, fault::start);
         administrator.trouble = Optional.empty();
         fault.heal();
         assertEquals(Map.of(), administrator.settings(BROKERS));
@@ -247,7 +247,7 @@ class AdminFaultsTest {
         roles.leader = OptionalInt.empty();
         Injection fault = build(unclean);
         assertTrue(fault.witness().isEmpty());
-        fault.begin();
+        fault.start();
         fault.heal();
 
         assertEquals(List.of("unclean orders-0"), administrator.elections);
@@ -259,7 +259,7 @@ class AdminFaultsTest {
     void aPreferredElectionThatIsRefusedHasNoWitness() {
         administrator.trouble = Optional.of(new IllegalStateException("it leads already"));
         Injection fault = build(new ElectFault.ByType("orders-0", ElectFault.Type.PREFERRED));
-        assertThrows(IllegalStateException.class, fault::begin);
+        assertThrows(IllegalStateException.class, fault::start);
         fault.heal();
         assertTrue(fault.witness().isEmpty());
     }
@@ -268,12 +268,12 @@ class AdminFaultsTest {
     void brokerSettingsApplyPerBrokerOrClusterWide() {
         Map<String, String> threads = Map.of("num.io.threads", "4");
         Injection each = build(ConfigFault.ofBrokers(Selector.parse("followers(orders-0)"), threads));
-        each.begin();
+        each.start();
         assertEquals(List.of("broker-2", "broker-3"), each.targets());
         assertEquals(threads, administrator.settings(new SettingsOwner.Broker(3)));
 
         Injection all = build(ConfigFault.ofBrokers(Optional.empty(), threads));
-        all.begin();
+        all.start();
         assertEquals(threads, administrator.settings(BROKERS));
     }
 }

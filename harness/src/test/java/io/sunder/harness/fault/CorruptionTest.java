@@ -94,7 +94,7 @@ class CorruptionTest {
         assertEquals(List.of(12L), broken());
         assertEquals(done.position(), Arrays.mismatch(before, after));
         assertEquals(1, Integer.bitCount((before[(int) done.position()] ^ after[(int) done.position()]) & 0xff));
-        assertEquals("t-0", done.key());
+        assertEquals("t-0", done.partitionName());
         assertTrue(done.description().endsWith(", in the batch of offsets 12 to 14"), done.description());
         assertTrue(done.description().startsWith("byte " + done.position() + " of " + file(10, ".log") + " was 0x"));
     }

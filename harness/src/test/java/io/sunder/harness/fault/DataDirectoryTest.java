@@ -204,7 +204,8 @@ class DataDirectoryTest {
 
         List<Loss> losses = new DataDirectory(data).wipe();
 
-        assertEquals(List.of("t-0", "t-1"), losses.stream().map(Loss::key).toList());
+        assertEquals(
+                List.of("t-0", "t-1"), losses.stream().map(Loss::partitionName).toList());
         assertTrue(losses.get(0).bytes() > 0);
         assertEquals(0, losses.get(1).bytes());
         assertEquals(List.of(), DataDirectory.list(data));

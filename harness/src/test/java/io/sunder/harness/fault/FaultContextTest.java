@@ -197,7 +197,7 @@ class FaultContextTest {
     void anElectionIsWitnessedByTheControllersResponse() {
         Injection fault = build("elect: {partition: orders-0, leader: isr-follower(orders-0)}");
         assertTrue(fault.witness().isEmpty());
-        fault.begin();
+        fault.start();
         fault.heal();
         assertEquals(List.of(3, 1, 2), administrator.replicas);
         assertEquals(List.of("preferred orders-0"), administrator.elections);
@@ -208,7 +208,7 @@ class FaultContextTest {
     void aRefusedElectionHasNoWitness() {
         administrator.trouble = Optional.of(new IllegalStateException("2 is not in the ISR"));
         Injection fault = build("elect: {partition: orders-0, leader: 2}");
-        assertThrows(IllegalStateException.class, fault::begin);
+        assertThrows(IllegalStateException.class, fault::start);
         fault.heal();
         assertTrue(fault.witness().isEmpty());
     }
@@ -218,7 +218,7 @@ class FaultContextTest {
         Injection stall = build("stall: {link: 2>1, direction: request}");
         try (Socket client = connect("2", "1");
                 Socket accepted = server.accept()) {
-            stall.begin();
+            stall.start();
             assertTrue(stall.witness().isEmpty());
             client.getOutputStream().write(new byte[] {1, 2, 3});
 
@@ -239,7 +239,7 @@ class FaultContextTest {
     @Test
     void killsAndStartsAgain() {
         Injection kill = build("kill: 2");
-        kill.begin();
+        kill.start();
 
         assertEquals(NodeState.STOPPED, cluster.state(2));
         assertTrue(kill.witness().isPresent());
@@ -255,7 +255,7 @@ class FaultContextTest {
             throw new IllegalStateException("no sign of it within 5 s");
         };
         Injection fault = build(kind + ": 2");
-        assertThrows(IllegalStateException.class, fault::begin);
+        assertThrows(IllegalStateException.class, fault::start);
         fault.heal();
         assertEquals(NodeState.RUNNING, cluster.state(2));
     }
@@ -270,7 +270,7 @@ class FaultContextTest {
         cluster.data = Optional.of(data);
         Injection fault = build(kind + ": 2");
         assertTrue(fault.witness().isEmpty());
-        fault.begin();
+        fault.start();
 
         assertEquals(NodeState.STOPPED, cluster.state(2));
         assertTrue(fault.witness().orElseThrow().startsWith("broker-2 was killed, and "));
@@ -294,7 +294,7 @@ class FaultContextTest {
             cluster.data = Optional.of(data);
             Injection fault = build("corrupt: {node: " + (proofs.isEmpty() ? "follower(orders-0)" : "[2, 3]")
                     + ", partition: orders-0, where: any}");
-            fault.begin();
+            fault.start();
             proofs.add(fault.witness().orElseThrow().replaceFirst("^.*? in its", ""));
             fault.heal();
         }
@@ -305,7 +305,7 @@ class FaultContextTest {
     void aDiskThatLostNothingIsNoWitness(@TempDir Path data) {
         cluster.data = Optional.of(data);
         Injection fault = build("lose-unflushed: 2");
-        fault.begin();
+        fault.start();
         fault.heal();
         assertTrue(fault.witness().isEmpty());
     }
@@ -315,7 +315,7 @@ class FaultContextTest {
         cluster.node(2).kill();
 
         Injection second = build("kill: 2");
-        assertThrows(FaultException.class, second::begin);
+        assertThrows(FaultException.class, second::start);
         assertTrue(second.witness().isEmpty(), "another fault killed the node");
         second.heal();
         assertEquals(NodeState.STOPPED, cluster.state(2));
@@ -324,7 +324,7 @@ class FaultContextTest {
     @Test
     void pausesAndResumes() {
         Injection pause = build("pause: 2");
-        pause.begin();
+        pause.start();
 
         assertEquals(NodeState.PAUSED, cluster.state(2));
         assertTrue(pause.witness().isPresent());
@@ -335,7 +335,7 @@ class FaultContextTest {
     @Test
     void doesNotResumeANodeThatWasKilledWhilePaused() {
         Injection pause = build("pause: 2");
-        pause.begin();
+        pause.start();
         cluster.node(2).kill();
         pause.heal();
 

@@ -60,7 +60,7 @@ abstract class KafkaMachineFaults {
                 send(producer, 20);
                 Injection full =
                         running.prepare(new DiskFullFault(new Selector.ById(3), 32), roles, new FakeAdministrator());
-                full.begin();
+                full.start();
                 await().atMost(SOON).until(() -> {
                     send(producer, 5);
                     return full.witness().isPresent();
@@ -87,7 +87,7 @@ abstract class KafkaMachineFaults {
         assertTrue(Math.abs(aheadMs(producer)) < 5000, "it begins with the true time");
         Injection skew = running.prepare(
                 new ClockSkewFault(new Selector.ById(leader), Duration.ofMinutes(10)), roles, new FakeAdministrator());
-        skew.begin();
+        skew.start();
         await().atMost(SOON).until(() -> skew.witness().isPresent());
 
         assertTrue(Math.abs(aheadMs(producer) - 600_000) < 5000, "ten minutes fast");

@@ -70,7 +70,7 @@ abstract class KafkaNodeFaults {
     private void aBrokerLosesWhatItHasNotFlushed() throws Exception {
         await().atMost(SOON).until(() -> logBytes(3) == logBytes(leader()));
         Injection fault = build("lose-unflushed: 3");
-        fault.begin();
+        fault.start();
         assertEquals(NodeState.STOPPED, cluster.state(3));
         String witness = fault.witness().orElseThrow();
         assertTrue(witness.contains("orders-0 (" + RECORDS + " records from offset 0, "), witness);
@@ -81,7 +81,7 @@ abstract class KafkaNodeFaults {
     private void aBrokerLosesItsDisk() throws Exception {
         String before = Files.readString(running.data().apply(2).resolve("meta.properties"));
         Injection fault = build("wipe: 2");
-        fault.begin();
+        fault.start();
         assertTrue(
                 fault.witness().orElseThrow().contains("orders-0 ("),
                 fault.witness().toString());
@@ -113,7 +113,7 @@ abstract class KafkaNodeFaults {
         assertTrue(Files.readString(cluster.node(1).files().log()).contains("Kafka version: 4.3.1"));
         short before = metadataVersion();
         Injection upgrade = build("upgrade: {to: kafka:4.4.0, finalize: true}");
-        upgrade.begin();
+        upgrade.start();
         await().atMost(SOON.multipliedBy(2)).until(upgrade::isDone);
 
         assertEquals(Optional.empty(), upgrade.problem());
@@ -131,7 +131,7 @@ abstract class KafkaNodeFaults {
     private void aStoppedLeaderHandsItsPartitionOver() throws Exception {
         int leader = leader();
         Injection stop = build("stop: " + leader);
-        stop.begin();
+        stop.start();
 
         assertEquals(NodeState.STOPPED, cluster.state(leader));
         assertNotEquals(leader, leader());
@@ -147,7 +147,7 @@ abstract class KafkaNodeFaults {
         int follower = leader() == 3 ? 2 : 3;
         Injection corrupt =
                 build("corrupt: {node: " + follower + ", partition: orders-0, how: " + how + ", where: any}");
-        corrupt.begin();
+        corrupt.start();
         assertEquals(NodeState.STOPPED, cluster.state(follower));
         corrupt.heal();
         corrupt.heal();
@@ -162,7 +162,7 @@ abstract class KafkaNodeFaults {
     private void allNodesRestartOneByOne() throws Exception {
         int before = cluster.node(2).incarnation().number();
         Injection rolling = build("rolling-restart: all");
-        rolling.begin();
+        rolling.start();
         await().atMost(SOON.multipliedBy(2)).until(rolling::isDone);
 
         assertEquals(Optional.empty(), rolling.problem());

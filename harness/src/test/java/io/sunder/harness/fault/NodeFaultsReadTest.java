@@ -23,9 +23,9 @@ class NodeFaultsReadTest {
     @CsvSource(delimiter = '|', textBlock = """
             stop: leader(orders-0), restart-after: 4s                      | StopFault[nodes=leader(orders-0)]
             stop: [1, controller], for: 4s                                 | StopFault[nodes=[1, controller]]
-            corrupt: follower(orders-0)                                    | CorruptFault[nodes=follower(orders-0), key=orders-0, how=FLIP, where=TAIL]
-            corrupt: {node: 2, partition: orders-1, how: truncate, where: any} | CorruptFault[nodes=2, key=orders-1, how=TRUNCATE, where=ANY]
-            corrupt: {node: leader(orders-1), where: index}                | CorruptFault[nodes=leader(orders-1), key=orders-1, how=FLIP, where=INDEX]
+            corrupt: follower(orders-0)                                    | CorruptFault[nodes=follower(orders-0), partition=orders-0, how=FLIP, where=TAIL]
+            corrupt: {node: 2, partition: orders-1, how: truncate, where: any} | CorruptFault[nodes=2, partition=orders-1, how=TRUNCATE, where=ANY]
+            corrupt: {node: leader(orders-1), where: index}                | CorruptFault[nodes=leader(orders-1), partition=orders-1, how=FLIP, where=INDEX]
             clock-skew: {nodes: leader(orders-0), by: -10m}                | ClockSkewFault[nodes=leader(orders-0), by=PT-10M]
             clock-skew: {nodes: controller, by: 1.5s}                      | ClockSkewFault[nodes=controller, by=PT1.5S]
             disk-full: leader(orders-0)                                    | DiskFullFault[nodes=leader(orders-0), megabytes=64]

@@ -47,7 +47,7 @@ class NodeFaultsTest {
     void aStopIsWitnessedByTheExitStatus() {
         Injection stop = build("stop: [2, 3]");
         assertTrue(stop.witness().isEmpty());
-        stop.begin();
+        stop.start();
 
         assertEquals(NodeState.STOPPED, cluster.state(2));
         assertEquals(NodeState.STOPPED, cluster.state(3));
@@ -68,12 +68,12 @@ class NodeFaultsTest {
         Files.writeString(log, "[t] INFO The controller has asked us to exit controlled shutdown. (earlier)\n");
         cluster.directory = Optional.of(directory);
         Injection first = build("stop: 2");
-        first.begin();
+        first.start();
         assertFalse(first.witness().orElseThrow().contains("leaderships"), "the line is from an earlier incarnation");
         first.heal();
         cluster.onStop = () -> append(log, "[t] INFO The controller has asked us to exit controlled shutdown. (x)\n");
         Injection second = build("stop: 2");
-        second.begin();
+        second.start();
         assertTrue(second.witness().orElseThrow().contains("exited after its leaderships had moved"));
     }
 
@@ -90,7 +90,7 @@ class NodeFaultsTest {
         cluster.stopStatus = Incarnation.KILLED;
         Injection stop = build("stop: 2");
 
-        assertThrows(FaultException.class, stop::begin);
+        assertThrows(FaultException.class, stop::start);
         assertTrue(stop.witness().isEmpty());
         stop.heal();
         assertEquals(NodeState.RUNNING, cluster.state(2), "it is started again all the same");
@@ -100,7 +100,7 @@ class NodeFaultsTest {
     void cannotStopAStoppedNode() {
         cluster.node(2).kill();
         Injection stop = build("stop: [1, 2]");
-        assertThrows(FaultException.class, stop::begin);
+        assertThrows(FaultException.class, stop::start);
         stop.heal();
         assertEquals(NodeState.STOPPED, cluster.state(2), "only the fault that killed a node restarts it");
         assertEquals(NodeState.RUNNING, cluster.state(1));
@@ -117,7 +117,7 @@ class NodeFaultsTest {
         cluster.data = Optional.of(directory.resolve("data"));
         cluster.directory = Optional.of(directory);
         Injection fault = build("corrupt: {node: 2, partition: orders-0}");
-        fault.begin();
+        fault.start();
 
         assertEquals(NodeState.STOPPED, cluster.state(2));
         assertFalse(Arrays.equals(before, Files.readAllBytes(log)));
@@ -136,7 +136,7 @@ class NodeFaultsTest {
     void corruptionFailsIfThereIsNoLog(@TempDir Path data) {
         cluster.data = Optional.of(data);
         Injection fault = build("corrupt: {node: 2, partition: orders-0}");
-        assertThrows(FaultException.class, fault::begin);
+        assertThrows(FaultException.class, fault::start);
         assertTrue(fault.witness().isEmpty());
         fault.heal();
         assertEquals(NodeState.RUNNING, cluster.state(2));
@@ -145,7 +145,7 @@ class NodeFaultsTest {
     @Test
     void clockSkewIsWitnessedByTheReportedTime() {
         Injection skew = build("clock-skew: {nodes: [1, controller], by: -10m}");
-        skew.begin();
+        skew.start();
         assertEquals(
                 "broker-1 reported a time 599997 ms behind; controller-101 reported a time 599997 ms behind",
                 skew.witness().orElseThrow());
@@ -160,7 +160,7 @@ class NodeFaultsTest {
     void anUnchangedClockIsNotAWitness(String by) {
         cluster.clocksStick = true;
         Injection skew = build("clock-skew: {nodes: 1, by: " + by + "}");
-        skew.begin();
+        skew.start();
         assertTrue(skew.witness().isEmpty());
         skew.heal();
     }
@@ -170,7 +170,7 @@ class NodeFaultsTest {
         Path log = Files.createFile(directory.resolve("server.log"));
         cluster.directory = Optional.of(directory);
         Injection full = build("disk-full: 2");
-        full.begin();
+        full.start();
         assertTrue(full.witness().isEmpty(), "the broker has not hit the error yet");
         append(log, "[t] ERROR Error while appending: No space left on device (x)\n");
         cluster.states.put(2, NodeState.CRASHED);
@@ -188,7 +188,7 @@ class NodeFaultsTest {
     @Test
     void aBrokerThatExitsOnAFullDiskIsAWitness() {
         Injection full = build("disk-full: 2");
-        full.begin();
+        full.start();
         cluster.states.put(2, NodeState.CRASHED);
         assertTrue(full.witness().orElseThrow().endsWith("its process 1 exited"));
     }
@@ -197,7 +197,7 @@ class NodeFaultsTest {
     void rollsThroughAllNodesInTheirOrder() {
         Injection rolling = build("rolling-restart: [3, leader(orders-0)]");
         assertEquals(List.of("broker-3", "broker-1"), rolling.targets());
-        rolling.begin();
+        rolling.start();
         await().atMost(60, SECONDS).until(rolling::isDone);
 
         assertEquals(Optional.empty(), rolling.problem());
@@ -212,7 +212,7 @@ class NodeFaultsTest {
     void theNextNodeWaitsUntilTheLastIsInAllIsrsAgain() {
         roles.isr = List.of(2, 3);
         Injection rolling = build("rolling-restart: brokers");
-        rolling.begin();
+        rolling.start();
         await().atMost(60, SECONDS).until(() -> cluster.node(1).incarnation().number() == 2);
         await().atMost(60, SECONDS)
                 .during(java.time.Duration.ofMillis(300))
@@ -228,7 +228,7 @@ class NodeFaultsTest {
     void aNodeThatDoesNotRejoinInTimeAbortsTheRollingRestart() {
         roles.isr = List.of(2, 3);
         Injection rolling = build("rolling-restart: {nodes: brokers, each-within: 200ms}");
-        rolling.begin();
+        rolling.start();
         await().atMost(60, SECONDS).until(rolling::isDone);
 
         assertTrue(rolling.problem().orElseThrow().contains("not in the ISR of [orders-0]"));
@@ -240,7 +240,7 @@ class NodeFaultsTest {
     void aHealInTheMiddleLeavesNothingStopped() {
         roles.isr = List.of(2, 3);
         Injection rolling = build("rolling-restart: brokers");
-        rolling.begin();
+        rolling.start();
         await().atMost(60, SECONDS).until(() -> cluster.node(1).incarnation().number() == 2);
         cluster.node(1).kill();
         rolling.heal();
@@ -258,7 +258,7 @@ class NodeFaultsTest {
         cluster.directory = Optional.of(directory);
         cluster.onStart = () -> append(log, "[t] INFO Kafka version: 4.4.0 (AppInfoParser)\n");
         Injection upgrade = build("upgrade: {to: kafka:4.4.0, nodes: [2], finalize: true}");
-        upgrade.begin();
+        upgrade.start();
         await().atMost(60, SECONDS).until(upgrade::isDone);
 
         assertEquals(
@@ -267,7 +267,7 @@ class NodeFaultsTest {
                         + " finalized",
                 upgrade.witness().orElseThrow());
         Injection again = build("upgrade: {to: kafka:4.4.0, nodes: [2]}");
-        again.begin();
+        again.start();
         await().atMost(60, SECONDS).until(again::isDone);
         assertTrue(again.witness().isEmpty(), "it was that version already");
     }
@@ -278,7 +278,7 @@ class NodeFaultsTest {
         cluster.directory = Optional.of(directory);
         cluster.onStart = () -> append(log, "[t] INFO Kafka version: 4.3.1 (AppInfoParser)\n");
         Injection upgrade = build("upgrade: {to: kafka:4.4.0, nodes: [2]}");
-        upgrade.begin();
+        upgrade.start();
         await().atMost(60, SECONDS).until(upgrade::isDone);
         assertTrue(upgrade.witness().isEmpty());
     }
@@ -286,7 +286,7 @@ class NodeFaultsTest {
     @Test
     void aFailedRestartDoesNotPreventTheOthers() {
         Injection kill = build("kill: [1, 2, 3]");
-        kill.begin();
+        kill.start();
         cluster.onStart = () -> {
             cluster.onStart = () -> {};
             cluster.states.put(1, NodeState.STOPPED);

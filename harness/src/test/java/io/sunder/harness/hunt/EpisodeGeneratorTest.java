@@ -20,7 +20,7 @@ import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.trial.SettingsException;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.check.HistoryIndex;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader;
@@ -163,7 +163,7 @@ class EpisodeGeneratorTest {
     @Test
     void anErrorInOneChoiceOfACustomFaultIsReportedAtOnce() {
         assertThatThrownBy(() -> generator("pause: <1|2|7>"))
-                .isInstanceOf(SettingsException.class)
+                .isInstanceOf(UsageException.class)
                 .hasMessageStartingWith("--fault 'pause: <1|2|7>': ")
                 .hasMessageContaining("pause: 7");
         assertThatThrownBy(() -> generator("pause: 1, for: 2s")).hasMessageContaining("the hunt chooses it");

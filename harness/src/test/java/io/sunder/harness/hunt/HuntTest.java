@@ -14,9 +14,9 @@ import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.trial.SettingsException;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Status;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
@@ -130,8 +130,8 @@ class HuntTest {
 
         assertThat(results).map(TrialResult::status).containsExactly(Status.VALID, Status.HARNESS_ERROR, Status.VALID);
         assertThat(results.get(1).message()).contains("no-such-history");
-        assertThat(Path.of(results.get(1).folder())).isDirectory();
-        assertThat(results.get(0).folder()).isEmpty();
+        assertThat(Path.of(results.get(1).runPath())).isDirectory();
+        assertThat(results.get(0).runPath()).isEmpty();
     }
 
     @Test
@@ -174,7 +174,7 @@ class HuntTest {
                         scenario.faults().stream().anyMatch(fault -> fault.id().equals("f2")) ? DUPLICATE : VALID);
 
         assertThat(executed.get(0).faults()).hasSizeGreaterThan(1);
-        Path finding = Path.of(results.get(0).folder());
+        Path finding = Path.of(results.get(0).runPath());
         Scenario shrunk = ScenarioFile.parse("shrunk", Files.readString(finding.resolve("shrunk.yaml")));
         assertThat(shrunk.faults()).map(FaultSpec::id).containsExactly("f2");
         assertThat(finding.resolve("history.jsonl")).exists();
@@ -212,13 +212,23 @@ class HuntTest {
     void aDirectoryInUseOrWithOtherSettingsIsRefused() throws IOException, InterruptedException {
         hunt(1, scenario -> {
             assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console))
-                    .isInstanceOf(SettingsException.class);
+                    .isInstanceOf(UsageException.class);
             return VALID;
         });
         known = Set.of(AnomalyKind.DUPLICATE);
 
         assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console))
                 .hasMessageContaining("other settings");
+    }
+
+    @Test
+    void aHuntThatNeverRanReportsARateOfZero() throws IOException {
+        Corpus corpus = new Corpus(folder, console);
+
+        assertThat(HuntState.EMPTY
+                        .report(folder, Map.of(), corpus, Optional.empty(), console)
+                        .remarks())
+                .anyMatch(line -> line.contains("0.0 per minute"));
     }
 
     @Test

@@ -79,7 +79,7 @@ class EngineSocketsTest {
         SocketTable now = table(accepted(224, 50, 0), opened(57, 101, 0));
         assertEquals(24, now.enteredSince(before, LINK, Direction.REQUEST));
         assertEquals(0, now.enteredSince(before, LINK, Direction.RESPONSE));
-        assertEquals(224, now.enteredSince(SocketTable.EMPTY, LINK, Direction.REQUEST));
+        assertEquals(224, now.enteredSince(new SocketTable(List.of()), LINK, Direction.REQUEST));
     }
 
     @Test
@@ -94,6 +94,6 @@ class EngineSocketsTest {
         assertEquals(Optional.empty(), EngineSockets.UNAVAILABLE.read());
         assertEquals(Optional.empty(), new EngineSockets(List.of("no-such-program-here"), "").read());
         assertEquals(Optional.empty(), new EngineSockets(List.of("false"), "").read());
-        assertEquals(Optional.of(SocketTable.EMPTY), new EngineSockets(List.of("true"), "").read());
+        assertEquals(Optional.of(new SocketTable(List.of())), new EngineSockets(List.of("true"), "").read());
     }
 }

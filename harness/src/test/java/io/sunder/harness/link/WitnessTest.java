@@ -8,9 +8,10 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the witness texts, including those for an engine that counts bytes only when connections close. */
 class WitnessTest {
-    private static final Impact NONE = new Impact(0, 0, 0, 0, 0, Impact.ClosedConnections.NONE);
+    private static final Impact.Frames NO_FRAMES = new Impact.Frames(0, 0, 0);
+    private static final Impact NONE = new Impact(0, 0, 0, 0, 0, Impact.ClosedConnections.NONE, NO_FRAMES);
     /** Closed connections received 100 bytes, of which 30 were not forwarded. */
-    private static final Impact ENDED = new Impact(0, 0, 0, 0, 0, new Impact.ClosedConnections(100, 30));
+    private static final Impact ENDED = new Impact(0, 0, 0, 0, 0, new Impact.ClosedConnections(100, 30), NO_FRAMES);
 
     private static void assertWitness(String expected, LinkEffect effect, Impact impact, Direction direction) {
         assertEquals(Optional.of(expected), effect.witness(impact, direction));
@@ -37,15 +38,15 @@ class WitnessTest {
 
     @Test
     void bytesThatPassedACutAreNotHidden() {
-        Impact leaky = new Impact(0, 0, 0, 2, 17, Impact.ClosedConnections.NONE);
+        Impact leaky = new Impact(0, 0, 0, 2, 17, Impact.ClosedConnections.NONE, NO_FRAMES);
         assertWitness("2 connections cut, 17 bytes passed since", new Cut(), leaky, Direction.BOTH);
     }
 
     @Test
     void throttleDoesNotCountHeldBytesAsPassed() {
-        Impact half = new Impact(100, 40, 0, 0, 60, Impact.ClosedConnections.NONE);
+        Impact half = new Impact(100, 40, 0, 0, 60, Impact.ClosedConnections.NONE, NO_FRAMES);
         assertWitness("60 bytes passed at <= 9 KB/s", new Throttle(9), half, Direction.REQUEST);
-        Impact nothingYet = new Impact(40, 40, 0, 0, 0, Impact.ClosedConnections.NONE);
+        Impact nothingYet = new Impact(40, 40, 0, 0, 0, Impact.ClosedConnections.NONE, NO_FRAMES);
         assertWitness("40 bytes held back at 9 KB/s", new Throttle(9), nothingYet, Direction.REQUEST);
     }
 
@@ -85,7 +86,7 @@ class WitnessTest {
     @Test
     void jitterIsPartOfTheSentence() {
         Delay delay = new Delay(Duration.ofMillis(50), Duration.ofMillis(10));
-        Impact some = new Impact(7, 7, 0, 0, 0, Impact.ClosedConnections.NONE);
+        Impact some = new Impact(7, 7, 0, 0, 0, Impact.ClosedConnections.NONE, NO_FRAMES);
         assertWitness("7 bytes delayed by about 50 +/- 10 ms", delay, some, Direction.BOTH);
     }
 }

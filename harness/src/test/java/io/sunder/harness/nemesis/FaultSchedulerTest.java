@@ -98,7 +98,7 @@ class FaultSchedulerTest {
         }
         schedule.add(at("punctual", 1500, 200));
         schedule.add(on("follower", new Condition.Healed("punctual"), FOREVER));
-        hooks.put(slowMethod, () -> clock.sleep(ofMillis(6000)));
+        hooks.put(slowMethod, () -> clock.sleep(Duration.ofSeconds(6)));
         start(schedule.toArray(FaultSpec[]::new));
         clock.runUntilMs(1000);
         hooks.clear();
@@ -200,7 +200,7 @@ class FaultSchedulerTest {
 
     @Test
     void anInterruptedCallerStillWaitsForTheInjectionAndTheHeal() {
-        hooks.put("begin", () -> clock.sleep(ofMillis(3000)));
+        hooks.put("begin", () -> clock.sleep(Duration.ofSeconds(3)));
         start(at("f1", 0, FOREVER));
         clock.runUntilMs(1000);
         Thread.currentThread().interrupt();
@@ -212,7 +212,7 @@ class FaultSchedulerTest {
 
     @Test
     void aFaultThatIsBeingPreparedWhenTheRunEndsIsNotInjected() {
-        hooks.put("prepare", () -> clock.sleep(ofMillis(3000)));
+        hooks.put("prepare", () -> clock.sleep(Duration.ofSeconds(3)));
         start(at("f1", 0, FOREVER));
         clock.runUntilMs(1000);
         nemesis.healAll();
@@ -267,6 +267,28 @@ class FaultSchedulerTest {
 
         assertThrows(IllegalStateException.class, () -> nemesis.healAll());
         assertEquals(List.of("0 begin", "0 begin", "1000 heal", "1000 heal"), calls);
+    }
+
+    @Test
+    void anErrorWhileRecordingTheEndDoesNotBlockTheEndOfTheRun() {
+        start(at("f1", 0, FOREVER), at("f2", 0, FOREVER));
+        clock.runUntilMs(1000);
+        hooks.put("record", () -> {
+            throw new OutOfMemoryError("simulated");
+        });
+
+        assertThrows(IllegalStateException.class, () -> nemesis.healAll());
+        assertEquals(List.of("0 begin", "0 begin", "1000 heal", "1000 heal"), calls);
+    }
+
+    @Test
+    void aManualInjectionFailsIfItCannotBeRecorded() {
+        diskFull = true;
+
+        FaultException failure = assertThrows(FaultException.class, () -> nemesis.inject(at("f1", 0, FOREVER)));
+        assertTrue(failure.getMessage().endsWith("could not be injected: disk full"), failure.getMessage());
+        assertFalse(calls.contains("0 begin"));
+        assertThrows(IllegalStateException.class, () -> nemesis.healAll());
     }
 
     @Test
@@ -404,6 +426,7 @@ class FaultSchedulerTest {
     }
 
     private void write(Map<String, Object> value) {
+        hook("record");
         if (diskFull) {
             throw new IllegalStateException("disk full");
         }
@@ -468,7 +491,7 @@ class FaultSchedulerTest {
         }
 
         @Override
-        public void begin() {
+        public void start() {
             calls.add(clock.now().toMillis() + " begin");
             hook("begin");
         }

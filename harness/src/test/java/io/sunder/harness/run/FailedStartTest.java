@@ -57,7 +57,7 @@ class FailedStartTest {
     void isReplayedWithItsFaultsAtTheStart() {
         RunSettings settings = settings(Duration.ofSeconds(60));
         FaultSpec planned = settings.scenario().faults().get(0);
-        InjectedFault struck = new InjectedFault(
+        InjectedFault injected = new InjectedFault(
                 "f1",
                 "cut",
                 Optional.empty(),
@@ -68,7 +68,7 @@ class FailedStartTest {
                 Optional.of("refused"),
                 Optional.empty());
 
-        String schedule = new ScheduleFile(settings, key -> List.of()).text(List.of(struck), Duration.ofSeconds(9));
+        String schedule = new ScheduleFile(settings, key -> List.of()).text(List.of(injected), Duration.ofSeconds(9));
 
         assertEquals(List.of(planned), ScenarioFile.parse("s", schedule).faults());
     }

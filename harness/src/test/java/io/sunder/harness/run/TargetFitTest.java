@@ -37,15 +37,15 @@ class TargetFitTest {
 
     @Test
     void adaptingMovesOrOmitsFaultsAndReportsEachChange() {
-        List<String> told = new ArrayList<>();
+        List<String> messages = new ArrayList<>();
         Scenario adapted = new TargetFit(
                         scenario("tansu", "faults: [{at: 1s, cut: 2>1}, {at: 1s, kill: 3}, {after: f2, pause: 1}]"))
-                .adapted(told::add);
+                .adapted(messages::add);
 
         new TargetFit(adapted).require();
         assertEquals(scenario("tansu", "faults: [{at: 1s, cut: client>1}]").faults(), adapted.faults());
         assertEquals(Map.of("min.insync.replicas", "1"), adapted.topics().get(0).config());
-        assertThat(told)
+        assertThat(messages)
                 .containsExactly(
                         "brokers: 1, not 3",
                         "f1 is applied to client links: it needs links between brokers",

@@ -33,7 +33,7 @@ class ScenarioErrorsTest {
 
     @Test
     void allErrorsAreReportedTogetherInFileOrder() {
-        List<String> told = mistakes("""
+        List<String> messages = mistakes("""
                 faults:
                   - {at: 1s, kil: 1}
                   - {at: 2s, kill: 1}
@@ -42,7 +42,7 @@ class ScenarioErrorsTest {
                 sed: 3
                 """);
 
-        assertThat(told).map(line -> line.split(":", -1)[1]).containsExactly("3", "5", "6", "7");
+        assertThat(messages).map(line -> line.split(":", -1)[1]).containsExactly("3", "5", "6", "7");
     }
 
     @Test

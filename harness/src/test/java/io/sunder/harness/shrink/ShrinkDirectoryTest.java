@@ -10,9 +10,9 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.trial.Results;
 import io.sunder.harness.trial.RunStore;
-import io.sunder.harness.trial.SettingsException;
 import io.sunder.harness.trial.Symptom;
 import io.sunder.harness.trial.TimeBudget;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ class ShrinkDirectoryTest {
     void refusesAnotherTaskUnlessItIsFresh() {
         directory().open("run a", false);
         directory().open("run a", false);
-        String message = assertThrows(SettingsException.class, () -> directory().open("run b", false))
+        String message = assertThrows(UsageException.class, () -> directory().open("run b", false))
                 .getMessage();
         assertTrue(message.contains("(run a)"), message);
         directory().open("run b", true);
@@ -82,7 +82,7 @@ class ShrinkDirectoryTest {
         Scenario scenario = ScenarioFile.parse("s", "name: s\nfaults: [{at: 1s, kill: 1}]");
         Path store = new RunStore(path).root();
         Rerun alwaysLoses = candidate -> Optional.of(Results.invalid("s", 1)
-                .withFolder(
+                .withRunPath(
                         RunDirectory.create(store, "s", Instant.now()).path().toString()));
         TimeBudget budget = new TimeBudget(TimeBudget.UNLIMITED);
 

@@ -29,7 +29,7 @@ class LoopbackOnlyTest {
         HostPort parsed = HostPort.parse(address);
         ApiException refused = assertThrows(ApiException.class, parsed::loopback);
         assertEquals(400, refused.status());
-        assertTrue(refused.text().contains("is not on loopback"), refused.text());
+        assertTrue(refused.getMessage().contains("is not on loopback"), refused.getMessage());
     }
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ class ReproductionTest {
         for (TrialResult result : results) {
             RunDirectory run = RunDirectory.create(store, "s", Instant.EPOCH);
             TrialExecutor executor =
-                    (unused, created) -> result.withFolder(run.path().toString());
+                    (unused, created) -> result.withRunPath(run.path().toString());
             reproduction.replay(
                     new TrialRunner(new OngoingRuns(), executor, () -> nanos.addAndGet(12_340_000_000L)), trial);
         }

@@ -22,7 +22,7 @@ public final class Results {
         return TrialResult.of(
                         new TrialKey(scenario, seed), Status.INVALID, Status.VALID, Map.of("lost-write", 3L), message)
                 .withSeconds(61.25)
-                .withFolder("store/" + scenario)
+                .withRunPath("store/" + scenario)
                 .withDetails(List.of("around it: fault f1 (kill broker-1)"));
     }
 
@@ -35,6 +35,6 @@ public final class Results {
     public static TrialResult inconclusive(String scenario, long seed, Status status) {
         return TrialResult.of(new TrialKey(scenario, seed), status, Status.VALID, Map.of(), "no port free")
                 .withSeconds(5)
-                .withFolder("f");
+                .withRunPath("f");
     }
 }

@@ -25,7 +25,7 @@ class RunStoreTest {
     }
 
     private static TrialResult result(String folder) {
-        return Results.invalid("a", 1).withFolder(folder);
+        return Results.invalid("a", 1).withRunPath(folder);
     }
 
     @Test
@@ -79,10 +79,10 @@ class RunStoreTest {
 
     @Test
     void refusesAStoreWithUnrelatedRuns() {
-        new RunStore(store).requireOwn(false);
+        new RunStore(store).requireOwnership(false);
         run("a");
-        new RunStore(store).requireOwn(true);
-        RunException thrown = assertThrows(RunException.class, () -> new RunStore(store).requireOwn(false));
+        new RunStore(store).requireOwnership(true);
+        RunException thrown = assertThrows(RunException.class, () -> new RunStore(store).requireOwnership(false));
         assertTrue(thrown.getMessage().contains("choose another directory"), thrown::getMessage);
     }
 

@@ -59,16 +59,16 @@ class SavedRunTest {
         SavedRun run = SavedRun.open("latest", store);
         link("latest", Path.of("s/20261202T000002.000Z"));
 
-        assertEquals(first, run.folder());
-        assertEquals(second, SavedRun.open("latest", store).folder());
+        assertEquals(first, run.directory());
+        assertEquals(second, SavedRun.open("latest", store).directory());
     }
 
     @Test
     void aRunIsNamedByItsDirectoryOrItsScenario() {
-        assertEquals(first, SavedRun.open("s", store).folder());
-        assertEquals(second, SavedRun.open("s/20261202T000002.000Z", store).folder());
+        assertEquals(first, SavedRun.open("s", store).directory());
+        assertEquals(second, SavedRun.open("s/20261202T000002.000Z", store).directory());
         assertEquals(
-                second, SavedRun.open(second.toString(), Path.of("elsewhere")).folder());
+                second, SavedRun.open(second.toString(), Path.of("elsewhere")).directory());
     }
 
     @Test

@@ -64,7 +64,7 @@ class TrialRunnerTest {
             nanos.addAndGet(Duration.ofSeconds(10).toNanos());
             created.accept(RunDirectory.create(directory, "seed-" + seed, Instant.EPOCH));
             return Results.of("s", seed, statusBySeed.apply(seed), Map.of())
-                    .withFolder(directory
+                    .withRunPath(directory
                             .resolve("seed-" + seed + "/19700101T000000.000Z")
                             .toString());
         };

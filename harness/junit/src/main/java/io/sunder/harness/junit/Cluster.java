@@ -14,7 +14,7 @@ public final class Cluster {
         PAUSED,
         /** The process has not been started, or was stopped or killed by a fault. */
         STOPPED,
-        /** The process exited by itself. */
+        /** The process exited unexpectedly. */
         CRASHED
     }
 

@@ -86,7 +86,7 @@ public final class Nemesis {
                         fault.id(),
                         fault.kind(),
                         fault.targets(),
-                        fault.began(),
+                        fault.started(),
                         fault.ended(),
                         fault.witness(),
                         fault.problem()))

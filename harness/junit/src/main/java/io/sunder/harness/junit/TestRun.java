@@ -201,7 +201,7 @@ final class TestRun implements RunListener, AutoCloseable {
         static final Duration MAX_DURATION = Duration.ofSeconds(10);
 
         private final long minAcknowledged;
-        private Optional<Duration> begun = Optional.empty();
+        private Optional<Duration> startedAt = Optional.empty();
 
         /** Creates an extension that lasts until {@code minAcknowledged} sends have been acknowledged. */
         Overtime(long minAcknowledged) {
@@ -215,8 +215,8 @@ final class TestRun implements RunListener, AutoCloseable {
          * @param acknowledged the number of sends acknowledged in that time
          */
         boolean isOver(Duration elapsed, long acknowledged) {
-            Duration from = begun.orElse(elapsed);
-            begun = Optional.of(from);
+            Duration from = startedAt.orElse(elapsed);
+            startedAt = Optional.of(from);
             return acknowledged >= minAcknowledged || elapsed.minus(from).compareTo(MAX_DURATION) >= 0;
         }
     }

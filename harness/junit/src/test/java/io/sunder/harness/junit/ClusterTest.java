@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterTest {
     @Test
-    void aPartitionThatTheRunDoesNotHaveIsRefusedWithThoseThatItHas() {
+    void rejectsAnUnknownPartitionAndListsTheKnownOnes() {
         List<String> keys = List.of("orders-0", "orders-1");
 
         assertEquals("orders-1", Cluster.known("orders-1", keys));

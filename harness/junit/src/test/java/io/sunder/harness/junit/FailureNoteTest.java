@@ -14,13 +14,13 @@ import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
 class FailureNoteTest {
-    private static final Path FOLDER = Path.of("/store/a/1");
+    private static final Path DIRECTORY = Path.of("/store/a/1");
 
     @Test
-    void aFailedAssertionStaysOneAndNamesTheFolder() {
+    void anAssertionErrorKeepsItsTypeAndNamesTheDirectory() {
         AssertionError failure = new AssertionError("2 is not 3");
 
-        Throwable noted = FailureNote.on(failure, FOLDER);
+        Throwable noted = FailureNote.on(failure, DIRECTORY);
 
         assertInstanceOf(AssertionFailedError.class, noted);
         assertEquals("2 is not 3\nrun directory (kept): /store/a/1", noted.getMessage());
@@ -30,7 +30,7 @@ class FailureNoteTest {
 
     @Test
     void expectedAndActualValuesAreKept() {
-        Throwable noted = FailureNote.on(new AssertionFailedError("not equal", 3, 2), FOLDER);
+        Throwable noted = FailureNote.on(new AssertionFailedError("not equal", 3, 2), DIRECTORY);
 
         AssertionFailedError compared = assertInstanceOf(AssertionFailedError.class, noted);
         assertEquals(3, compared.getExpected().getValue());
@@ -41,7 +41,7 @@ class FailureNoteTest {
     void anExceptionKeepsItsTypeAndItsStackTraceNamesTheDirectory() {
         Exception failure = new IOException("no such key");
 
-        assertSame(failure, FailureNote.on(failure, FOLDER));
+        assertSame(failure, FailureNote.on(failure, DIRECTORY));
         assertEquals("no such key", failure.getMessage());
         StringWriter trace = new StringWriter();
         failure.printStackTrace(new PrintWriter(trace));
@@ -52,7 +52,7 @@ class FailureNoteTest {
     void abortsAndFailuresThatNameTheDirectoryAreUnchanged() {
         for (Throwable one :
                 new Throwable[] {new AssertionError("see /store/a/1"), new TestAbortedException("not here")}) {
-            assertSame(one, FailureNote.on(one, FOLDER));
+            assertSame(one, FailureNote.on(one, DIRECTORY));
             assertEquals(0, one.getSuppressed().length);
         }
     }

@@ -25,7 +25,7 @@ class HistoryAssertTest {
     }
 
     @Test
-    void aLostWriteFailsWithVerdictAndFolder() {
+    void aLostWriteFailsWithVerdictAndDirectory() {
         assertThat(history("lost-write")).isInvalid().has(AnomalyKind.LOST_WRITE);
         for (Runnable assertion : new Runnable[] {
             () -> assertThat(history("lost-write")).isValid(),

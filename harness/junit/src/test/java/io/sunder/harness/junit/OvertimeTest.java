@@ -13,12 +13,12 @@ class OvertimeTest {
     private final Overtime overtime = new Overtime(100);
 
     @Test
-    void thereIsNoneWhereEnoughWasAcknowledged() {
+    void endsImmediatelyIfEnoughSendsWereAcknowledged() {
         assertTrue(overtime.isOver(LATE, 100));
     }
 
     @Test
-    void itLastsUntilEnoughIsAcknowledged() {
+    void lastsUntilEnoughSendsAreAcknowledged() {
         assertFalse(overtime.isOver(LATE, 50));
         assertFalse(overtime.isOver(LATE.plusSeconds(1), 99));
         assertTrue(overtime.isOver(LATE.plusSeconds(2), 100));

@@ -43,7 +43,7 @@ class SunderExtensionIT {
     @Test
     @Tag("ci")
     @SunderTest(target = "target-broker", brokers = 1, seed = 5)
-    void aMethodHasSettingsOfItsOwn(Cluster cluster, Nemesis nemesis, Run run) throws InterruptedException {
+    void aMethodCanHaveItsOwnSettings(Cluster cluster, Nemesis nemesis, Run run) throws InterruptedException {
         run.awaitAcknowledged(200, LIMIT);
         assertEquals(java.util.List.of(1), cluster.brokers());
         nemesis.pause("1");

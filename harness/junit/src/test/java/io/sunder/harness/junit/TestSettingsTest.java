@@ -48,7 +48,7 @@ class TestSettingsTest {
     private static final class OtherClient {}
 
     @Test
-    void anotherReleaseOfTheJavaClientIsRefused() {
+    void rejectsAnotherReleaseOfTheJavaClient() {
         assertThrows(ExtensionConfigurationException.class, () -> of(OtherClient.class, PLAIN, Map.of()));
     }
 
@@ -72,7 +72,7 @@ class TestSettingsTest {
     }
 
     @Test
-    void everyRepetitionHasASeedOfItsOwn() {
+    void eachRepetitionHasADifferentSeed() {
         assertEquals(7, of(OneBroker.class, PLAIN, Map.of()).scenario().seed());
         assertEquals(9, of(OneBroker.class, THIRD, Map.of()).scenario().seed());
         assertEquals(
@@ -86,7 +86,7 @@ class TestSettingsTest {
     private static final class Auto {}
 
     @Test
-    void nodesRunWhereTheTestOrTheCommandLineWantsThem() {
+    void theAnnotationOrAParameterSelectsTheRuntime() {
         assertEquals(RuntimeKind.PROCESS, runtime(Plain.class, Map.of()));
         assertEquals(RuntimeKind.AUTO, runtime(Auto.class, Map.of()));
         assertEquals(RuntimeKind.DOCKER, runtime(Auto.class, Map.of("sunder.runtime", "docker")));
@@ -106,7 +106,7 @@ class TestSettingsTest {
     }
 
     @Test
-    void aScenarioBringsItsFaultsAndMayRunOnAnotherTarget() {
+    void aScenarioKeepsItsFaultsOnAnotherTarget() {
         RunSettings settings = of(Quickstart.class, PLAIN, Map.of());
 
         assertEquals("kafka:4.3.1", settings.scenario().target());
@@ -126,7 +126,7 @@ class TestSettingsTest {
     }
 
     @Test
-    void aSeedThatIsNoNumberIsNamed() {
+    void rejectsANonNumericSeed() {
         Exception error = assertThrows(
                 ExtensionConfigurationException.class, () -> of(Plain.class, PLAIN, Map.of("sunder.seed", "x")));
 
@@ -136,7 +136,7 @@ class TestSettingsTest {
     private static final class Inner {}
 
     @Test
-    void aNestedTestIsNamedAfterTheClassesAroundItToo() {
+    void aNestedTestNameIncludesTheEnclosingClasses() {
         assertEquals("TestSettingsTest.Inner.loses", TestSettings.name(Inner.class, "loses"));
     }
 

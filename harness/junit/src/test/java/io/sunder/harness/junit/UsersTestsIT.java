@@ -49,7 +49,7 @@ class UsersTestsIT {
         results.testEvents().assertStatistics(all -> all.started(2).succeeded(1).failed(1));
         String message = failureOf(results).getMessage();
         List<Path> kept = runDirectories();
-        assertEquals(1, kept.size(), "of two runs, the failed one's folder");
+        assertEquals(1, kept.size(), "only the failed run's directory is kept");
         assertTrue(message.startsWith("the test's own complaint"), message);
         assertTrue(message.endsWith("run directory (kept): " + kept.get(0)), message);
         assertTrue(Files.exists(kept.get(0).resolve("history.jsonl.zst")));
@@ -69,7 +69,7 @@ class UsersTestsIT {
     }
 
     @Test
-    void aViolationFailsATestThatNeverAskedForItsHistory() throws IOException {
+    void aViolationFailsATestThatNeverRequestedItsHistory() throws IOException {
         EngineExecutionResults results = engine(OnADefectiveBroker.class).execute();
 
         results.testEvents().assertStatistics(all -> all.started(1).failed(1));
@@ -117,7 +117,7 @@ class UsersTestsIT {
     }
 
     @Test
-    void aFaultAfterTheHistoryIsRefusedAndTheRefusalNamesTheRunDirectory() throws IOException {
+    void aFaultAfterTheRunIsRejectedWithTheRunDirectory() throws IOException {
         Throwable failure = failureOf(engine(InjectsTooLate.class).execute());
 
         assertInstanceOf(IllegalStateException.class, failure);
@@ -171,7 +171,7 @@ class UsersTestsIT {
     }
 
     @Test
-    void testsThatRunAtTheSameTimeHaveRunsOfTheirOwn() throws IOException {
+    void parallelTestsHaveSeparateRuns() throws IOException {
         EngineExecutionResults results = engine(AtTheSameTime.class)
                 .configurationParameter("junit.jupiter.execution.parallel.enabled", "true")
                 .configurationParameter("junit.jupiter.execution.parallel.mode.default", "concurrent")
@@ -180,7 +180,7 @@ class UsersTestsIT {
                 .execute();
 
         results.testEvents().assertStatistics(all -> all.started(2).succeeded(2));
-        assertArrayEquals(new String[0], store.toFile().list(), "what passed leaves nothing");
+        assertArrayEquals(new String[0], store.toFile().list(), "passed tests leave no run directories");
     }
 
     @SunderTest(target = "target-broker")

@@ -56,7 +56,7 @@ final class BenchServer implements AutoCloseable {
             } else {
                 sink(in, socket.getOutputStream());
             }
-        } catch (IOException clientGone) {
+        } catch (IOException clientDisconnected) {
             // The client detects and reports the failure.
         }
     }

@@ -54,11 +54,11 @@ public final class BrokerBench {
     /**
      * The benchmark's parameters.
      *
-     * @param folder the parent of the temporary data directories
+     * @param scratch the parent of the temporary data directories
      * @param records the number of records written and read in each round
      * @param rounds the number of measurements per target, of which the median is reported
      */
-    public record Settings(Path folder, long records, int rounds) {
+    public record Settings(Path scratch, long records, int rounds) {
         public Settings {
             if (records < 1 || rounds < 1) {
                 throw new IllegalArgumentException("at least one record and one round are needed");
@@ -106,10 +106,10 @@ public final class BrokerBench {
     }
 
     private BrokerFigures measure(JvmTarget target, ProducerTool tool) throws IOException, InterruptedException {
-        Path folder = Files.createTempDirectory(settings.folder(), "sunder-bench-");
+        Path scratch = Files.createTempDirectory(settings.scratch(), "sunder-bench-");
         ClusterSpec spec = ClusterSpec.of(target).withReadyTimeout(READY_TIMEOUT);
         try (LinkMesh mesh = LinkMesh.embedded();
-                ProcessCluster cluster = ProcessCluster.create(spec, folder, ClusterProgress.silent())) {
+                ProcessCluster cluster = ProcessCluster.create(spec, scratch, ClusterProgress.silent())) {
             mesh.add(cluster.links());
             long startNanos = nanoTime.getAsLong();
             cluster.start();
@@ -122,7 +122,7 @@ public final class BrokerBench {
             double read = read(bootstrap);
             return new BrokerFigures(readySeconds, writes, read, residentMb(cluster));
         } finally {
-            DirectoryTree.delete(folder);
+            DirectoryTree.delete(scratch);
         }
     }
 

@@ -38,13 +38,13 @@ public final class CheckBench {
     /**
      * The benchmark's parameters.
      *
-     * @param folder the directory for the histories
+     * @param scratch the directory for the histories
      * @param events the approximate number of events of each history
      * @param heap the {@code -Xmx} value of each JVM, such as {@code 512m}
      * @param rounds the number of measurements per pass
      * @param keep whether to keep the histories afterwards
      */
-    public record Settings(Path folder, List<Long> events, String heap, int rounds, boolean keep) {
+    public record Settings(Path scratch, List<Long> events, String heap, int rounds, boolean keep) {
         public Settings {
             events = List.copyOf(events);
             if (!heap.matches("\\d+[kmgKMG]?")) {
@@ -74,8 +74,8 @@ public final class CheckBench {
                 settings.heap(),
                 settings.rounds());
         for (long events : settings.events()) {
-            Path file = settings.folder().resolve("check-bench-" + events + ".jsonl");
-            Path edn = settings.folder().resolve("check-bench-" + events + ".edn");
+            Path file = settings.scratch().resolve("check-bench-" + events + ".jsonl");
+            Path edn = settings.scratch().resolve("check-bench-" + events + ".edn");
             try {
                 if (!Files.exists(file)) {
                     BenchHistory.write(file, events);

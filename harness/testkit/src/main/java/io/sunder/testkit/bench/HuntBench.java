@@ -26,12 +26,12 @@ import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.trial.JsonFile;
-import io.sunder.harness.trial.SettingsException;
 import io.sunder.harness.trial.Trial;
 import io.sunder.harness.trial.TrialExecutor;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.TrialSource;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.YamlValue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +59,6 @@ import picocli.CommandLine.Option;
 /** {@code sunder bench hunt}: measures how long three kinds of search take to find each planted defect. */
 @Command(
         name = "hunt",
-        mixinStandardHelpOptions = true,
         description = {
             "Measures the time to the first violation for each planted defect: guided, unguided, and by single runs with random faults.",
             "The row 'none' has no defect, so nothing should be found there.",
@@ -80,7 +79,7 @@ public final class HuntBench implements Callable<Integer> {
     private static final String NONE = "none";
 
     @Option(
-            names = "--only",
+            names = "--defect",
             paramLabel = "DEFECT",
             split = ",",
             description =
@@ -124,7 +123,7 @@ public final class HuntBench implements Callable<Integer> {
             defaultValue = "store/bench-hunt",
             description =
                     "Directory for the trials and their findings; use a new one for a new build (default: ${DEFAULT-VALUE}).")
-    private Path folder = Path.of("");
+    private Path outputDirectory = Path.of("");
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -176,9 +175,7 @@ public final class HuntBench implements Callable<Integer> {
 
     private List<String> rows() {
         DefectCatalogue catalogue = DefectCatalogue.ofBuiltInBroker();
-        if (jobs < 1) {
-            throw new SettingsException("--jobs must be at least 1, not " + jobs);
-        }
+        UsageException.requireAtLeast(1, "--jobs", jobs);
         try {
             Stream<String> all = catalogue.defects().stream()
                     .filter(defect -> defect.scenarioText().isPresent()
@@ -192,7 +189,7 @@ public final class HuntBench implements Callable<Integer> {
                                     : catalogue.find(name).id())
                             .toList();
         } catch (IllegalArgumentException e) {
-            throw new SettingsException(String.valueOf(e.getMessage()));
+            throw new UsageException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -223,7 +220,8 @@ public final class HuntBench implements Callable<Integer> {
     }
 
     private Path file(String defect, Search search, long seed) {
-        return folder.resolve(defect + "-" + YamlValue.keyword(search) + "-seed" + seed + "-jobs" + jobs + "-"
+        return outputDirectory
+                .resolve(defect + "-" + YamlValue.keyword(search) + "-seed" + seed + "-jobs" + jobs + "-"
                         + budget.toSeconds() + "s")
                 .resolve("trial.json");
     }

@@ -25,21 +25,21 @@ public final class RecorderBench {
     private static final int ROUNDS = 3;
     private static final int RAW_CHUNK = 1 << 20;
 
-    private final Path folder;
+    private final Path directory;
     private final PrintStream out;
 
-    private RecorderBench(Path folder, PrintStream out) {
-        this.folder = folder;
+    private RecorderBench(Path directory, PrintStream out) {
+        this.directory = directory;
         this.out = out;
     }
 
     /** Runs the benchmark in a temporary directory below {@code parent}, and deletes that directory afterwards. */
     public static void run(Path parent, PrintStream out) throws IOException, InterruptedException {
-        Path folder = Files.createTempDirectory(parent, "recorder-bench");
+        Path directory = Files.createTempDirectory(parent, "recorder-bench");
         try {
-            new RecorderBench(folder, out).run();
+            new RecorderBench(directory, out).run();
         } finally {
-            Files.delete(folder);
+            Files.delete(directory);
         }
     }
 
@@ -55,7 +55,7 @@ public final class RecorderBench {
         long bestNanos = Long.MAX_VALUE;
         long bytes = 0;
         for (int round = 0; round < ROUNDS; round++) {
-            Path file = folder.resolve("history." + suffix);
+            Path file = directory.resolve("history." + suffix);
             bestNanos = Math.min(bestNanos, record(file, threads));
             bytes = Files.size(file);
             if (suffix.equals("jsonl") && round == ROUNDS - 1) {
@@ -121,7 +121,7 @@ public final class RecorderBench {
 
     /** Writes the same number of bytes from one array, which is the fastest that Java can write to this disk. */
     private void raw(long bytes, long recorderNanos) throws IOException {
-        Path file = folder.resolve("raw");
+        Path file = directory.resolve("raw");
         byte[] chunk = new byte[RAW_CHUNK];
         long startNanos = System.nanoTime();
         try (OutputStream stream = Files.newOutputStream(file)) {

@@ -3,11 +3,13 @@ package io.sunder.testkit.cli;
 import io.sunder.harness.cli.ExitCode;
 import io.sunder.harness.cli.GracefulShutdown;
 import io.sunder.harness.cli.Main;
+import io.sunder.harness.cli.SharedOptions;
 import io.sunder.harness.cli.StandardOutput;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.trial.TrialRunner;
+import io.sunder.harness.trial.UsageException;
 import io.sunder.testkit.defect.DefectResult;
 import io.sunder.testkit.defect.DefectTrials;
 import io.sunder.testkit.defect.RealBug;
@@ -24,15 +26,12 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code sunder selftest}: tests whether Sunder's verdicts are correct. */
 @Command(
         name = "selftest",
-        mixinStandardHelpOptions = true,
         description = {
             "Tests that Sunder finds planted bugs and reports no false alarms.",
             "Runs the scenario of every defect of the built-in broker twice: the defect must be found, and the run without it",
@@ -44,8 +43,8 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  sunder selftest --jobs 2",
-            "  sunder selftest --only KIP-101,KIP-207 --json | tail -n 1 | jq .",
-            "  sunder selftest --real --times 10 --only KAFKA-20734",
+            "  sunder selftest --defect KIP-101,KIP-207 --json | tail -n 1 | jq .",
+            "  sunder selftest --real --times 10 --defect KAFKA-20734",
             "  sunder selftest --histories",
             "  sunder selftest --histories --count 10000 --seed 7 --json | jq .diagonal",
             "",
@@ -53,9 +52,6 @@ import picocli.CommandLine.Spec;
         })
 public final class SelfTestCommand implements Main.Subcommand, Callable<Integer> {
     private static final int PROGRESS_INTERVAL = 50;
-
-    @Spec
-    private CommandSpec command = CommandSpec.create();
 
     @Option(names = "--histories", description = "Test the checkers on mutated histories; starts no cluster.")
     private boolean histories;
@@ -72,18 +68,14 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
     private Optional<Integer> times = Optional.empty();
 
     @Option(
-            names = "--only",
+            names = "--defect",
             paramLabel = "DEFECT",
             split = ",",
             description = "Test only these defects or real bugs (comma-separated).")
     private List<String> only = new ArrayList<>();
 
-    @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = "Number of parallel runs (default: ${DEFAULT-VALUE}).")
-    private int jobs;
+    @Mixin
+    private SharedOptions.Jobs jobs = new SharedOptions.Jobs(1);
 
     @Option(
             names = "--count",
@@ -95,7 +87,7 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
 
     @Option(
             names = "--seed",
-            paramLabel = "S",
+            paramLabel = "N",
             defaultValue = "1",
             description = "The seed for --histories, or the first seed for --real (default: ${DEFAULT-VALUE}).")
     private long seed;
@@ -105,35 +97,29 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
             paramLabel = "DIR",
             defaultValue = "store/selftest",
             description = "The directory for runs and histories with a wrong result (default: ${DEFAULT-VALUE}).")
-    private Path folder;
-
-    @Option(names = "--keep", hidden = true, description = "The former name of --folder.")
-    private Optional<Path> keep = Optional.empty();
+    private Path directory;
 
     @Option(names = "--json", description = "Print one line of JSON at the end; with --histories, print nothing else.")
     private boolean json;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        folder = keep.orElse(folder);
         if (real) {
             return realBugs();
         }
         if (times.isPresent()) {
-            throw usage("--times requires --real");
+            throw new UsageException("--times requires --real");
         }
         if (!histories) {
             return defects();
         }
         if (!only.isEmpty()) {
-            throw usage("--only cannot be combined with --histories");
+            throw new UsageException("--defect cannot be combined with --histories");
         }
-        if (count < 1) {
-            throw usage("--count must be at least 1, got " + count);
-        }
+        UsageException.requireAtLeast(1, "--count", count);
         Path work = Files.createTempDirectory("sunder-selftest");
         try {
-            ConfusionMatrix matrix = SelfTest.run(count, seed, work, folder, progress());
+            ConfusionMatrix matrix = SelfTest.run(count, seed, work, directory, progress());
             System.out.println(json ? matrix.toJson() : matrix.toText());
             return matrix.diagonal() ? ExitCode.VALID : ExitCode.HARNESS;
         } finally {
@@ -142,17 +128,14 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
     }
 
     private int realBugs() throws InterruptedException {
-        if (histories || jobs != 1) {
-            throw usage("--real cannot be combined with --histories or --jobs");
+        if (histories || jobs.count() != 1) {
+            throw new UsageException("--real cannot be combined with --histories or --jobs");
         }
-        int runs = times.orElse(1);
-        if (runs < 1) {
-            throw usage("--times must be at least 1, not " + runs);
-        }
+        int runs = UsageException.requireAtLeast(1, "--times", times.orElse(1));
         List<RealBug> bugs = select(RealBug.ALL, RealBug::find);
         Console console = StandardOutput.console();
         try (GracefulShutdown shutdown = new GracefulShutdown()) {
-            DefectTrials trials = new DefectTrials(new TrialRunner(shutdown.runs()), folder);
+            DefectTrials trials = new DefectTrials(new TrialRunner(shutdown.runs()), directory);
             List<RealBug.Rates> rates = new ArrayList<>();
             for (RealBug bug : bugs) {
                 rates.add(trials.run(bug, seed, runs, console));
@@ -164,9 +147,7 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
     }
 
     private int defects() throws InterruptedException {
-        if (jobs < 1) {
-            throw usage("--jobs must be at least 1, not " + jobs);
-        }
+        int jobCount = jobs.count();
         DefectCatalogue catalogue = DefectCatalogue.ofBuiltInBroker();
         List<PlantedDefect> withScenario = catalogue.defects().stream()
                 .filter(defect -> defect.scenarioText().isPresent())
@@ -175,22 +156,19 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
         Console console = StandardOutput.console();
         console.print(DefectResult.heading());
         try (GracefulShutdown shutdown = new GracefulShutdown()) {
-            List<DefectResult> results = new DefectTrials(new TrialRunner(shutdown.runs()), folder)
-                    .run(defects, jobs, result -> console.print(result.row()));
+            List<DefectResult> results = new DefectTrials(new TrialRunner(shutdown.runs()), directory)
+                    .run(defects, jobCount, result -> console.print(result.row()));
             boolean passed = results.stream().allMatch(DefectResult::passed);
             return finish(shutdown, console, DefectResult.summary(results), DefectResult.json(results), passed);
         }
     }
 
-    /** Returns the bugs that {@code --only} names, or else all. */
+    /** Returns the bugs that {@code --defect} names, or else all. */
     private <T> List<T> select(List<T> all, Function<String, T> find) {
-        try {
-            return only.isEmpty()
-                    ? all
-                    : only.stream().map(String::trim).map(find).distinct().toList();
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), e.getMessage(), e);
-        }
+        return only.isEmpty()
+                ? all
+                : UsageException.wrapInvalid(() ->
+                        only.stream().map(String::trim).map(find).distinct().toList());
     }
 
     private int finish(GracefulShutdown shutdown, Console console, String summary, String jsonLine, boolean passed) {
@@ -198,15 +176,11 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
             console.print("stopped");
             return ExitCode.UNKNOWN;
         }
-        console.print(summary + (passed ? "" : "\nsee " + folder));
+        console.print(summary + (passed ? "" : "\nsee " + directory));
         if (json) {
             console.print(jsonLine);
         }
         return passed ? ExitCode.VALID : ExitCode.HARNESS;
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(command.commandLine(), message);
     }
 
     /** Returns a progress counter for the terminal. It prints nothing if the output is redirected. */

@@ -51,9 +51,9 @@ final class RecordMutators {
         List<Send> readBefore = index.passedByFinalReader().stream()
                 .filter(send -> index.earlierReads().stream().anyMatch(send::isReadBy))
                 .toList();
-        return edits.atAny(readBefore, gone -> {
-            edits.removeRead(gone.partition(), gone.value(), i -> i > index.finalRequest());
-            return gone.location();
+        return edits.atAny(readBefore, vanished -> {
+            edits.removeRead(vanished.partition(), vanished.value(), i -> i > index.finalRequest());
+            return vanished.location();
         });
     }
 

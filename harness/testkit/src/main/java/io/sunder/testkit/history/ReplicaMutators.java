@@ -93,9 +93,9 @@ record ReplicaMutators(HistoryEditor edits, List<Integer> reads, String partitio
         }
         MicroOp.Polled chosen = edits.any(committed);
         long other = edits.index().freshValue();
-        boolean gone = edits.random().nextBoolean();
+        boolean removed = edits.random().nextBoolean();
         UnaryOperator<ReplicaView> change = log -> log.withRecords(log.records().stream()
-                .filter(record -> !gone || record.offset() != chosen.offset())
+                .filter(record -> !removed || record.offset() != chosen.offset())
                 .map(record -> record.offset() == chosen.offset() ? new MicroOp.Polled(record.offset(), other) : record)
                 .toList());
         Set<Long> values = always ? Set.of(chosen.value(), other) : Set.of(chosen.value());

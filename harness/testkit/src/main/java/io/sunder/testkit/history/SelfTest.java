@@ -105,9 +105,9 @@ public final class SelfTest {
         for (AnomalyKind kind : AnomalyKind.values()) {
             for (AnomalyClass anomalyClass : AnomalyClass.values()) {
                 long more = after.count(kind, anomalyClass) - before.count(kind, anomalyClass);
-                boolean wanted = found && kind == planted.kind() && anomalyClass == planted.anomalyClass();
-                if (more > (wanted ? 1 : 0)) {
-                    also.merge(kind, more - (wanted ? 1 : 0), Long::sum);
+                boolean isPlanted = found && kind == planted.kind() && anomalyClass == planted.anomalyClass();
+                if (more > (isPlanted ? 1 : 0)) {
+                    also.merge(kind, more - (isPlanted ? 1 : 0), Long::sum);
                 }
             }
         }

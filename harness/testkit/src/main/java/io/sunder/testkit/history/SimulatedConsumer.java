@@ -157,11 +157,11 @@ final class SimulatedConsumer extends SimulatedClient {
             long position = Math.max(position(log), log.start());
             List<MicroOp.Polled> visible =
                     log.visible(position, shape.contract().isolation());
-            List<MicroOp.Polled> taken =
+            List<MicroOp.Polled> fetched =
                     visible.subList(0, Math.min(visible.size(), random.nextInt(MAX_POLL_RECORDS + 1)));
-            if (!taken.isEmpty()) {
-                polled.put(partition, taken);
-                position = taken.get(taken.size() - 1).offset() + 1;
+            if (!fetched.isEmpty()) {
+                polled.put(partition, fetched);
+                position = fetched.get(fetched.size() - 1).offset() + 1;
             }
             positions.put(partition, position);
         }

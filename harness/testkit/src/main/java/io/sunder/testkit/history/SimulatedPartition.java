@@ -68,11 +68,11 @@ final class SimulatedPartition {
     /** Truncates the log to the new leader's log end offset. */
     void truncate(long newEnd) {
         entries.removeIf(entry -> {
-            boolean gone = entry.offset >= newEnd;
-            if (gone && entry.write.offset() == entry.offset) {
+            boolean removed = entry.offset >= newEnd;
+            if (removed && entry.write.offset() == entry.offset) {
                 entry.write.truncated();
             }
-            return gone;
+            return removed;
         });
         truncations.add(newEnd);
         end = newEnd;
@@ -89,8 +89,8 @@ final class SimulatedPartition {
     ReplicaView view(long knownHighWatermark) {
         List<ReplicaView.LeaderEpoch> retainedEpochs = new ArrayList<>();
         for (int i = 0; i < epochs.size(); i++) {
-            boolean gone = i + 1 < epochs.size() && epochs.get(i + 1).start() <= start;
-            if (!gone && epochs.get(i).start() < end) {
+            boolean removed = i + 1 < epochs.size() && epochs.get(i + 1).start() <= start;
+            if (!removed && epochs.get(i).start() < end) {
                 retainedEpochs.add(new ReplicaView.LeaderEpoch(
                         epochs.get(i).epoch(), Math.max(start, epochs.get(i).start())));
             }

@@ -215,12 +215,12 @@ class ReferencePagesTest {
                 page.substring(0, start) + table + page.substring(page.indexOf("<!-- end -->", start)));
     }
 
-    private static void assertPage(Path file, String wanted) throws IOException {
+    private static void assertPage(Path file, String expected) throws IOException {
         if (Boolean.getBoolean(REWRITE)) {
-            Files.writeString(file, wanted);
+            Files.writeString(file, expected);
         }
         assertEquals(
-                wanted,
+                expected,
                 Files.exists(file) ? Files.readString(file) : "",
                 file + " is out of date; run this test with -D" + REWRITE + "=true");
     }

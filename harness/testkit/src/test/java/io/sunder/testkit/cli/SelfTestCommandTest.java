@@ -20,10 +20,10 @@ class SelfTestCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            selftest --only nope                  | no defect 'nope'; 'sunder list defects' shows all
+            selftest --defect nope                  | no defect 'nope'; 'sunder list defects' shows all
             selftest --jobs 0                     | --jobs must be at least 1, not 0
-            selftest --histories --only KIP-101   | --only cannot be combined with --histories
-            selftest --real --only KIP-101        | no real bug 'KIP-101'; known: KAFKA-20734
+            selftest --histories --defect KIP-101   | --defect cannot be combined with --histories
+            selftest --real --defect KIP-101        | no real bug 'KIP-101'; known: KAFKA-20734
             selftest --real --times 0             | --times must be at least 1, not 0
             selftest --real --histories           | --real cannot be combined with --histories or --jobs
             selftest --times 2                    | --times requires --real

@@ -30,7 +30,7 @@ class DefectSelfTestIT {
                 folder,
                 Duration.ofMinutes(4),
                 "selftest",
-                "--only",
+                "--defect",
                 "rp-3003,KAFKA-9807",
                 "--jobs",
                 "2",

@@ -34,7 +34,7 @@ class DefectTrialsTest {
             boolean lost = "KIP-101".equals(scenario.cluster().properties().get("sunder.defect"));
             RunDirectory run = RunDirectory.create(trial.settings().store(), scenario.name(), Instant.EPOCH);
             return Results.of("s", 1, lost ? Status.INVALID : Status.VALID, lost ? Map.of("lost-write", 1L) : Map.of())
-                    .withFolder(run.path().toString());
+                    .withRunPath(run.path().toString());
         };
         List<PlantedDefect> defects = Stream.of("NO-SCENARIO", "KIP-101", "RP-3003")
                 .map(id -> new PlantedDefect(id, "", "lost-write", "", ""))

@@ -22,7 +22,7 @@ class MutatorsTest {
     private static final Map<String, String> EXEMPT = Map.of();
 
     @Test
-    void everyKindIsPlantedOrExcused() {
+    void everyKindHasAMutatorOrAReason() {
         Set<String> missing = new TreeSet<>();
         for (AnomalyKind kind : AnomalyKind.values()) {
             if (Mutators.of(kind).isEmpty() == !EXEMPT.containsKey(kind.json())) {
@@ -40,7 +40,7 @@ class MutatorsTest {
 
     @ParameterizedTest
     @EnumSource(AnomalyKind.class)
-    void theSameSeedPlantsTheSame(AnomalyKind kind) {
+    void theSameSeedPlantsTheSameAnomaly(AnomalyKind kind) {
         Mutator mutator = Mutators.of(kind).orElseThrow();
         for (long seed = 0; seed < 2_000; seed++) {
             HistoryShape shape = HistoryShape.generate(seed, 200);

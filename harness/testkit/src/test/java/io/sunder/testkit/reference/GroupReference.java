@@ -46,10 +46,10 @@ final class GroupReference {
     private final List<GeneratedEvent> rows;
     private final PartitionEvents story;
     private final boolean limited;
-    private final boolean told;
+    private final boolean reported;
     private final List<Commit> commits = new ArrayList<>();
     private final Set<Long> received = new HashSet<>();
-    private final Map<Integer, Position> stands = new HashMap<>();
+    private final Map<Integer, Position> positions = new HashMap<>();
     private final Map<Integer, Integer> polls = new HashMap<>();
     private final Set<Integer> lostAt = new HashSet<>();
     private long reached = NOWHERE;
@@ -59,7 +59,7 @@ final class GroupReference {
         this.rows = history.events();
         this.story = story;
         this.limited = history.header().contract().retention() == RecordRetention.LIMITED;
-        this.told = rows.stream().anyMatch(row -> row instanceof GeneratedEvent.Rebalance);
+        this.reported = rows.stream().anyMatch(event -> event instanceof GeneratedEvent.Rebalance);
         story.reads.stream()
                 .filter(read -> story.sessions.get(read.session()).ofGroup())
                 .forEach(read -> received.add(read.offset()));
@@ -67,71 +67,71 @@ final class GroupReference {
 
     void run() {
         for (int at = 0; at < rows.size(); at++) {
-            GeneratedEvent row = rows.get(at);
-            if (row instanceof GeneratedEvent.Assignment place && place.type() == EventType.OK) {
-                stands.remove(place.process());
+            GeneratedEvent event = rows.get(at);
+            if (event instanceof GeneratedEvent.Assignment place && place.type() == EventType.OK) {
+                positions.remove(place.process());
                 if (place.kind() == OperationKind.SUBSCRIBE) {
-                    stands.put(place.process(), new Position(NOWHERE, NOWHERE, -1, at - 1));
+                    positions.put(place.process(), new Position(NOWHERE, NOWHERE, -1, at - 1));
                 }
-            } else if (row instanceof GeneratedEvent.Rebalance given) {
-                given(at, given);
-            } else if (row instanceof GeneratedEvent.Commit commit && commit.type() == EventType.INVOKE) {
+            } else if (event instanceof GeneratedEvent.Rebalance rebalanced) {
+                rebalanced(at, rebalanced);
+            } else if (event instanceof GeneratedEvent.Commit commit && commit.type() == EventType.INVOKE) {
                 committed(at, commit, ((GeneratedEvent.Commit) rows.get(at + 1)).type());
-            } else if (row instanceof GeneratedEvent.Records records && stands.containsKey(records.process())) {
+            } else if (event instanceof GeneratedEvent.Records records && positions.containsKey(records.process())) {
                 polled(at, records);
             }
         }
     }
 
-    private void polled(int at, GeneratedEvent.Records row) {
-        if (row.type() == EventType.INVOKE) {
-            polls.put(row.process(), at);
+    private void polled(int at, GeneratedEvent.Records event) {
+        if (event.type() == EventType.INVOKE) {
+            polls.put(event.process(), at);
             return;
         }
-        int invoked = polls.remove(row.process());
-        for (MicroOp op : row.ops()) {
+        int invoked = polls.remove(event.process());
+        for (MicroOp op : event.ops()) {
             if (op instanceof MicroOp.Poll poll && poll.records().containsKey(story.key)) {
                 List<Long> offsets = poll.records().get(story.key).stream()
                         .map(MicroOp.Polled::offset)
                         .toList();
-                Position position = stands.get(row.process());
+                Position position = positions.get(event.process());
                 long least = Collections.min(offsets);
                 if (least != position.next || least <= position.last) {
                     moved(position, least, at, false);
                 }
                 long last = Collections.max(offsets);
                 reached = Math.max(reached, last + 1);
-                stands.put(row.process(), new Position(last + 1, last, at, Math.max(position.requested, invoked)));
+                positions.put(event.process(), new Position(last + 1, last, at, Math.max(position.requested, invoked)));
             }
         }
     }
 
-    private void given(int at, GeneratedEvent.Rebalance row) {
-        Position position = stands.get(row.process());
+    private void rebalanced(int at, GeneratedEvent.Rebalance event) {
+        Position position = positions.get(event.process());
         Position moved = new Position(NOWHERE, position.last, position.event, position.requested);
-        if (row.assigned().containsKey(story.key)) {
-            int requested = Math.max(position.requested, polls.getOrDefault(row.process(), at));
-            long start = row.assigned().get(story.key);
+        if (event.assigned().containsKey(story.key)) {
+            int requested = Math.max(position.requested, polls.getOrDefault(event.process(), at));
+            long start = event.assigned().get(story.key);
             moved(new Position(NOWHERE, position.last, position.event, requested), start, at, true);
             moved = new Position(start, position.last, at, requested);
         }
-        stands.put(row.process(), moved);
+        positions.put(event.process(), moved);
     }
 
-    private void committed(int at, GeneratedEvent.Commit row, EventType outcome) {
-        if (!row.offsets().containsKey(story.key)) {
+    private void committed(int at, GeneratedEvent.Commit event, EventType outcome) {
+        if (!event.offsets().containsKey(story.key)) {
             return;
         }
-        long offset = row.offsets().get(story.key);
+        long offset = event.offsets().get(story.key);
         commits.add(new Commit(offset, at, outcome));
         if (outcome == EventType.OK) {
-            Position position = stands.get(row.process());
-            long given = position.next == NOWHERE ? reached : position.next;
-            if (given != NOWHERE) {
-                first(given, offset, false)
+            Position position = positions.get(event.process());
+            long rebalanced = position.next == NOWHERE ? reached : position.next;
+            if (rebalanced != NOWHERE) {
+                first(rebalanced, offset, false)
                         .ifPresent(v -> checker.add(AnomalyKind.COMMIT_AHEAD, AnomalyClass.NOTE, story.home(v), v));
             }
-            stands.put(row.process(), new Position(position.next, position.last, position.event, at + 2));
+            positions.put(event.process(), new Position(position.next, position.last, position.event, at + 2));
         }
     }
 
@@ -141,35 +141,35 @@ final class GroupReference {
     }
 
     /** Returns whether an offset fetch after an event may still return a commit's offset. */
-    private boolean stands(Commit commit, int requested) {
+    private boolean positions(Commit commit, int requested) {
         return commit.type() == EventType.FAIL
                 ? commit.ended() >= requested
                 : commits.stream().noneMatch(c -> c.acked() && commit.ended() < c.invoked() && c.ended() < requested);
     }
 
     private void moved(Position position, long to, int at, boolean byRebalance) {
-        boolean stood = position.next != NOWHERE;
+        boolean positioned = position.next != NOWHERE;
         Optional<Commit> newest = newest(position.requested);
         long least = commits.stream()
-                .filter(c -> stands(c, position.requested))
+                .filter(c -> positions(c, position.requested))
                 .mapToLong(Commit::offset)
                 .min()
                 .orElse(0);
         long highest = commits.stream().mapToLong(Commit::offset).max().orElse(NOWHERE);
         boolean again = !byRebalance && to <= position.last;
-        boolean rebalanced = !stood || !told;
-        boolean back = stood ? to < position.next : again;
+        boolean rebalanced = !positioned || !reported;
+        boolean back = positioned ? to < position.next : again;
         if (newest.isPresent() && to < least && (rebalanced || back)) {
             lostAt.add(at);
             boolean allowed = checker.uncleanAfter(newest.get().ended());
-            checker.judge(AnomalyKind.LOST_COMMIT, allowed, to, 0);
+            checker.addAnomaly(AnomalyKind.LOST_COMMIT, allowed, to, 0);
         } else if (back) {
             wentBack(position, to, rebalanced);
         } else {
             if (again && !lostAt.contains(position.event)) {
                 wentBack(position, to, true);
             }
-            if (stood && !rebalanced) {
+            if (positioned && !rebalanced) {
                 skipped(position, position.next, to, at);
             } else if (newest.isPresent() && to > highest) {
                 skipped(position, highest, to, at);
@@ -188,7 +188,7 @@ final class GroupReference {
         if (rebalanced) {
             checker.add(AnomalyKind.REDELIVERY, AnomalyClass.NOTE, to, value);
         } else {
-            checker.judge(AnomalyKind.NONMONOTONIC_POLL, checker.uncleanAfter(position.event), to, value);
+            checker.addAnomaly(AnomalyKind.NONMONOTONIC_POLL, checker.uncleanAfter(position.event), to, value);
         }
     }
 
@@ -206,14 +206,14 @@ final class GroupReference {
                     || (lost
                             && checker.uncleanAfter(
                                     newest(position.requested).orElseThrow().ended()));
-            checker.judge(
+            checker.addAnomaly(
                     lost ? AnomalyKind.LOST_COMMIT : AnomalyKind.GROUP_SKIP,
                     allowed,
                     story.home(value),
                     lost ? 0 : value);
         } else if (between) {
             first(from, to, true)
-                    .ifPresent(v -> checker.judge(
+                    .ifPresent(v -> checker.addAnomaly(
                             AnomalyKind.POLL_SKIP,
                             checker.deleted(false, v, at) || checker.uncleanAfter(checker.firstRead(v)),
                             story.home(v),

@@ -39,17 +39,17 @@ public final class HistoryFuzzer {
 
     /** Swaps two acknowledged records in all events. */
     private void exchange() {
-        List<MicroOp.Send> told = rows.stream()
+        List<MicroOp.Send> reported = rows.stream()
                 .filter(row -> row instanceof GeneratedEvent.Records r && r.type() == EventType.OK)
                 .flatMap(row -> ((GeneratedEvent.Records) row).ops().stream())
                 .filter(op -> op instanceof MicroOp.Send send && send.offset().isPresent())
                 .map(op -> (MicroOp.Send) op)
                 .toList();
-        if (told.isEmpty()) {
+        if (reported.isEmpty()) {
             return;
         }
-        MicroOp.Send one = told.get(random.nextInt(told.size()));
-        List<MicroOp.Send> sameKey = told.stream()
+        MicroOp.Send one = reported.get(random.nextInt(reported.size()));
+        List<MicroOp.Send> sameKey = reported.stream()
                 .filter(send -> send.partition().equals(one.partition()))
                 .toList();
         MicroOp.Send two = sameKey.get(random.nextInt(sameKey.size()));
@@ -60,10 +60,10 @@ public final class HistoryFuzzer {
 
     private static MicroOp exchanged(MicroOp op, MicroOp.Send one, MicroOp.Send two) {
         if (op instanceof MicroOp.Send send) {
-            boolean told =
+            boolean reported =
                     send.partition().equals(one.partition()) && send.offset().isPresent();
-            boolean first = told && send.value() == one.value();
-            boolean second = told && send.value() == two.value();
+            boolean first = reported && send.value() == one.value();
+            boolean second = reported && send.value() == two.value();
             return first
                     ? new MicroOp.Send(send.partition(), two.offset(), send.value())
                     : second ? new MicroOp.Send(send.partition(), one.offset(), send.value()) : send;
@@ -110,11 +110,11 @@ public final class HistoryFuzzer {
                 || random.nextInt(3) > 0) {
             return row;
         }
-        GeneratedEvent.Consumed told = records.consumed().get();
-        Map<String, Long> from = elsewhere(told.from());
-        Map<String, Long> to = elsewhere(told.to());
+        GeneratedEvent.Consumed reported = records.consumed().get();
+        Map<String, Long> from = elsewhere(reported.from());
+        Map<String, Long> to = elsewhere(reported.to());
         from.forEach((key, start) -> to.merge(key, start, Math::max));
-        return records.with(new GeneratedEvent.Consumed(told.group(), from, to));
+        return records.with(new GeneratedEvent.Consumed(reported.group(), from, to));
     }
 
     private Map<String, Long> elsewhere(Map<String, Long> positions) {

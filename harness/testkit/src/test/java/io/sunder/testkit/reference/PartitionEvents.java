@@ -53,17 +53,17 @@ final class PartitionEvents {
         int leader = 0;
         List<?> isr = List.of();
         for (int i = 0; i < history.events().size(); i++) {
-            GeneratedEvent row = history.events().get(i);
-            if (row instanceof GeneratedEvent.Records records) {
+            GeneratedEvent event = history.events().get(i);
+            if (event instanceof GeneratedEvent.Records records) {
                 records(i, records);
-            } else if (row instanceof GeneratedEvent.Assignment assignment && assignment.type() == EventType.OK) {
+            } else if (event instanceof GeneratedEvent.Assignment assignment && assignment.type() == EventType.OK) {
                 boolean group = assignment.kind() == OperationKind.SUBSCRIBE;
                 if (group || assignment.toBeginning() || !sessionOf.containsKey(assignment.process())) {
                     begin(new Session(assignment.process(), assignment.toBeginning(), true, group, i));
                 }
-            } else if (row instanceof GeneratedEvent.EndOffsets endOffsetRequest) {
+            } else if (event instanceof GeneratedEvent.EndOffsets endOffsetRequest) {
                 endOffsetRequest(i, endOffsetRequest);
-            } else if (row instanceof GeneratedEvent.Observation seen
+            } else if (event instanceof GeneratedEvent.Observation seen
                     && seen.partitions().get(key) instanceof Map<?, ?> state) {
                 int next = (Integer) state.get("leader");
                 if (leader != 0 && next != leader) {
@@ -84,24 +84,24 @@ final class PartitionEvents {
         return sessions.size() - 1;
     }
 
-    private void records(int at, GeneratedEvent.Records row) {
-        transactions |= row.kind() == OperationKind.TXN;
-        if (row.type() == EventType.INVOKE) {
-            open.put(row.process(), at);
+    private void records(int at, GeneratedEvent.Records event) {
+        transactions |= event.kind() == OperationKind.TXN;
+        if (event.type() == EventType.INVOKE) {
+            open.put(event.process(), at);
         }
-        for (MicroOp op : row.ops()) {
+        for (MicroOp op : event.ops()) {
             if (op instanceof MicroOp.Send send && send.partition().equals(key)) {
-                send(at, row, send);
+                send(at, event, send);
             } else if (op instanceof MicroOp.Poll poll && poll.records().containsKey(key)) {
-                poll(at, row, poll.records().get(key));
+                poll(at, event, poll.records().get(key));
             }
         }
     }
 
-    private void send(int at, GeneratedEvent.Records row, MicroOp.Send send) {
-        boolean txn = row.kind() == OperationKind.TXN;
-        if (row.type() == EventType.INVOKE) {
-            sends.add(new Send(send.value(), row.process(), txn, at, NEVER, EventType.INFO, UNKNOWN));
+    private void send(int at, GeneratedEvent.Records event, MicroOp.Send send) {
+        boolean txn = event.kind() == OperationKind.TXN;
+        if (event.type() == EventType.INVOKE) {
+            sends.add(new Send(send.value(), event.process(), txn, at, NEVER, EventType.INFO, UNKNOWN));
             return;
         }
         sends.replaceAll(s -> s.value() == send.value()
@@ -111,27 +111,30 @@ final class PartitionEvents {
                         txn,
                         s.invoked(),
                         at,
-                        row.type(),
+                        event.type(),
                         send.offset().orElse(UNKNOWN))
                 : s);
     }
 
-    private void poll(int at, GeneratedEvent.Records row, List<MicroOp.Polled> all) {
-        Integer known = sessionOf.get(row.process());
-        int session = known != null ? known : begin(new Session(row.process(), false, false, groups, NEVER));
+    private void poll(int at, GeneratedEvent.Records event, List<MicroOp.Polled> all) {
+        Integer known = sessionOf.get(event.process());
+        int session = known != null ? known : begin(new Session(event.process(), false, false, groups, NEVER));
         for (int i = 0; i < all.size(); i++) {
             MicroOp.Polled r = all.get(i);
-            boolean kept = row.type() == EventType.OK;
-            reads.add(new Read(r.offset(), r.value(), row.process(), session, at, i, kept));
+            boolean kept = event.type() == EventType.OK;
+            reads.add(new Read(r.offset(), r.value(), event.process(), session, at, i, kept));
         }
     }
 
-    private void endOffsetRequest(int at, GeneratedEvent.EndOffsets row) {
-        if (row.type() == EventType.INVOKE) {
-            open.put(row.process(), at);
-        } else if (row.offsets().containsKey(key)) {
+    private void endOffsetRequest(int at, GeneratedEvent.EndOffsets event) {
+        if (event.type() == EventType.INVOKE) {
+            open.put(event.process(), at);
+        } else if (event.offsets().containsKey(key)) {
             answers.add(new EndOffsetResponse(
-                    row.process(), open.get(row.process()), at, row.offsets().get(key)));
+                    event.process(),
+                    open.get(event.process()),
+                    at,
+                    event.offsets().get(key)));
         }
     }
 

@@ -120,7 +120,7 @@ final class ProcessingReference {
                 .flatMap(offset -> checker.standsAt(offset).stream())
                 .filter(value -> checker.firstRead(value) != PartitionEvents.NEVER)
                 .findFirst()
-                .ifPresent(value -> checker.judge(
+                .ifPresent(value -> checker.addAnomaly(
                         AnomalyKind.TWICE_PROCESSED, checker.uncleanAfter(one.completed), story.home(value), value));
     }
 
@@ -140,7 +140,7 @@ final class ProcessingReference {
                 .filter(value -> reached <= story.home(value) && story.home(value) < one.from)
                 .filter(value -> with(group, Optional.empty()).stream().noneMatch(c -> c.covers(story.home(value))))
                 .min(Comparator.comparingLong(story::home))
-                .ifPresent(value -> checker.judge(
+                .ifPresent(value -> checker.addAnomaly(
                         AnomalyKind.LOST_PROCESSING,
                         checker.deleted(false, value, one.completed) || checker.uncleanAfter(checker.firstRead(value)),
                         story.home(value),

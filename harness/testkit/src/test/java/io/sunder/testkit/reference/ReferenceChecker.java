@@ -115,7 +115,7 @@ final class ReferenceChecker {
         findings.add(new Finding(kind, anomalyClass, story.key, offset, value));
     }
 
-    void judge(AnomalyKind kind, boolean allowed, long offset, long value) {
+    void addAnomaly(AnomalyKind kind, boolean allowed, long offset, long value) {
         add(kind, allowed ? AnomalyClass.ALLOWED : AnomalyClass.VIOLATION, offset, value);
     }
 
@@ -293,7 +293,7 @@ final class ReferenceChecker {
         if (matesSeen.contains(value) || strangers.contains(value)) {
             return;
         }
-        judge(allowed ? AnomalyKind.LEGAL_LOSS : kind, allowed, offset, value);
+        addAnomaly(allowed ? AnomalyKind.LEGAL_LOSS : kind, allowed, offset, value);
     }
 
     boolean atTwoOffsets(long value) {
@@ -377,10 +377,10 @@ final class ReferenceChecker {
             if (deleted) {
                 deletedOnes.add(value);
             }
-            judge(AnomalyKind.VANISHED_READ, allowed || deleted, offset, value);
+            addAnomaly(AnomalyKind.VANISHED_READ, allowed || deleted, offset, value);
         } else if (beyond) {
             gone.add(value);
-            judge(AnomalyKind.VANISHED_READ, allowed, offset, value);
+            addAnomaly(AnomalyKind.VANISHED_READ, allowed, offset, value);
         }
     }
 
@@ -431,7 +431,7 @@ final class ReferenceChecker {
                 && lastRead(value) < finalAnswer.requested();
         if (before && lastRead(other) > finalAnswer.requested()) {
             gone.add(value);
-            judge(
+            addAnomaly(
                     AnomalyKind.VANISHED_READ,
                     uncleanAfter(story.send(value).orElseThrow().invoked()),
                     story.home(value),
@@ -455,7 +455,7 @@ final class ReferenceChecker {
             add(kind, AnomalyClass.NOTE, story.home(value), value);
         } else {
             boolean allowed = deleted(pass.within, value, pass.event) || uncleanAfter(firstRead(value));
-            judge(kind, allowed, story.home(value), value);
+            addAnomaly(kind, allowed, story.home(value), value);
         }
     }
 
@@ -481,7 +481,7 @@ final class ReferenceChecker {
                 boolean allowed = unread.isPresent()
                         ? lossAllowed(story.send(unread.get()).orElseThrow())
                         : uncleanAfter(Math.min(earliest(both.get(0)), earliest(both.get(1))));
-                judge(AnomalyKind.INCONSISTENT_OFFSETS, allowed, offset, 0);
+                addAnomaly(AnomalyKind.INCONSISTENT_OFFSETS, allowed, offset, 0);
             }
         }
     }
@@ -507,7 +507,7 @@ final class ReferenceChecker {
             add(AnomalyKind.PHANTOM, AnomalyClass.VIOLATION, story.home(value), value);
         } else if (failed(value)) {
             boolean visible = send.get().inTransaction() && contract.isolation() == Isolation.READ_UNCOMMITTED;
-            judge(AnomalyKind.G1A, visible, story.home(value), value);
+            addAnomaly(AnomalyKind.G1A, visible, story.home(value), value);
         }
     }
 
@@ -519,7 +519,7 @@ final class ReferenceChecker {
         story.sightings(value).stream()
                 .filter(seen -> seen[1] != home)
                 .findFirst()
-                .ifPresent(second -> judge(
+                .ifPresent(second -> addAnomaly(
                         AnomalyKind.DUPLICATE,
                         !contract.idempotence()
                                 || uncleanAfter((int) Math.min(
@@ -570,7 +570,7 @@ final class ReferenceChecker {
         if (before.event() == read.event()) {
             add(AnomalyKind.INT_NONMONOTONIC_POLL, AnomalyClass.VIOLATION, read.offset(), value);
         } else if (!story.sessions.get(read.session()).ofGroup()) {
-            judge(AnomalyKind.NONMONOTONIC_POLL, uncleanAfter(before.event()), read.offset(), value);
+            addAnomaly(AnomalyKind.NONMONOTONIC_POLL, uncleanAfter(before.event()), read.offset(), value);
         }
     }
 
@@ -596,13 +596,14 @@ final class ReferenceChecker {
             if (belowOwn) {
                 PartitionEvents.Send before = own.get(own.size() - 1);
                 if (story.home(before.value()) > offset && before.invoked() != send.invoked()) {
-                    judge(AnomalyKind.NONMONOTONIC_SEND, reuse(before.invoked()), offset, send.value());
+                    addAnomaly(AnomalyKind.NONMONOTONIC_SEND, reuse(before.invoked()), offset, send.value());
                 }
             } else {
                 all.stream()
                         .filter(s -> s.completed() < send.invoked() && story.home(s.value()) > offset)
                         .min(firstAcked())
-                        .ifPresent(s -> judge(AnomalyKind.REALTIME_REORDER, reuse(s.invoked()), offset, send.value()));
+                        .ifPresent(s ->
+                                addAnomaly(AnomalyKind.REALTIME_REORDER, reuse(s.invoked()), offset, send.value()));
             }
         }
     }
@@ -619,25 +620,25 @@ final class ReferenceChecker {
     }
 
     private void endOffsets() {
-        for (PartitionEvents.EndOffsetResponse answer : story.answers) {
+        for (PartitionEvents.EndOffsetResponse response : story.answers) {
             Optional<PartitionEvents.EndOffsetResponse> before = story.answers.stream()
-                    .filter(a -> a.process() == answer.process() && a.event() < answer.event())
+                    .filter(a -> a.process() == response.process() && a.event() < response.event())
                     .reduce((a, b) -> b);
-            if (before.filter(a -> a.endOffset() > answer.endOffset()).isPresent()) {
-                regression(before.get(), answer);
+            if (before.filter(a -> a.endOffset() > response.endOffset()).isPresent()) {
+                regression(before.get(), response);
             } else if (contract.acks() == Acks.ALL) {
-                stale(answer);
+                stale(response);
             }
         }
     }
 
-    private void regression(PartitionEvents.EndOffsetResponse before, PartitionEvents.EndOffsetResponse answer) {
+    private void regression(PartitionEvents.EndOffsetResponse before, PartitionEvents.EndOffsetResponse response) {
         boolean explained = values.stream()
                 .filter(v -> gone.contains(v) || sharesAnOffset(v))
                 .mapToLong(story::home)
-                .anyMatch(o -> o != PartitionEvents.UNKNOWN && o >= answer.endOffset() && o < before.endOffset());
+                .anyMatch(o -> o != PartitionEvents.UNKNOWN && o >= response.endOffset() && o < before.endOffset());
         if (!explained) {
-            judge(AnomalyKind.END_OFFSET_REGRESSION, uncleanAfter(before.event()), answer.endOffset(), 0);
+            addAnomaly(AnomalyKind.END_OFFSET_REGRESSION, uncleanAfter(before.event()), response.endOffset(), 0);
         }
     }
 
@@ -648,27 +649,27 @@ final class ReferenceChecker {
      *
      * @param beyond an event at which the log extended past the offset
      */
-    private boolean heldBack(PartitionEvents.EndOffsetResponse answer, int beyond) {
-        long end = answer.endOffset();
+    private boolean heldBack(PartitionEvents.EndOffsetResponse response, int beyond) {
+        long end = response.endOffset();
         boolean passed = story.reads.stream()
                         .filter(r -> story.home(r.value()) == r.offset() && r.offset() >= end)
                         .filter(r -> !atTwoOffsets(r.value()) && !sharesAnOffset(r.value()))
-                        .anyMatch(r -> r.event() < answer.requested())
-                || story.answers.stream().anyMatch(a -> a.endOffset() > end && a.event() < answer.requested());
+                        .anyMatch(r -> r.event() < response.requested())
+                || story.answers.stream().anyMatch(a -> a.endOffset() > end && a.event() < response.requested());
         if (contract.isolation() != Isolation.READ_COMMITTED || passed) {
             return false;
         }
         Optional<Long> there = standsAt(end);
         if (there.isPresent()) {
             return story.send(there.get())
-                    .filter(s -> s.inTransaction() && s.invoked() <= Math.min(answer.event(), beyond))
+                    .filter(s -> s.inTransaction() && s.invoked() <= Math.min(response.event(), beyond))
                     .filter(s -> story.home(s.value()) == end && isFirst(s))
                     .isPresent();
         }
         int below = sentBelow(end);
         return story.sends.stream()
                 .filter(s -> s.inTransaction() && story.home(s.value()) == PartitionEvents.UNKNOWN)
-                .filter(s -> s.invoked() <= Math.min(answer.event(), beyond))
+                .filter(s -> s.invoked() <= Math.min(response.event(), beyond))
                 .anyMatch(s -> s.type() == EventType.INFO || s.completed() > below);
     }
 
@@ -691,18 +692,18 @@ final class ReferenceChecker {
         return PartitionEvents.NEVER;
     }
 
-    private void stale(PartitionEvents.EndOffsetResponse answer) {
+    private void stale(PartitionEvents.EndOffsetResponse response) {
         boolean toldBeyond = story.sends.stream()
-                .anyMatch(s -> s.acked() && s.offset() >= answer.endOffset() && s.completed() < answer.requested());
+                .anyMatch(s -> s.acked() && s.offset() >= response.endOffset() && s.completed() < response.requested());
         if (!toldBeyond) {
             return;
         }
         standing().stream()
-                .filter(s -> s.completed() < answer.requested() && story.home(s.value()) >= answer.endOffset())
+                .filter(s -> s.completed() < response.requested() && story.home(s.value()) >= response.endOffset())
                 .min(firstAcked())
-                .ifPresent(s -> judge(
+                .ifPresent(s -> addAnomaly(
                         AnomalyKind.STALE_END_OFFSET,
-                        heldBack(answer, s.completed()) || uncleanAfter(s.invoked()),
+                        heldBack(response, s.completed()) || uncleanAfter(s.invoked()),
                         story.home(s.value()),
                         s.value()));
     }

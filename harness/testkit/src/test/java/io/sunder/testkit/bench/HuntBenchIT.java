@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class HuntBenchTest {
+@Tag("search")
+class HuntBenchIT {
     private static final int MISSED = 0;
 
     @TempDir
@@ -31,7 +33,7 @@ class HuntBenchTest {
                 Duration.ofMinutes(1),
                 "bench",
                 "hunt",
-                "--only=none,KIP-101,KIP-279",
+                "--defect=none,KIP-101,KIP-279",
                 "--searches=guided",
                 "--folder=.");
 
@@ -44,7 +46,7 @@ class HuntBenchTest {
         saveTrials("KIP-101", MISSED, MISSED);
 
         Ended ended = SunderProcess.run(
-                folder, Duration.ofMinutes(1), "bench", "hunt", "--only=KIP-101", "--searches=guided", "--folder=.");
+                folder, Duration.ofMinutes(1), "bench", "hunt", "--defect=KIP-101", "--searches=guided", "--folder=.");
 
         assertThat(ended.output().replaceAll(" +", " ").lines()).contains("KIP-101 - - 0 of 2");
         assertThat(folder.resolve("KIP-101-guided-seed3-jobs2-600s")).doesNotExist();

@@ -1,0 +1,56 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.trial.UsageException;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** Mixins for the options that several commands have. See also {@link StoreOption} and {@link RunOptions}. */
+public final class SharedOptions {
+    private SharedOptions() {}
+
+    /** The option {@code --jobs}. */
+    public static final class Jobs {
+        @Option(
+                names = "--jobs",
+                paramLabel = "N",
+                description = "Number of parallel runs (default: ${DEFAULT-VALUE}).")
+        private int count;
+
+        public Jobs(int defaultCount) {
+            count = defaultCount;
+        }
+
+        /** Returns the number of jobs, or throws a usage error if it is not positive. */
+        public int count() {
+            return UsageException.requireAtLeast(1, "--jobs", count);
+        }
+    }
+
+    /** The option {@code --scratch}. */
+    public static final class Scratch {
+        @Option(
+                names = "--scratch",
+                paramLabel = "DIR",
+                description = "The directory for temporary files (default: the system's).")
+        public Path directory = Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
+    static final class Compare {
+        @Option(names = "--compare", paramLabel = "DIR", description = "Compare with the campaign in this directory.")
+        Optional<Path> directory = Optional.empty();
+    }
+
+    static final class Fresh {
+        @Option(names = "--fresh", description = "Start again: delete the results and runs in the directory.")
+        boolean enabled;
+    }
+
+    static final class Output {
+        @Option(
+                names = {"-o", "--output"},
+                paramLabel = "FILE",
+                description = "The file to write, compressed if it ends in .gz or .zst (default: standard output).")
+        Path file = OutputFile.STANDARD;
+    }
+}

@@ -1,0 +1,55 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.report.RunReport;
+import io.sunder.harness.target.AtomicFile;
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.IoReason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Locates and writes the HTML report of a history, which may or may not be in a run directory. */
+public final class ReportFile {
+    private ReportFile() {}
+
+    /** Returns the run directory that contains a history, if any. */
+    private static Optional<RunDirectory> runOf(Path history) {
+        return Optional.of(RunDirectory.of(history.resolveSibling("")))
+                .filter(run ->
+                        run.history().endsWith(String.valueOf(history.getFileName())) && Files.exists(run.scenario()));
+    }
+
+    /** Returns the default path of a history's report. */
+    public static Path of(Path history) {
+        return runOf(history).map(RunDirectory::report).orElse(Path.of(history + ".html"));
+    }
+
+    /** Returns the existing report of a run. Any other history may have changed, so its report is written again. */
+    public static Path upToDate(Path history) {
+        Path report = of(history);
+        return Files.exists(report) && runOf(history).isPresent() ? report : write(history, report);
+    }
+
+    /** Checks a history, writes its report, and returns the report's path. */
+    public static Path write(Path history, Path report) {
+        if (Files.exists(history) && !Files.isRegularFile(history)) {
+            throw new HistoryException(history.toString(), 0, "is neither a history file nor a run directory");
+        }
+        CheckedHistory checked = HistoryCheck.examine(history);
+        try {
+            if (Files.exists(report) && (!Files.isRegularFile(report) || Files.isSameFile(report, history))) {
+                throw new HistoryException(
+                        report.toString(), 0, "cannot be replaced by the report; choose another file with -o");
+            }
+            Path directory = report.toAbsolutePath().resolveSibling("");
+            AtomicFile.write(
+                    report, RunReport.of(checked, history, runOf(history).map(RunDirectory::path), directory));
+            return report.toRealPath();
+        } catch (IOException e) {
+            throw new RunException(report + " cannot be written: " + IoReason.of(e), e);
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.fault.FaultContext;
+import io.sunder.harness.nemesis.FaultScheduler;
+import io.sunder.harness.nemesis.InjectedFault;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.report.LiveStatus;
+import io.sunder.harness.report.LiveStatus.ActiveFault;
+import io.sunder.harness.run.RunListener.LiveRun;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.workloads.client.ProgramException;
+import io.sunder.workloads.client.Recording.Totals;
+import io.sunder.workloads.workload.RunningWorkload;
+import io.sunder.workloads.workload.RunningWorkload.ClusterAddresses;
+import io.sunder.workloads.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The part of a run in which clients are active: from the start of the workload to the end of the final read. */
+final class WorkloadPhase {
+    private static final Duration STATUS_INTERVAL = Duration.ofMillis(250);
+
+    private final RunContext run;
+    private final Scenario scenario;
+    private final TestBed bed;
+    private final Observer observer;
+    private final RunJournal journal;
+    private final RunListener listener;
+    private final ObservedRoles roles;
+    private final ScheduleFile schedule;
+    private final FaultContext faults;
+    private final Map<String, Long> firstOffsets;
+
+    /** Captures the replica assignment and the end offsets, before any client or fault can change them. */
+    WorkloadPhase(
+            RunContext run,
+            TestBed bed,
+            ClusterAdmin admin,
+            Observer observer,
+            RunJournal journal,
+            RunListener listener) {
+        this.run = run;
+        this.scenario = run.scenario();
+        this.bed = bed;
+        this.observer = observer;
+        this.journal = journal;
+        this.listener = listener;
+        this.roles = new ObservedRoles(bed.cluster(), scenario.partitions(), observer, admin);
+        this.schedule = new ScheduleFile(run.settings(), roles::replicas);
+        this.faults = new FaultContext(bed.cluster(), bed.mesh(), roles, admin.administrator(run.clock()::nanoTime));
+        this.firstOffsets = new TargetFit(scenario).firstOffsets(observer::servedEndOffset);
+    }
+
+    /** Runs the workload and the faults until the listener ends the run. Then heals and performs the final read. */
+    void execute(RunClients prepared) throws InterruptedException {
+        try (RunClients clients = prepared.reportingTo(journal);
+                RunningWorkload workload = newWorkload(clients);
+                RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader);
+                FaultScheduler nemesis = newNemesis(signals);
+                SuspensionDetector suspensions = new SuspensionDetector(
+                        journal::nanos, System::currentTimeMillis, run.clock(), journal::suspended)) {
+            bed.startFaults().writeTo(journal::fault);
+            suspensions.start();
+            workload.start();
+            nemesis.start();
+            listener.started(liveRun(nemesis, signals));
+
+            RunEnd end = new RunEnd(run, bed, nemesis, workload, observer, journal);
+            Duration length = scenario.limits().time();
+            try {
+                monitor(workload, nemesis);
+                run.directory().showLive(List.of("healing, final read, checking"));
+                listener.ending(journal.elapsed());
+                length = listener.length(length, journal.elapsed());
+                end.recordStopDuringWorkload(length);
+                if (!listener.sendsWhileRecovering()) {
+                    workload.stopSending(scenario.limits().recovery());
+                }
+                end.heal();
+            } finally {
+                saveSchedule(nemesis, length);
+            }
+            listener.healed();
+            end.readAll();
+            listener.conclude().forEach(problem -> journal.note("client", List.of(problem)));
+            end.recordStopDuringFinalRead();
+        }
+    }
+
+    private RunningWorkload newWorkload(RunClients clients) {
+        WorkloadSettings settings = RunWorkload.settings(scenario, bed.cluster().security());
+        ClusterAddresses addresses = RunWorkload.addresses(
+                listener.workloadScenario(scenario),
+                bed.cluster().bootstrapServers(),
+                bed.brokers().endpoints());
+        return new RunningWorkload(
+                settings,
+                addresses.from(firstOffsets),
+                journal.recorder(),
+                scenario.seed(),
+                clients.kafka(),
+                run.clock());
+    }
+
+    private FaultScheduler newNemesis(RunSignals signals) {
+        return new FaultScheduler(
+                scenario.faults(),
+                faults::prepare,
+                roles,
+                signals,
+                journal::fault,
+                journal::elapsed,
+                fault -> run.clock().random(scenario.seed(), fault.hashCode()));
+    }
+
+    private LiveRun liveRun(FaultScheduler nemesis, RunSignals signals) {
+        return new LiveRun(
+                scenario,
+                firstOffsets,
+                bed.cluster(),
+                bed.mesh().links(),
+                roles,
+                nemesis,
+                signals,
+                journal::elapsed,
+                observer,
+                journal.recorder());
+    }
+
+    /** Shows the live status until the listener ends the run or a stop is requested. */
+    private void monitor(RunningWorkload workload, FaultScheduler nemesis) throws InterruptedException {
+        Console screen = listener.showsProgress() ? run.console() : OngoingRuns.silent();
+        while (!listener.isOver(journal.elapsed()) && !run.stop().await(STATUS_INTERVAL)) {
+            journal.requireWritable();
+            workload.failure().ifPresent(problem -> {
+                Object reason = problem.getCause() instanceof ProgramException cause ? cause.getMessage() : problem;
+                throw new RunException("the workload failed: " + reason, problem);
+            });
+            run.directory().showLive(screen.live(status(workload, nemesis)));
+        }
+    }
+
+    private LiveStatus status(RunningWorkload workload, FaultScheduler nemesis) {
+        List<ActiveFault> active = new ArrayList<>();
+        for (InjectedFault fault : nemesis.injected()) {
+            if (fault.ended().isEmpty()) {
+                boolean witnessed = fault.witness().isPresent();
+                active.add(new ActiveFault(fault.id(), fault.kind(), fault.targets(), fault.started(), witnessed));
+            }
+        }
+        return new LiveStatus(
+                journal.elapsed(),
+                scenario.limits().time(),
+                tally(workload.stats().send()),
+                tally(workload.stats().poll()),
+                observer.view().toLiveStatus(),
+                active);
+    }
+
+    private static LiveStatus.Tally tally(Totals counts) {
+        return new LiveStatus.Tally(counts.ok(), counts.fail(), counts.info());
+    }
+
+    private void saveSchedule(FaultScheduler nemesis, Duration length) {
+        List<InjectedFault> injected = new ArrayList<>(bed.startFaults().injected());
+        injected.addAll(nemesis.injected());
+        RunDirectory.write(run.directory().schedule(), schedule.text(injected, length));
+    }
+}
