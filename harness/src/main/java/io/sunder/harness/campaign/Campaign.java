@@ -32,8 +32,6 @@ public final class Campaign {
     /** The default for {@link #keep}. */
     public static final int DEFAULT_RUNS_WITH_NODES = 5;
 
-    private static final Duration DEFAULT_READY_TIMEOUT = Duration.ofSeconds(60);
-
     private final List<String> sources;
     private final Seeds seeds;
     private final Path path;
@@ -46,7 +44,7 @@ public final class Campaign {
     private Optional<Path> compareWith = Optional.empty();
     private List<String> runOptions = List.of();
     private RunConfigurer configurer = (source, text, store) -> new RunSettings(
-            ScenarioFile.parse(source, text), text, store, new LinkEngine.Auto(), DEFAULT_READY_TIMEOUT);
+            ScenarioFile.parse(source, text), text, store, new LinkEngine.Auto(), RunSettings.DEFAULT_READY_TIMEOUT);
 
     /** Decides how a scenario is run. The campaign sets only the seed. */
     @FunctionalInterface

@@ -2,6 +2,7 @@ package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.Campaign.RunConfigurer;
 import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.summary.CampaignPlan.CampaignCase;
@@ -69,16 +70,9 @@ final class CampaignSources {
 
     Trial trial(CampaignCase planned) {
         RunSettings settings = Objects.requireNonNull(byName.get(planned.scenario())).settings;
-        return new Trial(
-                planned.key(),
-                new RunSettings(
-                        settings.scenario().withSeed(planned.seed()),
-                        "# as run by: sunder campaign\n" + settings.text(),
-                        settings.store(),
-                        settings.engine(),
-                        settings.readyTimeout(),
-                        settings.containers(),
-                        settings.jvmOptions()));
+        Scenario seeded = settings.scenario().withSeed(planned.seed());
+        String text = "# as run by: sunder campaign\n" + settings.text();
+        return new Trial(planned.key(), settings.withScenario(seeded, text));
     }
 
     private void collectProblem(Runnable step) {

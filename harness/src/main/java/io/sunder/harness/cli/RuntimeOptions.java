@@ -16,7 +16,7 @@ final class RuntimeOptions {
             names = "--ready-timeout",
             paramLabel = "TIME",
             description = "How long a cluster may take to start (default: 60s).")
-    private Duration readyTimeout = Duration.ofSeconds(60);
+    private Duration readyTimeout = RunSettings.DEFAULT_READY_TIMEOUT;
 
     @Option(
             names = "--runtime",

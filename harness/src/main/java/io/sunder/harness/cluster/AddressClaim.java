@@ -3,7 +3,6 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.Topology;
-import io.sunder.histories.history.IoReason;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -143,8 +142,7 @@ record AddressClaim(LoopbackAddresses addresses, FileChannel lock, ServerSocket 
             channel.close();
             return Optional.empty();
         } catch (IOException e) {
-            throw new ClusterException(
-                    "cannot claim a cluster number in " + directory + ": " + IoReason.of(e) + "; make it writable", e);
+            throw ClusterException.ofIo("cannot claim a cluster number in " + directory, e, "make it writable");
         }
     }
 

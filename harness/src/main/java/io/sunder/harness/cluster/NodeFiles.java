@@ -60,10 +60,10 @@ public record NodeFiles(Path directory) {
                     lines.append(address).append(' ').append(name).append('\n'));
             Files.writeString(hosts(), lines);
         } catch (IOException e) {
-            throw new ClusterException(
-                    "cannot write the node's files to " + directory + ": " + IoReason.of(e)
-                            + "; free disk space, or choose another run directory",
-                    e);
+            throw ClusterException.ofIo(
+                    "cannot write the node's files to " + directory,
+                    e,
+                    "free disk space, or choose another run directory");
         }
     }
 

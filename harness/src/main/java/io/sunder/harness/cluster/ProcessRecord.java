@@ -2,7 +2,6 @@ package io.sunder.harness.cluster;
 
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
-import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,10 +131,10 @@ record ProcessRecord(Path file) {
         try {
             change.run();
         } catch (IOException e) {
-            throw new ClusterException(
-                    "the record of running nodes " + file + " cannot be written: " + IoReason.of(e)
-                            + "; free disk space or make it writable",
-                    e);
+            throw ClusterException.ofIo(
+                    "the record of running nodes " + file + " cannot be written",
+                    e,
+                    "free disk space or make it writable");
         }
     }
 }

@@ -95,10 +95,10 @@ record ContainerFiles(DockerDaemon daemon, String container) {
                 }
             }
         } catch (IOException e) {
-            throw new ClusterException(
-                    directory + " of container " + container + " cannot be copied to " + target + ": " + IoReason.of(e)
-                            + "; free disk space there",
-                    e);
+            throw ClusterException.ofIo(
+                    directory + " of container " + container + " cannot be copied to " + target,
+                    e,
+                    "free disk space there");
         }
     }
 

@@ -220,8 +220,7 @@ public final class ImageBuilder {
                 DirectoryTree.delete(directory);
             }
         } catch (IOException e) {
-            throw new ClusterException(
-                    "cannot prepare an image in " + cache + ": " + IoReason.of(e) + "; free disk space there", e);
+            throw ClusterException.ofIo("cannot prepare an image in " + cache, e, "free disk space there");
         }
     }
 

@@ -3,6 +3,7 @@ package io.sunder.harness.fault;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.TargetFile;
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.workloads.client.PartitionNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -65,9 +66,7 @@ public final class ClusterNames {
     }
 
     String topic(YamlValue value) {
-        if (partitions.stream()
-                .noneMatch(partition ->
-                        partition.substring(0, partition.lastIndexOf('-')).equals(value.text()))) {
+        if (partitions.stream().map(PartitionNames::topic).noneMatch(value.text()::equals)) {
             throw value.error("there is no topic '" + value.text() + "' in this scenario");
         }
         return value.text();

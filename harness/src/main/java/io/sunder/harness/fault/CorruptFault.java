@@ -63,12 +63,8 @@ public record CorruptFault(Selector nodes, String partition, How how, Where wher
         return new CorruptFault(
                 broker,
                 entries.find("partition").map(names::partition).orElseGet(() -> partitionOf(broker, node, names)),
-                entries.find("how")
-                        .map(how -> how.oneOf(List.of(How.values()), "is not a type of corruption"))
-                        .orElse(How.FLIP),
-                entries.find("where")
-                        .map(where -> where.oneOf(List.of(Where.values()), "is not a location"))
-                        .orElse(Where.TAIL));
+                entries.constant("how", How.FLIP, "is not a type of corruption"),
+                entries.constant("where", Where.TAIL, "is not a location"));
     }
 
     /** Defaults to the partition that the node's role refers to. */

@@ -88,7 +88,7 @@ final class FrameEffects {
                 api,
                 entries.find("nth").map(nth -> nth.number(1, Long.MAX_VALUE)).orElse(1L),
                 entries.find("count").map(FrameEffects::count).orElse(1L),
-                entries.find("client-id").map(YamlValue::text).orElse(""),
+                entries.text("client-id", ""),
                 entries.find("partition")
                         .map(name -> partition(name, api, names))
                         .orElse(""),

@@ -2,6 +2,7 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.fault.Administrator.ReplicaSizes;
 import io.sunder.harness.fault.Administrator.SettingsOwner;
+import io.sunder.workloads.client.PartitionNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -61,7 +62,7 @@ public final class KafkaAdministrator implements Administrator {
 
     @Override
     public List<Integer> replicas(String partitionName) {
-        TopicPartition partition = partition(partitionName);
+        TopicPartition partition = PartitionNames.parse(partitionName);
         PartitionReassignment move = reassignments(partition).get(partition);
         List<Integer> leaving = move == null ? List.of() : move.removingReplicas();
         return partitions(partition.topic()).get(partition.partition()).replicas().stream()
@@ -92,7 +93,7 @@ public final class KafkaAdministrator implements Administrator {
         await(
                 partitionName + " cannot be reassigned to " + replicas,
                 admin.alterPartitionReassignments(Map.of(
-                                partition(partitionName),
+                                PartitionNames.parse(partitionName),
                                 Optional.of(new NewPartitionReassignment(toNativeIds(replicas)))))
                         .all(),
                 REQUEST_TIMEOUT);
@@ -100,7 +101,7 @@ public final class KafkaAdministrator implements Administrator {
 
     @Override
     public boolean isReassigning(String partitionName) {
-        return !reassignments(partition(partitionName)).isEmpty();
+        return !reassignments(PartitionNames.parse(partitionName)).isEmpty();
     }
 
     @Override
@@ -115,7 +116,7 @@ public final class KafkaAdministrator implements Administrator {
     public int electFirst(Map<String, List<Integer>> replicas) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> reassignments = new HashMap<>();
         replicas.forEach((partitionName, order) -> reassignments.put(
-                partition(partitionName), Optional.of(new NewPartitionReassignment(toNativeIds(order)))));
+                PartitionNames.parse(partitionName), Optional.of(new NewPartitionReassignment(toNativeIds(order)))));
         // Set a client timeout too, or the client would send the requests after the cluster is healed.
         int timeoutMs = (int) SHORT_TIMEOUT.toMillis();
         var listing = new ListPartitionReassignmentsOptions().timeoutMs(timeoutMs);
@@ -146,7 +147,8 @@ public final class KafkaAdministrator implements Administrator {
     private void elect(ElectionType type, String partitionName, String problem) {
         await(
                 problem,
-                admin.electLeaders(type, Set.of(partition(partitionName))).all(),
+                admin.electLeaders(type, Set.of(PartitionNames.parse(partitionName)))
+                        .all(),
                 REQUEST_TIMEOUT);
     }
 
@@ -201,7 +203,7 @@ public final class KafkaAdministrator implements Administrator {
 
     @Override
     public ReplicaSizes sizes(String partitionName, List<Integer> brokers) {
-        TopicPartition partition = partition(partitionName);
+        TopicPartition partition = PartitionNames.parse(partitionName);
         DescribeLogDirsOptions options = new DescribeLogDirsOptions().timeoutMs((int) LOG_DIRS_TIMEOUT.toMillis());
         Map<Integer, Long> bytes = new HashMap<>();
         admin.describeLogDirs(toNativeIds(brokers), options)
@@ -247,12 +249,6 @@ public final class KafkaAdministrator implements Administrator {
 
     private int brokerNumber(int nativeId) {
         return nativeIds.indexOf(nativeId) + 1;
-    }
-
-    private static TopicPartition partition(String partitionName) {
-        int dash = partitionName.lastIndexOf('-');
-        return new TopicPartition(
-                partitionName.substring(0, dash), Integer.parseInt(partitionName.substring(dash + 1)));
     }
 
     private static <T> T await(String problem, KafkaFuture<T> future, Duration timeout) {

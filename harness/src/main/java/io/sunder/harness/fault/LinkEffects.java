@@ -193,14 +193,13 @@ final class LinkEffects {
      * nothing arrives until the heal, and nothing is lost.
      */
     static LinkEffect partitionEffect(Entries entries) {
-        return switch (entries.find("effect").map(YamlValue::text).orElse("stall")) {
+        return switch (entries.text("effect", "stall")) {
             case "cut" -> new Cut();
             case "blackhole" -> new Blackhole();
             case "stall" -> new Stall();
-            default -> {
-                YamlValue name = entries.required("effect");
-                throw name.error("'" + name.text() + "' cannot partition nodes; cut, blackhole or stall was expected");
-            }
+            default ->
+                throw entries.required("effect")
+                        .notOneOf(List.of("cut", "blackhole", "stall"), "cannot partition nodes");
         };
     }
 

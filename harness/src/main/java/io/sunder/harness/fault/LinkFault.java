@@ -62,9 +62,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
                 onFrames ? FrameEffects.read(kind, entries, names) : LinkEffects.read(kind, value, settings);
         Direction direction = onFrames
                 ? FrameEffects.direction(kind, entries)
-                : entries.find("direction")
-                        .map(way -> way.oneOf(List.of(Direction.values()), "is not a direction"))
-                        .orElse(Direction.BOTH);
+                : entries.constant("direction", Direction.BOTH, "is not a direction");
         return new LinkFault(effect, direction, links(entries, names));
     }
 

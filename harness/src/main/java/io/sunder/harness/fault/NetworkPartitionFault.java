@@ -58,7 +58,7 @@ public record NetworkPartitionFault(
 
     private static Fault readIsolate(YamlValue value, ClusterNames names) {
         Entries entries = value.entriesOr("node", "effect", "clients", "direction", "links");
-        boolean clients = entries.find("clients").map(YamlValue::bool).orElse(false);
+        boolean clients = entries.flag("clients");
         if (clients && entries.has("links")) {
             throw entries.required("links")
                     .error("cannot be combined with 'clients'; only one of them may select the links");
@@ -73,9 +73,7 @@ public record NetworkPartitionFault(
 
     private static Fault read(Shape shape, Selector group, boolean clients, Entries entries) {
         LinkEffect effect = LinkEffects.partitionEffect(entries);
-        Flow flow = entries.find("direction")
-                .map(direction -> direction.oneOf(List.of(Flow.values()), "is not a direction of a group"))
-                .orElse(Flow.BOTH);
+        Flow flow = entries.constant("direction", Flow.BOTH, "is not a direction of a group");
         if (flow != Flow.BOTH) {
             LinkEffects.requireOneWay(effect, entries);
         }

@@ -59,7 +59,7 @@ public record RollingFault(Selector nodes, Duration eachWithin, Optional<Upgrade
             throw to.error(String.valueOf(e.getMessage()));
         }
         Selector nodes = entries.find("nodes").map(names::restartOrder).orElseGet(names::allNodes);
-        boolean finalizing = entries.find("finalize").map(YamlValue::bool).orElse(false);
+        boolean finalizing = entries.flag("finalize");
         return new RollingFault(nodes, eachWithin(entries), Optional.of(new Upgrade(to.text(), finalizing)));
     }
 

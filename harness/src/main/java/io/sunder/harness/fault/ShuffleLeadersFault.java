@@ -5,6 +5,7 @@ import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.workloads.client.PartitionNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -70,8 +71,7 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         List<String> partitions = context.roles().partitions().stream()
-                .filter(partition ->
-                        partition.substring(0, partition.lastIndexOf('-')).equals(topic))
+                .filter(partition -> PartitionNames.topic(partition).equals(topic))
                 .toList();
         // An internal topic is not among the run's topics, and only its first partition is observed.
         return Optional.of(

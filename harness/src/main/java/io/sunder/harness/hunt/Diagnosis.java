@@ -7,7 +7,6 @@ import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Liveness;
 import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
@@ -56,8 +55,7 @@ record Diagnosis(Verdict verdict, Optional<String> symptom, boolean known) {
     }
 
     private static Optional<String> symptomOf(Verdict verdict) {
-        return verdict.findings().stream()
-                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+        return verdict.violations().stream()
                 .findFirst()
                 .map(found -> (found.kind().isAcknowledgedLoss() ? AnomalyKind.LOST_WRITE : found.kind()).json()
                         + origin(found.extents().get(0).causes()))

@@ -122,23 +122,15 @@ public record FrameEffect(
 
     @Override
     public LinkToxic toxic() {
-        Map<String, Object> attributes = new LinkedHashMap<>(Map.of(
-                "api",
-                filter.api(),
-                "client_id",
-                filter.clientId(),
-                "transactional_id",
-                filter.transactionalId(),
-                "partition",
-                filter.partition(),
-                "topic_id",
-                topicId,
-                "percent",
-                filter.percent(),
-                "nth",
-                filter.nth(),
-                "count",
-                filter.count()));
+        Map<String, Object> attributes = new LinkedHashMap<>();
+        attributes.put("api", filter.api());
+        attributes.put("client_id", filter.clientId());
+        attributes.put("transactional_id", filter.transactionalId());
+        attributes.put("partition", filter.partition());
+        attributes.put("topic_id", topicId);
+        attributes.put("percent", filter.percent());
+        attributes.put("nth", filter.nth());
+        attributes.put("count", filter.count());
         if (action == Action.DELAY) {
             attributes.put("latency", latency.toMillis());
             attributes.put("jitter", jitter.toMillis());

@@ -3,6 +3,7 @@ package io.sunder.harness.nemesis;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.Selector.ClusterRole;
 import io.sunder.harness.fault.Selector.PartitionRole;
+import io.sunder.workloads.client.PartitionNames;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -69,6 +70,6 @@ public final class FaultDraw extends RandomDraws {
 
     /** Returns the topic of the partition. */
     public String topic() {
-        return partition.substring(0, partition.lastIndexOf('-'));
+        return PartitionNames.topic(partition);
     }
 }

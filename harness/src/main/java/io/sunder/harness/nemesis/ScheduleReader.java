@@ -2,6 +2,7 @@ package io.sunder.harness.nemesis;
 
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.CommandFault;
+import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
 import io.sunder.harness.fault.LinkFault;
@@ -61,18 +62,14 @@ public final class ScheduleReader {
      */
     public static FaultSpec readOne(String id, String text, ClusterNames names) {
         YamlValue root = YamlValue.parseInline("fault", text);
-        Map<String, YamlValue> entries = root.map();
-        entries.forEach((key, value) -> {
+        Entries entries = new Entries(root, root.map());
+        entries.byKey().forEach((key, value) -> {
             if (SCHEDULING_KEYS.contains(key)) {
                 throw value.error("'" + key + "' is allowed only in a schedule; this fault is injected immediately");
             }
         });
-        String kind = kind(root, entries, DURATION_KEYS);
-        return new FaultSpec(
-                id,
-                Duration.ZERO,
-                duration(entries, kind, root),
-                FaultKinds.read(kind, isShortCommand(entries) ? root : entries.get(kind), names));
+        String kind = kind(entries, DURATION_KEYS);
+        return new FaultSpec(id, Duration.ZERO, duration(entries, kind), readFault(entries, kind, names));
     }
 
     /** Parses a list of faults. */
@@ -115,31 +112,33 @@ public final class ScheduleReader {
     }
 
     private FaultSpec fault(YamlValue item, String defaultId) {
-        Map<String, YamlValue> entries = item.map();
-        if (asPlanned && entries.containsKey("planned")) {
-            return fault(entries.get("planned"), defaultId);
+        Entries entries = new Entries(item, item.map());
+        if (asPlanned && entries.has("planned")) {
+            return fault(entries.required("planned"), defaultId);
         }
         Set<String> others = new HashSet<>(Set.of("id"));
         others.addAll(SCHEDULING_KEYS);
         others.addAll(DURATION_KEYS);
         others.addAll(INFORMATIONAL_KEYS);
-        String kind = kind(item, entries, others);
-        String id = entries.containsKey("id") ? entries.get("id").text() : defaultId;
-        return new FaultSpec(
-                id,
-                anchor(id, new Entries(item, entries)),
-                duration(entries, kind, item),
-                FaultKinds.read(kind, isShortCommand(entries) ? item : entries.get(kind), names),
-                entries.containsKey("optional") && entries.get("optional").bool());
+        String kind = kind(entries, others);
+        String id = entries.text("id", defaultId);
+        Anchor anchor = anchor(id, entries);
+        Duration duration = duration(entries, kind);
+        return new FaultSpec(id, anchor, duration, readFault(entries, kind, names), entries.flag("optional"));
+    }
+
+    private static Fault readFault(Entries entries, String kind, ClusterNames names) {
+        return FaultKinds.read(kind, isShortCommand(entries) ? entries.owner() : entries.required(kind), names);
     }
 
     /** Detects the short form {@code {run: COMMAND, heal: ..., witness: ...}}, whose keys are in the entry itself. */
-    private static boolean isShortCommand(Map<String, YamlValue> entries) {
-        return entries.containsKey("run") && !entries.get("run").isMap();
+    private static boolean isShortCommand(Entries entries) {
+        return entries.has("run") && !entries.required("run").isMap();
     }
 
-    private static String kind(YamlValue item, Map<String, YamlValue> entries, Set<String> others) {
-        List<String> kinds = entries.keySet().stream()
+    private static String kind(Entries entries, Set<String> others) {
+        YamlValue item = entries.owner();
+        List<String> kinds = entries.byKey().keySet().stream()
                 .filter(key -> !others.contains(key))
                 .filter(key ->
                         !(isShortCommand(entries) && CommandFault.KEYS.contains(LegacyNames.SCENARIO.current(key))))
@@ -160,18 +159,19 @@ public final class ScheduleReader {
         return kinds.get(0);
     }
 
-    private static Duration duration(Map<String, YamlValue> entries, String kind, YamlValue item) {
-        YamlValue restart = entries.get("restart-after");
-        if (restart != null
-                && !FaultKinds.find(kind).map(FaultKind::terminatesNodes).orElse(true)) {
+    private static Duration duration(Entries entries, String kind) {
+        if (!entries.has("restart-after")) {
+            // Without a duration, the fault stays active until the time limit.
+            return entries.duration("for", FaultSpec.TO_THE_END);
+        }
+        YamlValue restart = entries.required("restart-after");
+        if (!FaultKinds.find(kind).map(FaultKind::terminatesNodes).orElse(true)) {
             throw restart.error("applies only to kill and other faults that terminate nodes; use 'for' instead");
         }
-        if (restart != null && entries.containsKey("for")) {
-            throw item.error("'for' and 'restart-after' mean the same; one of them was expected");
+        if (entries.has("for")) {
+            throw entries.owner().error("'for' and 'restart-after' mean the same; one of them was expected");
         }
-        YamlValue duration = restart == null ? entries.get("for") : restart;
-        // Without a duration, the fault stays active until the time limit.
-        return duration == null ? FaultSpec.TO_THE_END : duration.duration();
+        return restart.duration();
     }
 
     private Anchor anchor(String id, Entries entries) {

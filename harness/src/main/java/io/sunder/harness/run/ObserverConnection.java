@@ -2,6 +2,7 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.run.ClusterView.PartitionView;
 import io.sunder.workloads.client.BrokerConnection;
+import io.sunder.workloads.client.PartitionNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -35,17 +36,14 @@ import org.apache.kafka.common.requests.MetadataResponse;
  * requests; any thread may close the connection.
  */
 final class ObserverConnection implements Closeable {
-
     private static final short LIST_OFFSETS_VERSION = 5;
     private static final short FETCH_VERSION = 11;
 
     private final Brokers brokers;
-
     private final BrokerConnection connection;
 
     ObserverConnection(Brokers brokers, int broker, Duration timeout) {
         this.brokers = brokers;
-
         this.connection = brokers.connect(broker, timeout);
     }
 
@@ -121,7 +119,7 @@ final class ObserverConnection implements Closeable {
     private Map<String, Long> endOffsets(Collection<String> partitions, int replicaId) {
         Map<TopicPartition, ListOffsetsPartition> requested = new HashMap<>();
         partitions.stream()
-                .map(ObserverConnection::partition)
+                .map(PartitionNames::parse)
                 .forEach(partition -> requested.put(
                         partition,
                         new ListOffsetsPartition()
@@ -144,7 +142,8 @@ final class ObserverConnection implements Closeable {
         Map<TopicPartition, FetchRequest.PartitionData> requested =
                 new TreeMap<>(Comparator.comparing(TopicPartition::toString));
         ends.forEach((name, end) -> requested.put(
-                partition(name), new FetchRequest.PartitionData(Uuid.ZERO_UUID, end, -1, 1, Optional.empty())));
+                PartitionNames.parse(name),
+                new FetchRequest.PartitionData(Uuid.ZERO_UUID, end, -1, 1, Optional.empty())));
         Map<String, Long> highWatermarks = new HashMap<>();
         send(FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, requested).setMaxBytes(1), FetchResponse.class)
                 .stream()
@@ -153,11 +152,6 @@ final class ObserverConnection implements Closeable {
                 .forEach(entry -> highWatermarks.put(
                         entry.getKey().toString(), entry.getValue().highWatermark()));
         return highWatermarks;
-    }
-
-    private static TopicPartition partition(String name) {
-        int dash = name.lastIndexOf('-');
-        return new TopicPartition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
     }
 
     /** Sends a request. Any failure gives an empty result, and the next poll retries. */

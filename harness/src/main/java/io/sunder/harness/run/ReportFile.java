@@ -5,8 +5,6 @@ import io.sunder.harness.target.AtomicFile;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.HistoryException;
-import io.sunder.histories.history.IoReason;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -39,7 +37,7 @@ public final class ReportFile {
             throw new HistoryException(history.toString(), 0, "is neither a history file nor a run directory");
         }
         CheckedHistory checked = HistoryCheck.examine(history);
-        try {
+        return RunException.wrapIo(report + " cannot be written", () -> {
             if (Files.exists(report) && (!Files.isRegularFile(report) || Files.isSameFile(report, history))) {
                 throw new HistoryException(
                         report.toString(), 0, "cannot be replaced by the report; choose another file with -o");
@@ -48,8 +46,6 @@ public final class ReportFile {
             AtomicFile.write(
                     report, RunReport.of(checked, history, runOf(history).map(RunDirectory::path), directory));
             return report.toRealPath();
-        } catch (IOException e) {
-            throw new RunException(report + " cannot be written: " + IoReason.of(e), e);
-        }
+        });
     }
 }

@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.client.BrokerConnection;
 import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.client.PartitionNames;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -251,7 +252,7 @@ final class RunTopics {
     }
 
     private static boolean mayExist(BrokerConnection broker, String partition) throws IOException {
-        MetadataResponseTopic topic = describe(broker, partition.substring(0, partition.lastIndexOf('-')), false);
+        MetadataResponseTopic topic = describe(broker, PartitionNames.topic(partition), false);
         return topic.errorCode() == 0
                 ? topic.partitions().stream().anyMatch(found -> partition.endsWith("-" + found.partitionIndex()))
                 : !isUnknown(topic);

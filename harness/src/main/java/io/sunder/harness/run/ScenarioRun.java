@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IORunnable;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -238,12 +239,8 @@ public final class ScenarioRun {
         saveEvidence("the replicas' logs", () -> NodeData.condense(directory.path(), findings, keepData));
     }
 
-    private interface EvidenceWriter {
-        void run() throws IOException;
-    }
-
     /** Saves optional evidence. A failure is reported but does not affect the verdict. */
-    private void saveEvidence(String description, EvidenceWriter writer) {
+    private void saveEvidence(String description, IORunnable writer) {
         try {
             writer.run();
         } catch (IOException | RuntimeException e) {

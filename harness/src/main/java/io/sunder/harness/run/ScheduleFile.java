@@ -27,8 +27,6 @@ import java.util.stream.Collectors;
  * when elections go differently. {@link RecordedSchedule} reads the file.
  */
 public final class ScheduleFile {
-    private static final Duration DEFAULT_READY_TIMEOUT = Duration.ofSeconds(60);
-
     private final Scenario planned;
     private final Map<String, Object> runEntries;
 
@@ -143,7 +141,8 @@ public final class ScheduleFile {
                 text,
                 store,
                 LinkEngine.of(recorded.getOrDefault("toxiproxy", "auto")),
-                DurationText.parse(recorded.getOrDefault("ready-timeout", "")).orElse(DEFAULT_READY_TIMEOUT),
+                DurationText.parse(recorded.getOrDefault("ready-timeout", ""))
+                        .orElse(RunSettings.DEFAULT_READY_TIMEOUT),
                 new Containers(
                         runtime(recorded.getOrDefault("runtime", "process")),
                         ImageSettings.of(images, scenario.cluster().images(), Map.of())));

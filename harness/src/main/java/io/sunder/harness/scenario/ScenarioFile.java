@@ -104,7 +104,7 @@ public final class ScenarioFile {
         ParseErrors errors = new ParseErrors();
         Entries file = new Entries(root, errors.entries(root, KEYS));
         var name = errors.read(() -> name(file.required("name")));
-        var about = errors.read(() -> file.find("about").map(YamlValue::text).orElse(""));
+        var about = errors.read(() -> file.text("about", ""));
         var target =
                 errors.read(() -> file.find("target").map(ScenarioFile::target).orElse("kafka"));
         var cluster = errors.read(() -> overrides.apply(cluster(file)));

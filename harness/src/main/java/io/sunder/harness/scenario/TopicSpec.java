@@ -105,13 +105,19 @@ public record TopicSpec(
 
     /** Returns the mapping that {@link #parse} reads back as an equal topic. */
     Map<String, Object> entries() {
-        Map<String, Object> entries =
-                YamlMapping.of("name", name, "partitions", partitions, "replication-factor", replicationFactor);
-        entries.putAll(YamlMapping.of(
-                "replicas", YamlMapping.unless(List.of(), replicas),
-                "existing", YamlMapping.unless(false, existing),
-                "config", YamlMapping.unless(Map.of(), new TreeMap<>(config))));
-        return entries;
+        return YamlMapping.of(
+                "name",
+                name,
+                "partitions",
+                partitions,
+                "replication-factor",
+                replicationFactor,
+                "replicas",
+                YamlMapping.unless(List.of(), replicas),
+                "existing",
+                YamlMapping.unless(false, existing),
+                "config",
+                YamlMapping.unless(Map.of(), new TreeMap<>(config)));
     }
 
     private static TopicSpec parse(YamlValue item, ClusterSettings cluster) {
@@ -126,7 +132,7 @@ public record TopicSpec(
                 topic.integer("replication-factor", 1, 99, 3),
                 List.of(),
                 topic.find("config").map(KafkaSettings::ofTopic).orElse(Map.of()),
-                topic.find("existing").map(YamlValue::bool).orElse(false));
+                topic.flag("existing"));
         return topic.has("replicas") ? spec.placed(topic.required("replicas"), cluster) : spec;
     }
 

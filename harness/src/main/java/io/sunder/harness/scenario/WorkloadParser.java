@@ -87,9 +87,7 @@ final class WorkloadParser {
 
         private static String keywordOf(YamlValue value, String kind, List<String> known) {
             if (!known.contains(value.text())) {
-                int last = known.size() - 1;
-                throw value.error("'" + value.text() + "' is not a valid " + kind + "; "
-                        + String.join(", ", known.subList(0, last)) + " or " + known.get(last) + " was expected");
+                throw value.notOneOf(known, "is not a valid " + kind);
             }
             return value.text();
         }

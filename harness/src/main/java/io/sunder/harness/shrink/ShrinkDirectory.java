@@ -60,7 +60,7 @@ public final class ShrinkDirectory {
         Path taskFile = path.resolve(TASK);
         RunStore runs = new RunStore(path);
         runs.requireOwnership(Files.exists(taskFile));
-        try {
+        RunException.wrapIo(path + " cannot be used", () -> {
             if (fresh) {
                 new ResultFile(path).clear();
                 runs.removeAllBut(List.of());
@@ -73,9 +73,7 @@ public final class ShrinkDirectory {
                 throw new UsageException(path + " has the results of another task (" + earlier
                         + "); choose another directory with --folder, or start again with --fresh");
             }
-        } catch (IOException e) {
-            throw new RunException(path + " cannot be used: " + IoReason.of(e), e);
-        }
+        });
         RunDirectory.write(taskFile, task + "\n");
     }
 

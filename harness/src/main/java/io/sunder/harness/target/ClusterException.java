@@ -21,6 +21,11 @@ public class ClusterException extends SunderException {
         super(message, cause);
     }
 
+    /** Returns the exception for an I/O error that the user can fix, with the message {@code failure: reason; fix}. */
+    public static ClusterException ofIo(String failure, IOException cause, String fix) {
+        return new ClusterException(failure + ": " + IoReason.of(cause) + "; " + fix, cause);
+    }
+
     /** Restores the thread's interrupt status, and returns the exception for an activity such as "waiting for X". */
     public static ClusterException interrupted(String activity, InterruptedException cause) {
         Thread.currentThread().interrupt();

@@ -1,6 +1,5 @@
 package io.sunder.harness.target;
 
-import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,10 +42,8 @@ public final class FetchedKafka {
             }
             return Files.move(draft, directory);
         } catch (IOException e) {
-            throw new ClusterException(
-                    directory + " cannot be written: " + IoReason.of(e)
-                            + "; fetch as the user who owns Sunder's directory",
-                    e);
+            throw ClusterException.ofIo(
+                    directory + " cannot be written", e, "fetch as the user who owns Sunder's directory");
         }
     }
 }

@@ -97,11 +97,9 @@ public final class TargetFile implements Target {
         firstId = file.find("ids").filter(ids -> ids.isMap() || !ids.text().equals("discovered")).stream()
                 .mapToInt(ids -> ids.entries("from").required("from").integer(0, 1_000_000))
                 .findFirst();
-        recoveryCriterion = file.find("recovered-when")
-                .map(scalar -> scalar.oneOf(List.of(RecoveryCriterion.values()), "is not a recovery criterion"))
-                .orElse(RecoveryCriterion.SERVES);
-        diskless = file.find("diskless").map(YamlValue::bool).orElse(false);
-        maxBrokers = file.find("max-brokers").map(max -> max.integer(1, 99)).orElse(99);
+        recoveryCriterion = file.constant("recovered-when", RecoveryCriterion.SERVES, "is not a recovery criterion");
+        diskless = file.flag("diskless");
+        maxBrokers = file.integer("max-brokers", 1, 99, 99);
         faults = file.find("faults")
                 .map(all -> all.list().stream().map(TargetFile::fault).toList())
                 .orElse(DEFAULT_FAULTS);
@@ -121,7 +119,7 @@ public final class TargetFile implements Target {
                             Path.of(named).toAbsolutePath().normalize().toString(), Files.readString(Path.of(named))))
                     : Optional.empty();
         } catch (IOException e) {
-            throw new ScenarioException(named, 0, 0, "cannot read the target file: " + IoReason.of(e));
+            throw new ScenarioException(named, "cannot read the target file: " + IoReason.of(e));
         }
     }
 
@@ -173,7 +171,7 @@ public final class TargetFile implements Target {
         }
         Map<Node, List<Port>> ports = new LinkedHashMap<>();
         nodes.forEach(node -> ports.put(node, ports(node)));
-        return new Topology(ports, file.find("one-process").map(YamlValue::bool).orElse(false));
+        return new Topology(ports, file.flag("one-process"));
     }
 
     private List<Port> ports(Node node) {

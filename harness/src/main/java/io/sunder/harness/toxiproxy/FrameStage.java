@@ -193,7 +193,7 @@ final class FrameStage extends TimedStage {
     /** Replaces the request with a placeholder, and registers the frame as its response. */
     private void injectError(FrameRule rule, ByteBuffer frame) {
         RequestHead request = scanner.request().orElseThrow();
-        rule.meter().entered.add((int) scanner.frameBytes());
+        rule.meter().entered.add(scanner.frameBytes());
         protocolState.replaceResponse(request.correlationId(), frame);
         replace(InjectedError.placeholder(request));
     }

@@ -10,7 +10,6 @@ import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -47,11 +46,8 @@ public record SavedRun(Path directory, RecordedSchedule schedule, Outcome outcom
         RunDirectory run = find(name, store);
         RecordedSchedule recorded = RecordedSchedule.read(run.schedule().toString(), ScenarioFile.text(run.schedule()));
         Verdict verdict = HistoryCheck.check(run.history());
-        List<AnomalyKind> violations = verdict.findings().stream()
-                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
-                .map(Findings::kind)
-                .distinct()
-                .toList();
+        List<AnomalyKind> violations =
+                verdict.violations().stream().map(Findings::kind).distinct().toList();
         return new SavedRun(run.path(), recorded, verdict.outcome(), violations);
     }
 

@@ -2,7 +2,6 @@ package io.sunder.harness.trial;
 
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.yaml.YamlValue;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
@@ -118,9 +117,7 @@ public record TrialResult(
 
     /** Returns the result of a checked run, without a duration. */
     public static TrialResult of(TrialKey key, Status expected, Verdict verdict, RunDirectory directory) {
-        List<Findings> findings = verdict.findings().stream()
-                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
-                .toList();
+        List<Findings> findings = verdict.violations();
         Map<String, Long> violations = new LinkedHashMap<>();
         findings.forEach(found -> violations.merge(found.kind().json(), found.count(), Long::sum));
         Optional<Findings> worst = findings.stream().findFirst();

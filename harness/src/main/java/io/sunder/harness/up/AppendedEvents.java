@@ -12,6 +12,7 @@ import io.sunder.histories.history.ValueIds;
 import io.sunder.workloads.client.ClientErrors;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.ConsumerClient;
+import io.sunder.workloads.client.PartitionNames;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -241,9 +242,7 @@ final class AppendedEvents implements AutoCloseable {
     }
 
     private void read(ConsumerClient consumer, String name, long first, int process, long deadline) {
-        int dash = name.lastIndexOf('-');
-        TopicPartition partition =
-                new TopicPartition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
+        TopicPartition partition = PartitionNames.parse(name);
         history.invokeEndOffsets(process, List.of(name));
         long end = consumer.endOffsets(
                         List.of(partition),

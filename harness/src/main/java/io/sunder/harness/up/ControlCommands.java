@@ -9,6 +9,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.client.PartitionNames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -159,8 +160,7 @@ public final class ControlCommands {
         active().forEach(fault -> lines.add(
                 "fault     " + describe(fault) + "; " + fault.witness().orElse("no effect seen yet")));
         live.observer().view().partitions().forEach((partition, reported) -> {
-            if (topic.isEmpty()
-                    || partition.substring(0, partition.lastIndexOf('-')).equals(topic.get())) {
+            if (topic.isEmpty() || PartitionNames.topic(partition).equals(topic.get())) {
                 OptionalInt leader = reported.state().leader();
                 lines.add("partition " + partition + ": "
                         + (leader.isPresent() ? "leader " + leader.getAsInt() : "no leader") + ", ISR "

@@ -230,8 +230,13 @@ public final class YamlValue {
         if (index >= 0) {
             return choices.get(index);
         }
+        throw notOneOf(keywords, isNot);
+    }
+
+    /** Returns the error for a value that is none of the keywords. The message lists them. */
+    public ScenarioException notOneOf(List<String> keywords, String isNot) {
         int last = keywords.size() - 1;
-        throw error("'" + text() + "' " + isNot + "; " + String.join(", ", keywords.subList(0, last)) + " or "
+        return error("'" + text() + "' " + isNot + "; " + String.join(", ", keywords.subList(0, last)) + " or "
                 + keywords.get(last) + " was expected");
     }
 
@@ -252,6 +257,22 @@ public final class YamlValue {
 
         public Optional<YamlValue> find(String key) {
             return Optional.ofNullable(byKey.get(key));
+        }
+
+        /** Returns the text of an optional key. */
+        public String text(String key, String defaultValue) {
+            return has(key) ? required(key).text() : defaultValue;
+        }
+
+        /** Returns the boolean value of an optional key, which defaults to false. */
+        public boolean flag(String key) {
+            return has(key) && required(key).bool();
+        }
+
+        /** Returns the constant that an optional key names; see {@link YamlValue#oneOf(List, String)}. */
+        public <E extends Enum<E>> E constant(String key, E defaultValue, String isNot) {
+            List<E> choices = List.of(defaultValue.getDeclaringClass().getEnumConstants());
+            return has(key) ? required(key).oneOf(choices, isNot) : defaultValue;
         }
 
         /** Returns the integer value of an optional key. */

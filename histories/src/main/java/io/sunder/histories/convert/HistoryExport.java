@@ -69,7 +69,7 @@ public final class HistoryExport {
      * {@code complete-ns}. The completion columns are empty if there is no completion. Events without records are
      * omitted.
      */
-    private record CsvRows(RowWriter out, PartitionIds partitions, ValueIds values) implements HistoryVisitor {
+    private record CsvRows(RowWriter out, PartitionIds partitions, ValueIds valueIds) implements HistoryVisitor {
         private static final String HEADER =
                 "operation,key,offset,value,outcome,process,f,invoke-index,complete-index,invoke-ns,complete-ns\n";
 
@@ -108,7 +108,7 @@ public final class HistoryExport {
                             direction,
                             quoted(partitions.name(partition)),
                             offset == Event.UNKNOWN_OFFSET ? "" : Long.toString(offset),
-                            quoted(values.text(value)),
+                            quoted(valueIds.text(value)),
                             (completion == null ? EventType.INFO : completion.type()).json(),
                             Long.toString(operation.process()),
                             quoted(operation.f()),

@@ -196,8 +196,7 @@ public final class Slicer {
 
     /** Returns whether slicing introduced no violations: no kind occurs more often than in the whole history. */
     private static boolean hasNoNewViolations(Verdict slice, Verdict original) {
-        return slice.findings().stream()
-                .filter(findings -> findings.anomalyClass() == AnomalyClass.VIOLATION)
+        return slice.violations().stream()
                 .allMatch(findings -> findings.count() <= original.count(findings.kind(), AnomalyClass.VIOLATION));
     }
 

@@ -180,6 +180,13 @@ public record Verdict(
         return findings.stream().filter(f -> f.kind() == kind).toList();
     }
 
+    /** Returns the findings that violate a guarantee, in report order. */
+    public List<Findings> violations() {
+        return findings.stream()
+                .filter(f -> f.anomalyClass() == AnomalyClass.VIOLATION)
+                .toList();
+    }
+
     /** Returns the number of anomalies of a kind, in all classes. */
     public long count(AnomalyKind kind) {
         return findings(kind).stream().mapToLong(Findings::count).sum();

@@ -4,6 +4,7 @@ import io.sunder.broker.network.Call;
 import io.sunder.broker.network.RequestHandler;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -31,24 +32,24 @@ public final class CoordinatorApis {
         CoordinatorApis all = new CoordinatorApis(groups);
         GroupRequests requests = new GroupRequests(groups);
         OffsetCommits commits = new OffsetCommits(groups, transactions);
-        all.add(ApiKeys.JOIN_GROUP, requests::join);
-        all.add(ApiKeys.SYNC_GROUP, requests::sync);
+        all.addAsync(ApiKeys.JOIN_GROUP, requests::join);
+        all.addAsync(ApiKeys.SYNC_GROUP, requests::sync);
         all.add(ApiKeys.HEARTBEAT, requests::heartbeat);
         all.add(ApiKeys.LEAVE_GROUP, requests::leave);
         all.add(ApiKeys.DESCRIBE_GROUPS, requests::describe);
         all.add(ApiKeys.LIST_GROUPS, requests::list);
-        all.add(ApiKeys.DELETE_GROUPS, requests::delete);
-        all.add(ApiKeys.OFFSET_COMMIT, commits::commit);
+        all.addAsync(ApiKeys.DELETE_GROUPS, requests::delete);
+        all.addAsync(ApiKeys.OFFSET_COMMIT, commits::commit);
         all.add(ApiKeys.OFFSET_FETCH, new OffsetFetches(groups)::fetch);
-        all.add(ApiKeys.CONSUMER_GROUP_HEARTBEAT, requests::consumerHeartbeat);
+        all.addAsync(ApiKeys.CONSUMER_GROUP_HEARTBEAT, requests::consumerHeartbeat);
         all.add(ApiKeys.CONSUMER_GROUP_DESCRIBE, requests::describeConsumers);
-        all.add(ApiKeys.TXN_OFFSET_COMMIT, commits::commitInTransaction);
+        all.addAsync(ApiKeys.TXN_OFFSET_COMMIT, commits::commitInTransaction);
         TransactionRequests txn = new TransactionRequests(groups.core(), transactions, createOffsetsTopic);
-        all.add(ApiKeys.ADD_OFFSETS_TO_TXN, txn::addOffsets);
-        all.add(ApiKeys.INIT_PRODUCER_ID, txn::init);
-        all.add(ApiKeys.ADD_PARTITIONS_TO_TXN, txn::addPartitions);
-        all.add(ApiKeys.END_TXN, txn::end);
-        all.add(ApiKeys.WRITE_TXN_MARKERS, txn::writeMarkers);
+        all.addAsync(ApiKeys.ADD_OFFSETS_TO_TXN, txn::addOffsets);
+        all.addAsync(ApiKeys.INIT_PRODUCER_ID, txn::init);
+        all.addAsync(ApiKeys.ADD_PARTITIONS_TO_TXN, txn::addPartitions);
+        all.addAsync(ApiKeys.END_TXN, txn::end);
+        all.addAsync(ApiKeys.WRITE_TXN_MARKERS, txn::writeMarkers);
         all.add(ApiKeys.DESCRIBE_TRANSACTIONS, txn::describe);
         all.add(ApiKeys.LIST_TRANSACTIONS, txn::list);
         return all.handlers;
@@ -62,7 +63,11 @@ public final class CoordinatorApis {
         call.request().serializeWithHeader(call.header());
     }
 
-    private <T extends AbstractRequest> void add(
+    private <T extends AbstractRequest> void add(ApiKeys api, BiFunction<Call, T, AbstractResponse> handler) {
+        this.<T>addAsync(api, (call, request) -> CompletableFuture.completedFuture(handler.apply(call, request)));
+    }
+
+    private <T extends AbstractRequest> void addAsync(
             ApiKeys api, BiFunction<Call, T, CompletionStage<? extends AbstractResponse>> handler) {
         handlers.put(api, groups.core().<T>asyncHandler((call, request) -> {
             requireStorable(call);

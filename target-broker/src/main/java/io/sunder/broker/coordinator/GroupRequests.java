@@ -3,12 +3,10 @@ package io.sunder.broker.coordinator;
 import io.sunder.broker.group.GroupCoordinator;
 import io.sunder.broker.group.GroupCoordinator.ConsumerCall;
 import io.sunder.broker.group.GroupCoordinator.JoinCall;
-import io.sunder.broker.group.GroupCoordinator.JoinCall.Protocol;
 import io.sunder.broker.network.Call;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.GroupState;
@@ -20,7 +18,6 @@ import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupRe
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.HeartbeatResponseData;
-import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
 import org.apache.kafka.common.message.ListGroupsResponseData;
@@ -50,27 +47,16 @@ record GroupRequests(LocalGroups groups) {
     private static final short MIN_VERSION_WITH_GROUP_ID_NOT_FOUND = 6;
 
     CompletionStage<JoinGroupResponse> join(Call call, JoinGroupRequest request) {
-        return groups.current()
-                .join(joinCall(call, request), groups.partitions())
-                .thenApply(response -> new JoinGroupResponse(response, request.version()));
+        JoinCall join = new JoinCall(
+                request.data(),
+                request.version(),
+                clientId(call),
+                call.address().toString());
+        return groups.current().join(join).thenApply(response -> new JoinGroupResponse(response, request.version()));
     }
 
-    private static JoinCall joinCall(Call call, JoinGroupRequest request) {
-        JoinGroupRequestData data = request.data();
-        return new JoinCall(
-                data.groupId(),
-                data.memberId(),
-                Optional.ofNullable(data.groupInstanceId()),
-                JoinGroupRequest.requiresKnownMemberId(request.version()),
-                JoinGroupRequest.supportsSkippingAssignment(request.version()),
-                Optional.ofNullable(call.header().clientId()).orElse(""),
-                call.address().toString(),
-                data.rebalanceTimeoutMs(),
-                data.sessionTimeoutMs(),
-                data.protocolType(),
-                data.protocols().stream()
-                        .map(offered -> new Protocol(offered.name(), ByteBuffer.wrap(offered.metadata())))
-                        .toList());
+    private static String clientId(Call call) {
+        return Objects.requireNonNullElse(call.header().clientId(), "");
     }
 
     CompletionStage<SyncGroupResponse> sync(Call call, SyncGroupRequest request) {
@@ -78,24 +64,21 @@ record GroupRequests(LocalGroups groups) {
             return CompletableFuture.completedFuture(new SyncGroupResponse(
                     new SyncGroupResponseData().setErrorCode(Errors.INCONSISTENT_GROUP_PROTOCOL.code())));
         }
-        return groups.current().sync(request.data(), groups.partitions()).thenApply(SyncGroupResponse::new);
+        return groups.current().sync(request.data()).thenApply(SyncGroupResponse::new);
     }
 
-    CompletionStage<HeartbeatResponse> heartbeat(Call call, HeartbeatRequest request) {
-        Errors error = groups.current().heartbeat(request.data(), groups.partitions());
-        return CompletableFuture.completedFuture(
-                new HeartbeatResponse(new HeartbeatResponseData().setErrorCode(error.code())));
+    HeartbeatResponse heartbeat(Call call, HeartbeatRequest request) {
+        Errors error = groups.current().heartbeat(request.data());
+        return new HeartbeatResponse(new HeartbeatResponseData().setErrorCode(error.code()));
     }
 
     CompletionStage<ConsumerGroupHeartbeatResponse> consumerHeartbeat(
             Call call, ConsumerGroupHeartbeatRequest request) {
-        ConsumerCall heartbeat = new ConsumerCall(
-                request.data(),
-                Optional.ofNullable(call.header().clientId()).orElse(""),
-                call.address().toString());
+        ConsumerCall heartbeat =
+                new ConsumerCall(request.data(), clientId(call), call.address().toString());
         try {
             return groups.current()
-                    .consumerHeartbeat(heartbeat, groups.core().image(), groups.partitions())
+                    .consumerHeartbeat(heartbeat, groups.core().image())
                     .thenApply(ConsumerGroupHeartbeatResponse::new);
         } catch (ApiException e) {
             return CompletableFuture.completedFuture(
@@ -105,54 +88,54 @@ record GroupRequests(LocalGroups groups) {
         }
     }
 
-    CompletionStage<ConsumerGroupDescribeResponse> describeConsumers(Call call, ConsumerGroupDescribeRequest request) {
+    ConsumerGroupDescribeResponse describeConsumers(Call call, ConsumerGroupDescribeRequest request) {
         GroupCoordinator coordinator = groups.current();
         ConsumerGroupDescribeResponseData data = new ConsumerGroupDescribeResponseData();
         for (String id : request.data().groupIds()) {
-            Errors error = coordinator.availability(id, groups.partitions());
+            Errors error = coordinator.availability(id);
             var none = new ConsumerGroupDescribeResponseData.DescribedGroup().setGroupId(id);
             if (error != Errors.NONE) {
                 data.groups().add(none.setErrorCode(error.code()));
             } else {
                 none.setErrorCode(Errors.GROUP_ID_NOT_FOUND.code()).setErrorMessage("Group " + id + " not found.");
-                var found = coordinator.describeConsumers(id, groups.core()::nameOf, groups.partitions());
+                var found = coordinator.describeConsumers(id, groups.core().image());
                 data.groups().add(found.orElse(none));
             }
         }
-        return CompletableFuture.completedFuture(new ConsumerGroupDescribeResponse(data));
+        return new ConsumerGroupDescribeResponse(data);
     }
 
-    CompletionStage<LeaveGroupResponse> leave(Call call, LeaveGroupRequest request) {
+    LeaveGroupResponse leave(Call call, LeaveGroupRequest request) {
         GroupCoordinator coordinator = groups.current();
         String group = request.data().groupId();
-        Errors error = coordinator.availability(group, groups.partitions());
+        Errors error = coordinator.availability(group);
         List<MemberResponse> responses = new ArrayList<>();
         if (error == Errors.NONE) {
             for (MemberIdentity identity : request.members()) {
-                Errors memberError = coordinator.leave(group, identity, groups.partitions());
+                Errors memberError = coordinator.leave(group, identity);
                 responses.add(new MemberResponse()
                         .setMemberId(identity.memberId())
                         .setGroupInstanceId(identity.groupInstanceId())
                         .setErrorCode(memberError.code()));
             }
         }
-        return CompletableFuture.completedFuture(new LeaveGroupResponse(responses, error, 0, request.version()));
+        return new LeaveGroupResponse(responses, error, 0, request.version());
     }
 
-    CompletionStage<DescribeGroupsResponse> describe(Call call, DescribeGroupsRequest request) {
-        return CompletableFuture.completedFuture(new DescribeGroupsResponse(new DescribeGroupsResponseData()
+    DescribeGroupsResponse describe(Call call, DescribeGroupsRequest request) {
+        return new DescribeGroupsResponse(new DescribeGroupsResponseData()
                 .setGroups(request.data().groups().stream()
                         .map(id -> described(id, request.version()))
-                        .toList())));
+                        .toList()));
     }
 
     private DescribedGroup described(String id, short version) {
         GroupCoordinator coordinator = groups.current();
-        Errors error = coordinator.availability(id, groups.partitions());
+        Errors error = coordinator.availability(id);
         if (error != Errors.NONE) {
             return DescribeGroupsResponse.groupError(id, error);
         }
-        return coordinator.describe(id, groups.partitions()).orElseGet(() -> {
+        return coordinator.describe(id).orElseGet(() -> {
             DescribedGroup none = version < MIN_VERSION_WITH_GROUP_ID_NOT_FOUND
                     ? DescribeGroupsResponse.groupError(id, Errors.NONE)
                     : DescribeGroupsResponse.groupError(id, Errors.GROUP_ID_NOT_FOUND, "Group " + id + " not found.");
@@ -160,7 +143,7 @@ record GroupRequests(LocalGroups groups) {
         });
     }
 
-    CompletionStage<ListGroupsResponse> list(Call call, ListGroupsRequest request) {
+    ListGroupsResponse list(Call call, ListGroupsRequest request) {
         GroupCoordinator coordinator = groups.current();
         ListGroupsResponseData data = new ListGroupsResponseData();
         if (coordinator.loading()) {
@@ -171,7 +154,7 @@ record GroupRequests(LocalGroups groups) {
                     .filter(group -> matches(group.groupType(), request.data().typesFilter()))
                     .toList());
         }
-        return CompletableFuture.completedFuture(new ListGroupsResponse(data));
+        return new ListGroupsResponse(data);
     }
 
     private static boolean matches(String value, List<String> filter) {
@@ -185,8 +168,7 @@ record GroupRequests(LocalGroups groups) {
             DeletableGroupResult result = new DeletableGroupResult().setGroupId(id);
             data.results().add(result);
             all = all.thenAcceptBoth(
-                    groups.current().delete(id, groups.partitions()),
-                    (ignored, error) -> result.setErrorCode(error.code()));
+                    groups.current().delete(id), (ignored, error) -> result.setErrorCode(error.code()));
         }
         return all.thenApply(ignored -> new DeleteGroupsResponse(data));
     }

@@ -40,11 +40,6 @@ public final class LocalGroups {
         return coordinator;
     }
 
-    /** Returns the partition count of {@code __consumer_offsets}, or 0 if the topic does not exist. */
-    int partitions() {
-        return core.image().partitions(OFFSETS).size();
-    }
-
     /** Runs the coordinator's time-based work. */
     public void tick() {
         leaderships.refresh();

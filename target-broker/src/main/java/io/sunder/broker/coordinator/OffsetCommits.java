@@ -61,9 +61,7 @@ record OffsetCommits(LocalGroups groups, LocalTransactions transactions) {
 
     CompletionStage<TxnOffsetCommitResponse> commitInTransaction(Call call, TxnOffsetCommitRequest request) {
         TxnOffsetCommitRequestData requestData = request.data();
-        groups.current()
-                .availability(requestData.groupId(), groups.partitions())
-                .maybeThrow();
+        groups.current().availability(requestData.groupId()).maybeThrow();
         TxnOffsetCommitResponseData data = new TxnOffsetCommitResponseData();
         Pending pending = new Pending();
         for (var topic : requestData.topics()) {
@@ -134,7 +132,7 @@ record OffsetCommits(LocalGroups groups, LocalTransactions transactions) {
 
         CompletionStage<Void> commit(CommitCall call) {
             return groups.current()
-                    .commit(call, groups.partitions())
+                    .commit(call)
                     .thenAccept(outcomes -> callbacks.forEach((id, callback) -> callback.accept(outcomes.get(id))));
         }
     }

@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
@@ -26,20 +24,20 @@ import org.apache.kafka.common.requests.OffsetFetchResponse;
 /** Handles OffsetFetch, for the requested partitions or for all partitions of a group. */
 record OffsetFetches(LocalGroups groups) {
 
-    CompletionStage<OffsetFetchResponse> fetch(Call call, OffsetFetchRequest request) {
+    OffsetFetchResponse fetch(Call call, OffsetFetchRequest request) {
         List<OffsetFetchResponseGroup> responses = request.groups().stream()
                 .map(requested -> fetchGroup(requested, request.version(), request.requireStable()))
                 .toList();
-        return CompletableFuture.completedFuture(new OffsetFetchResponse.Builder(responses).build(request.version()));
+        return new OffsetFetchResponse.Builder(responses).build(request.version());
     }
 
     private OffsetFetchResponseGroup fetchGroup(OffsetFetchRequestGroup requested, short version, boolean stable) {
         GroupCoordinator coordinator = groups.current();
-        Errors error = coordinator.availability(requested.groupId(), groups.partitions());
+        Errors error = coordinator.availability(requested.groupId());
         if (error != Errors.NONE) {
             return OffsetFetchResponse.groupError(requested, error, version);
         }
-        Map<TopicPartition, CommittedOffset> offsets = coordinator.offsets(requested.groupId(), groups.partitions());
+        Map<TopicPartition, CommittedOffset> offsets = coordinator.offsets(requested.groupId());
         OffsetFetchResponseGroup response = new OffsetFetchResponseGroup().setGroupId(requested.groupId());
         boolean byId = OffsetFetchRequest.useTopicIds(version);
         response.setTopics(
@@ -49,8 +47,7 @@ record OffsetFetches(LocalGroups groups) {
                                 .map(topic -> fetchTopic(topic, offsets, byId))
                                 .toList());
         if (stable) {
-            hideUnstableOffsets(
-                    coordinator.pendingTransactionalPartitions(requested.groupId(), groups.partitions()), response);
+            hideUnstableOffsets(coordinator.pendingTransactionalPartitions(requested.groupId()), response);
         }
         return response;
     }

@@ -184,7 +184,7 @@ record TransactionRequests(BrokerCore core, LocalTransactions transactions, Cons
         return all.thenApply(ignored -> new WriteTxnMarkersResponse(outcomes));
     }
 
-    CompletionStage<DescribeTransactionsResponse> describe(Call call, DescribeTransactionsRequest request) {
+    DescribeTransactionsResponse describe(Call call, DescribeTransactionsRequest request) {
         DescribeTransactionsResponseData data = new DescribeTransactionsResponseData();
         for (String id : request.data().transactionalIds()) {
             var response = new DescribeTransactionsResponseData.TransactionState().setTransactionalId(id);
@@ -197,7 +197,7 @@ record TransactionRequests(BrokerCore core, LocalTransactions transactions, Cons
                                     response)))
                     .thenAccept(error -> response.setErrorCode(error.code()));
         }
-        return CompletableFuture.completedFuture(new DescribeTransactionsResponse(data));
+        return new DescribeTransactionsResponse(data);
     }
 
     private static void describe(
@@ -212,7 +212,7 @@ record TransactionRequests(BrokerCore core, LocalTransactions transactions, Cons
                         response.topics().add(new TopicData().setTopic(topic).setPartitions(numbers)));
     }
 
-    CompletionStage<ListTransactionsResponse> list(Call call, ListTransactionsRequest request) {
+    ListTransactionsResponse list(Call call, ListTransactionsRequest request) {
         ListTransactionsRequestData requestData = request.data();
         Predicate<String> named = GroupCoordinator.matching(Optional.ofNullable(requestData.transactionalIdPattern())
                 .filter(text -> !text.isEmpty())
@@ -235,7 +235,7 @@ record TransactionRequests(BrokerCore core, LocalTransactions transactions, Cons
                 }
             });
         }
-        return CompletableFuture.completedFuture(new ListTransactionsResponse(data));
+        return new ListTransactionsResponse(data);
     }
 
     private static boolean matchesFilters(TransactionMetadata metadata, ListTransactionsRequestData requestData) {

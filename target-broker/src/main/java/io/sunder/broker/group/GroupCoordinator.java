@@ -15,18 +15,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.ClassicGroupState;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
@@ -34,7 +34,6 @@ import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 
 /**
@@ -49,13 +48,21 @@ public final class GroupCoordinator {
     private final GroupSettings settings;
     private final GroupClock clock;
     private final Supplier<String> ids;
+    private final IntSupplier partitionCount;
     private final Map<Integer, Shard> shards = new TreeMap<>();
 
-    /** Creates a coordinator with no partitions. {@code ids} generates the unique part of each member id. */
-    public GroupCoordinator(GroupSettings settings, GroupClock clock, Supplier<String> ids) {
+    /**
+     * Creates a coordinator that leads no partitions yet.
+     *
+     * @param ids generates the unique part of each member id
+     * @param partitionCount the partition count of {@code __consumer_offsets}, or 0 if the topic does not exist
+     */
+    public GroupCoordinator(
+            GroupSettings settings, GroupClock clock, Supplier<String> ids, IntSupplier partitionCount) {
         this.settings = settings;
         this.clock = clock;
         this.ids = ids;
+        this.partitionCount = partitionCount;
     }
 
     /**
@@ -107,61 +114,62 @@ public final class GroupCoordinator {
     }
 
     /** Returns NONE if this broker can serve the group, or else NOT_COORDINATOR or COORDINATOR_LOAD_IN_PROGRESS. */
-    public Errors availability(String groupId, int partitions) {
-        Shard shard = partitions > 0 ? shards.get(CoordinatorLog.partitionOf(groupId, partitions)) : null;
+    public Errors availability(String groupId) {
+        Shard shard = partitionCount.getAsInt() > 0 ? shard(groupId) : null;
         if (shard == null) {
             return Errors.NOT_COORDINATOR;
         }
         return shard.loaded() ? Errors.NONE : Errors.COORDINATOR_LOAD_IN_PROGRESS;
     }
 
-    private Shard shard(String groupId, int partitions) {
-        return shards.get(CoordinatorLog.partitionOf(groupId, partitions));
+    private Shard shard(String groupId) {
+        return shards.get(CoordinatorLog.partitionOf(groupId, partitionCount.getAsInt()));
     }
 
-    private Optional<Group> group(String groupId, int partitions) {
-        return shard(groupId, partitions).group(groupId);
+    private Optional<Group> group(String groupId) {
+        return shard(groupId).group(groupId);
     }
 
     /** Handles JoinGroup. */
-    public CompletableFuture<JoinGroupResponseData> join(JoinCall call, int partitions) {
-        Errors error = call.groupId().isEmpty() ? Errors.INVALID_GROUP_ID : availability(call.groupId(), partitions);
+    public CompletableFuture<JoinGroupResponseData> join(JoinCall call) {
+        JoinGroupRequestData data = call.data();
+        Errors error = data.groupId().isEmpty() ? Errors.INVALID_GROUP_ID : availability(data.groupId());
         if (error == Errors.NONE
-                && (call.sessionTimeoutMs() < settings.minSessionTimeoutMs()
-                        || call.sessionTimeoutMs() > settings.maxSessionTimeoutMs())) {
+                && (data.sessionTimeoutMs() < settings.minSessionTimeoutMs()
+                        || data.sessionTimeoutMs() > settings.maxSessionTimeoutMs())) {
             error = Errors.INVALID_SESSION_TIMEOUT;
         }
         if (error == Errors.NONE
                 && !call.memberId().isEmpty()
-                && group(call.groupId(), partitions).isEmpty()) {
+                && group(data.groupId()).isEmpty()) {
             error = Errors.UNKNOWN_MEMBER_ID;
         }
         if (error != Errors.NONE) {
             return CompletableFuture.completedFuture(Responses.join(call.memberId(), error));
         }
-        Shard shard = shard(call.groupId(), partitions);
-        return shard.membership.join(shard.getOrCreate(call.groupId()), call);
+        Shard shard = shard(data.groupId());
+        return shard.membership.join(shard.getOrCreate(data.groupId()), call);
     }
 
     /** Handles SyncGroup. */
-    public CompletableFuture<SyncGroupResponseData> sync(SyncGroupRequestData call, int partitions) {
-        Errors error = availability(call.groupId(), partitions);
+    public CompletableFuture<SyncGroupResponseData> sync(SyncGroupRequestData call) {
+        Errors error = availability(call.groupId());
         if (error != Errors.NONE) {
             return CompletableFuture.completedFuture(Responses.sync(error));
         }
-        Shard shard = shard(call.groupId(), partitions);
+        Shard shard = shard(call.groupId());
         return shard.group(call.groupId())
                 .map(group -> shard.membership.sync(group, call))
                 .orElseGet(() -> CompletableFuture.completedFuture(Responses.sync(Errors.UNKNOWN_MEMBER_ID)));
     }
 
     /** Handles Heartbeat. */
-    public Errors heartbeat(HeartbeatRequestData call, int partitions) {
-        Errors error = availability(call.groupId(), partitions);
+    public Errors heartbeat(HeartbeatRequestData call) {
+        Errors error = availability(call.groupId());
         if (error != Errors.NONE) {
             return error;
         }
-        Shard shard = shard(call.groupId(), partitions);
+        Shard shard = shard(call.groupId());
         return shard.group(call.groupId())
                 .map(group -> shard.membership.heartbeat(group, call))
                 .orElse(Errors.UNKNOWN_MEMBER_ID);
@@ -173,24 +181,26 @@ public final class GroupCoordinator {
      * @throws org.apache.kafka.common.errors.ApiException the error to return to the member
      */
     public CompletionStage<ConsumerGroupHeartbeatResponseData> consumerHeartbeat(
-            ConsumerCall call, MetadataImage image, int partitions) {
+            ConsumerCall call, MetadataImage image) {
         ConsumerGroupHeartbeatRequestData data = call.data();
         if (data.groupId().isEmpty()
                 || (data.memberEpoch() == 0 && (data.rebalanceTimeoutMs() < 0 || data.topicPartitions() == null))) {
             throw Errors.INVALID_REQUEST.exception(
                     "a join requires a group id, a rebalance timeout and an empty partition list");
         }
-        availability(data.groupId(), partitions).maybeThrow();
+        availability(data.groupId()).maybeThrow();
         if (data.memberId().isEmpty()) {
             data.setMemberId(ids.get());
         }
-        return shard(data.groupId(), partitions).heartbeat(call, image);
+        return shard(data.groupId()).heartbeat(call, image);
     }
 
     /** Describes a group; empty unless it uses the consumer protocol. Check {@link #availability} first. */
     public Optional<ConsumerGroupDescribeResponseData.DescribedGroup> describeConsumers(
-            String groupId, Function<Uuid, String> topicNames, int partitions) {
-        return group(groupId, partitions).flatMap(Group::consumers).map(group -> group.describe(topicNames));
+            String groupId, MetadataImage image) {
+        return group(groupId)
+                .flatMap(Group::consumers)
+                .map(group -> group.describe(id -> image.topicName(id).orElse("")));
     }
 
     /** Writes a marker, which commits or discards a transaction's offsets. Fails with a Kafka API exception. */
@@ -202,26 +212,26 @@ public final class GroupCoordinator {
     }
 
     /** Returns the partitions with offsets in open transactions. Check {@link #availability} first. */
-    public Set<TopicPartition> pendingTransactionalPartitions(String groupId, int partitions) {
-        return group(groupId, partitions)
+    public Set<TopicPartition> pendingTransactionalPartitions(String groupId) {
+        return group(groupId)
                 .map(group -> group.transactionalOffsets.partitions())
                 .orElse(Set.of());
     }
 
     /** Handles LeaveGroup for one member. Check {@link #availability} first. */
-    public Errors leave(String groupId, MemberIdentity identity, int partitions) {
-        Shard shard = shard(groupId, partitions);
+    public Errors leave(String groupId, MemberIdentity identity) {
+        Shard shard = shard(groupId);
         return shard.group(groupId)
                 .map(group -> shard.membership.leave(group, identity))
                 .orElse(Errors.UNKNOWN_MEMBER_ID);
     }
 
     /** Handles OffsetCommit and returns a result for each partition. */
-    public CompletableFuture<Map<TopicPartition, Errors>> commit(CommitCall call, int partitions) {
-        Errors error = availability(call.groupId(), partitions);
+    public CompletableFuture<Map<TopicPartition, Errors>> commit(CommitCall call) {
+        Errors error = availability(call.groupId());
         if (error == Errors.NONE
                 && call.generation() >= 0
-                && group(call.groupId(), partitions).isEmpty()) {
+                && group(call.groupId()).isEmpty()) {
             error = Errors.ILLEGAL_GENERATION;
         }
         if (error != Errors.NONE) {
@@ -231,23 +241,19 @@ public final class GroupCoordinator {
             }
             return CompletableFuture.completedFuture(results);
         }
-        Shard shard = shard(call.groupId(), partitions);
+        Shard shard = shard(call.groupId());
         return shard.offsets.commit(shard.getOrCreate(call.groupId()), call);
     }
 
     /** Returns the group's committed offsets. Check {@link #availability} first. */
-    public Map<TopicPartition, CommittedOffset> offsets(String groupId, int partitions) {
-        return group(groupId, partitions)
-                .map(group -> Map.copyOf(group.offsets))
-                .orElse(Map.of());
+    public Map<TopicPartition, CommittedOffset> offsets(String groupId) {
+        return group(groupId).map(group -> Map.copyOf(group.offsets)).orElse(Map.of());
     }
 
     /** Handles DeleteGroups for one group. */
-    public CompletableFuture<Errors> delete(String groupId, int partitions) {
-        Errors error = availability(groupId, partitions);
-        return error == Errors.NONE
-                ? shard(groupId, partitions).delete(groupId)
-                : CompletableFuture.completedFuture(error);
+    public CompletableFuture<Errors> delete(String groupId) {
+        Errors error = availability(groupId);
+        return error == Errors.NONE ? shard(groupId).delete(groupId) : CompletableFuture.completedFuture(error);
     }
 
     /** Deletes the committed offsets of deleted topics. */
@@ -275,69 +281,48 @@ public final class GroupCoordinator {
     }
 
     /** Describes a classic group; empty if there is none. Check {@link #availability} first. */
-    public Optional<DescribedGroup> describe(String groupId, int partitions) {
-        return group(groupId, partitions)
-                .filter(group -> group.consumers().isEmpty())
-                .map(group -> {
-                    String protocol = group.protocolName().orElse("");
-                    boolean stable = group.is(ClassicGroupState.STABLE);
-                    return new DescribedGroup()
-                            .setGroupId(groupId)
-                            .setGroupState(group.state().toString())
-                            .setProtocolType(group.protocolType().orElse(""))
-                            .setProtocolData(stable ? protocol : "")
-                            .setMembers(group.members().stream()
-                                    .map(m -> new DescribedGroupMember()
-                                            .setMemberId(m.id())
-                                            .setGroupInstanceId(m.instanceId.orElse(null))
-                                            .setClientId(m.clientId)
-                                            .setClientHost(m.clientHost)
-                                            .setMemberMetadata(stable ? m.metadata(protocol) : Member.NO_ASSIGNMENT)
-                                            .setMemberAssignment(stable ? m.assignment() : Member.NO_ASSIGNMENT))
-                                    .toList());
-                });
+    public Optional<DescribedGroup> describe(String groupId) {
+        return group(groupId).filter(group -> group.consumers().isEmpty()).map(group -> {
+            String protocol = group.protocolName().orElse("");
+            boolean stable = group.is(ClassicGroupState.STABLE);
+            return new DescribedGroup()
+                    .setGroupId(groupId)
+                    .setGroupState(group.state().toString())
+                    .setProtocolType(group.protocolType().orElse(""))
+                    .setProtocolData(stable ? protocol : "")
+                    .setMembers(group.members().stream()
+                            .map(m -> new DescribedGroupMember()
+                                    .setMemberId(m.id())
+                                    .setGroupInstanceId(m.instanceId.orElse(null))
+                                    .setClientId(m.clientId)
+                                    .setClientHost(m.clientHost)
+                                    .setMemberMetadata(stable ? m.metadata(protocol) : Member.NO_ASSIGNMENT)
+                                    .setMemberAssignment(stable ? m.assignment() : Member.NO_ASSIGNMENT))
+                            .toList());
+        });
     }
 
-    /**
-     * A JoinGroup request.
-     *
-     * @param memberId the member id; "" for a new member
-     * @param instanceId the {@code group.instance.id} of a static member
-     * @param requiresKnownId whether a new dynamic member must first obtain an id and rejoin with it (KIP-394)
-     * @param canSkipAssignment whether the client, as leader, supports skipping the assignment (KIP-814)
-     * @param rebalanceTimeoutMs the maximum time that a rebalance waits for the member
-     * @param sessionTimeoutMs the maximum time between heartbeats
-     * @param protocolType {@code consumer} for consumers
-     * @param protocols the supported protocols in order of preference
-     */
-    public record JoinCall(
-            String groupId,
-            String memberId,
-            Optional<String> instanceId,
-            boolean requiresKnownId,
-            boolean canSkipAssignment,
-            String clientId,
-            String clientHost,
-            int rebalanceTimeoutMs,
-            int sessionTimeoutMs,
-            String protocolType,
-            List<Protocol> protocols) {
-        /** Copies the list. */
-        public JoinCall {
-            protocols = List.copyOf(protocols);
+    /** A JoinGroup request with its version and the client's id and address. */
+    public record JoinCall(JoinGroupRequestData data, short version, String clientId, String clientHost) {
+        /** Returns the member id; "" for a new member. */
+        String memberId() {
+            return data.memberId();
+        }
+
+        /** Returns the {@code group.instance.id} of a static member. */
+        Optional<String> instanceId() {
+            return Optional.ofNullable(data.groupInstanceId());
+        }
+
+        /** Returns the supported protocols in order of preference. */
+        List<Protocol> protocols() {
+            return data.protocols().stream()
+                    .map(offered -> new Protocol(offered.name(), ByteBuffer.wrap(offered.metadata())))
+                    .toList();
         }
 
         /** An assignment protocol: the assignor's name, and a subscription that is opaque to the coordinator. */
-        public record Protocol(String name, ByteBuffer metadata) {
-            /** Stores a read-only view of the metadata. */
-            public Protocol {
-                metadata = metadata.asReadOnlyBuffer();
-            }
-
-            byte[] bytes() {
-                return Utils.toArray(metadata.duplicate());
-            }
-        }
+        record Protocol(String name, ByteBuffer metadata) {}
     }
 
     /** A ConsumerGroupHeartbeat request with the client's id and address. */

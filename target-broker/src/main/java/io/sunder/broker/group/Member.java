@@ -10,6 +10,7 @@ import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.group.generated.GroupMetadataValue.MemberMetadata;
 
 /** A member of a classic group: its join metadata, its assignment and its pending responses. */
@@ -87,15 +88,15 @@ final class Member {
     /** Applies the protocols and timeouts of a rejoin. */
     void update(JoinCall call) {
         protocols = call.protocols();
-        rebalanceTimeoutMs = call.rebalanceTimeoutMs();
-        sessionTimeoutMs = call.sessionTimeoutMs();
+        rebalanceTimeoutMs = call.data().rebalanceTimeoutMs();
+        sessionTimeoutMs = call.data().sessionTimeoutMs();
     }
 
     /** Returns the member's metadata for a protocol; empty if it does not support the protocol. */
     byte[] metadata(String protocol) {
         return protocols.stream()
                 .filter(p -> p.name().equals(protocol))
-                .map(Protocol::bytes)
+                .map(p -> Utils.toArray(p.metadata()))
                 .findFirst()
                 .orElse(NO_ASSIGNMENT);
     }

@@ -16,6 +16,7 @@ import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.JoinGroupRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Handles JoinGroup, SyncGroup, Heartbeat and LeaveGroup. Members receive an assignment only after it is committed. */
@@ -38,7 +39,7 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
             group.member(call.memberId()).ifPresent(member -> rebalance.removeMember(group, member));
             return CompletableFuture.completedFuture(Responses.join("", Errors.GROUP_MAX_SIZE_REACHED));
         }
-        if (!group.accepts(call.protocolType(), call.protocols())) {
+        if (!group.accepts(call.data().protocolType(), call.protocols())) {
             return joinError(call, Errors.INCONSISTENT_GROUP_PROTOCOL);
         }
         return call.memberId().isEmpty() ? joinNewMember(group, call) : joinExistingMember(group, call);
@@ -56,8 +57,9 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
         if (call.instanceId().flatMap(group::memberOf).isPresent()) {
             return replace(group, call.instanceId().get(), id, call);
         }
-        if (call.instanceId().isEmpty() && call.requiresKnownId()) {
-            group.pendingMembers.put(id, clock.nowMs() + call.sessionTimeoutMs());
+        if (call.instanceId().isEmpty() && JoinGroupRequest.requiresKnownMemberId(call.version())) {
+            // A new dynamic member must first obtain an id and rejoin with it (KIP-394).
+            group.pendingMembers.put(id, clock.nowMs() + call.data().sessionTimeoutMs());
             return CompletableFuture.completedFuture(Responses.join(id, Errors.MEMBER_ID_REQUIRED));
         }
         return add(group, id, call);
@@ -94,7 +96,7 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
             group.timer.onNewMember();
         }
         member.setDeadline(clock.nowMs() + NEW_MEMBER_JOIN_TIMEOUT_MS);
-        group.add(member, Optional.of(call.protocolType()));
+        group.add(member, Optional.of(call.data().protocolType()));
         return waitForGeneration(group, member);
     }
 
@@ -131,7 +133,7 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
 
     private static JoinGroupResponseData unchanged(
             Group group, Member member, JoinCall call, Optional<String> leaderBefore) {
-        if (call.canSkipAssignment()) {
+        if (JoinGroupRequest.supportsSkippingAssignment(call.version())) { // KIP-814
             return Responses.joined(group, member).setSkipAssignment(group.isLeader(member.id()));
         }
         // An old client would compute an assignment if it saw its own id as the leader.

@@ -12,9 +12,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.CRC32C;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.internals.Crc32C;
 
 /**
  * Reads and writes {@code .snapshot} files: version 1, a CRC-32C of the rest, and entries that each hold a producer id,
@@ -104,8 +104,6 @@ final class ProducerSnapshot {
     }
 
     private static long checksum(byte[] content) {
-        CRC32C crc = new CRC32C();
-        crc.update(content, CRC_START_POSITION, Math.max(0, content.length - CRC_START_POSITION));
-        return crc.getValue();
+        return Crc32C.compute(content, CRC_START_POSITION, content.length - CRC_START_POSITION);
     }
 }

@@ -6,8 +6,6 @@ import io.sunder.broker.replica.MetadataImage;
 import io.sunder.broker.replica.Partition;
 import io.sunder.broker.replica.PartitionRegistration;
 import io.sunder.broker.replica.Replicas;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,8 +21,6 @@ import org.apache.kafka.common.requests.AbstractResponse;
 public final class BrokerCore {
     private final CoreThread thread;
     private final BrokerNode node;
-    private final Map<Uuid, String> names = new HashMap<>();
-    private long namesOffset = -1;
 
     /** Wraps a broker that is owned by the given thread. */
     public BrokerCore(CoreThread thread, BrokerNode node) {
@@ -95,19 +91,8 @@ public final class BrokerCore {
                 : image().partition(new TopicPartition(topic, CoordinatorLog.partitionOf(key, partitions)));
     }
 
-    /** Returns the name of the topic with the given id, or "" if there is none. */
-    public String nameOf(Uuid id) {
-        if (namesOffset != image().endOffset()) {
-            names.clear();
-            image().topics().forEach((name, topicId) -> names.put(topicId, name));
-            namesOffset = image().endOffset();
-        }
-        return names.getOrDefault(id, "");
-    }
-
     /** Resolves the name of a topic that a request identifies by name or by id. */
     public Optional<String> nameOf(String name, Uuid id) {
-        String found = name == null || name.isEmpty() ? nameOf(id) : name;
-        return found.isEmpty() ? Optional.empty() : Optional.of(found);
+        return name == null || name.isEmpty() ? image().topicName(id) : Optional.of(name);
     }
 }

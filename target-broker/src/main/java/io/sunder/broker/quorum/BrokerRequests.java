@@ -5,14 +5,11 @@ import io.sunder.broker.quorum.MetadataFormat.PartitionTag;
 import io.sunder.broker.replica.BrokerState.Endpoint;
 import io.sunder.broker.replica.ControllerLink.Heartbeat;
 import io.sunder.broker.replica.ControllerLink.Registration;
-import io.sunder.broker.replica.MetadataImage;
 import io.sunder.broker.replica.PartitionRegistration;
 import io.sunder.broker.replica.Peers.AlterIsr;
 import io.sunder.broker.replica.Peers.AlterIsrReply;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InconsistentClusterIdException;
 import org.apache.kafka.common.errors.StaleBrokerEpochException;
 import org.apache.kafka.common.message.AllocateProducerIdsResponseData;
@@ -68,7 +65,7 @@ record BrokerRequests(String clusterId) {
     AbstractResponse alterPartition(EventContext context, AlterPartitionRequest request) {
         AlterPartitionResponseData response = new AlterPartitionResponseData();
         for (AlterPartitionRequestData.TopicData topic : request.data().topics()) {
-            Optional<String> name = nameOf(context.image(), topic.topicId());
+            Optional<String> name = context.image().topicName(topic.topicId());
             var topicResponse = new AlterPartitionResponseData.TopicData().setTopicId(topic.topicId());
             for (AlterPartitionRequestData.PartitionData part : topic.partitions()) {
                 var result = name.isPresent()
@@ -115,13 +112,6 @@ record BrokerRequests(String clusterId) {
         return new AlterPartitionResponseData.PartitionData()
                 .setPartitionIndex(part.partitionIndex())
                 .setErrorCode(error.code());
-    }
-
-    static Optional<String> nameOf(MetadataImage image, Uuid id) {
-        return image.topics().entrySet().stream()
-                .filter(entry -> entry.getValue().equals(id))
-                .map(Map.Entry::getKey)
-                .findFirst();
     }
 
     AbstractResponse producerIds(EventContext context, AllocateProducerIdsRequest request) {

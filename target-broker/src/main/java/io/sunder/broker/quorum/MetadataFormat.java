@@ -19,6 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * The binary format of metadata records: a format version, a record type, then the fields in declaration order as
@@ -115,8 +116,7 @@ public final class MetadataFormat {
      * @throws CorruptRecordException if the bytes are not a valid record
      */
     public static MetadataRecord decode(ByteBuffer bytes) {
-        byte[] copy = new byte[bytes.remaining()];
-        bytes.duplicate().get(copy);
+        byte[] copy = Utils.toArray(bytes);
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(copy))) {
             int version = in.readByte();
             if (version != VERSION && version != WITHOUT_ORIGINAL) {

@@ -116,7 +116,8 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
             try {
                 String name = topic.name() != null
                         ? topic.name()
-                        : BrokerRequests.nameOf(context.image(), topic.topicId())
+                        : context.image()
+                                .topicName(topic.topicId())
                                 .orElseThrow(() -> new UnknownTopicIdException("unknown topic " + topic.topicId()));
                 result.setName(name).setTopicId(context.image().topics().getOrDefault(name, topic.topicId()));
                 context.stage(context.controller().deleteTopic(name)).maybeThrow();

@@ -3,6 +3,7 @@ package io.sunder.broker.replica;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.Uuid;
 public final class MetadataImage {
     private final Map<Integer, BrokerState> brokers = new TreeMap<>();
     private final Map<String, Uuid> topics = new TreeMap<>();
+    private final Map<Uuid, String> topicNames = new HashMap<>();
     private final Map<String, Map<Integer, PartitionRegistration>> partitions = new TreeMap<>();
     private final Map<String, Map<String, String>> settings = new TreeMap<>();
     private final Set<TopicPartition> changed = new LinkedHashSet<>();
@@ -28,9 +30,10 @@ public final class MetadataImage {
             brokers.put(broker.state().id(), broker.state());
         } else if (record instanceof MetadataRecord.Topic topic) {
             topics.put(topic.name(), topic.id());
+            topicNames.put(topic.id(), topic.name());
             partitions.putIfAbsent(topic.name(), new TreeMap<>());
         } else if (record instanceof MetadataRecord.TopicRemoved removed) {
-            topics.remove(removed.name());
+            topicNames.remove(topics.remove(removed.name()));
             settings.remove("topic:" + removed.name());
             partitions(removed.name()).forEach(state -> changed.add(state.id()));
             partitions.remove(removed.name());
@@ -71,6 +74,11 @@ public final class MetadataImage {
     /** Returns the ids of all topics by name. */
     public Map<String, Uuid> topics() {
         return Collections.unmodifiableMap(topics);
+    }
+
+    /** Returns the name of the topic with the given id, if it exists. */
+    public Optional<String> topicName(Uuid id) {
+        return Optional.ofNullable(topicNames.get(id));
     }
 
     /** Returns the partitions of a topic in order; empty if the topic does not exist. */

@@ -114,7 +114,9 @@ final class BrokerServer implements AutoCloseable {
                 new GroupCoordinator(
                         settings.groups(),
                         new SystemClock(),
-                        () -> UUID.randomUUID().toString()),
+                        () -> UUID.randomUUID().toString(),
+                        () -> image().partitions(Topic.GROUP_METADATA_TOPIC_NAME)
+                                .size()),
                 settings.number("offsets.commit.timeout.ms", 5000));
         this.transactions = new LocalTransactions(
                 groups, settings.transactions(), leaders::sendRequest, new ProducerIds(core, controller)::next);

@@ -4,22 +4,21 @@ import io.sunder.broker.group.GroupCoordinator.CommitCall;
 import io.sunder.broker.group.GroupCoordinator.CommittedOffset;
 import io.sunder.broker.group.GroupCoordinator.GroupClock;
 import io.sunder.broker.group.GroupCoordinator.JoinCall;
-import io.sunder.broker.group.GroupCoordinator.JoinCall.Protocol;
 import io.sunder.broker.replica.MemoryCoordinatorLog;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** A test fixture: a coordinator with a manual clock, and shortcuts for member requests. */
@@ -40,7 +39,7 @@ final class Bench implements GroupClock {
 
     Bench(MemoryCoordinatorLog log, GroupSettings settings) {
         this.log = log;
-        this.coordinator = new GroupCoordinator(settings, this, () -> "id" + ++drawn);
+        this.coordinator = new GroupCoordinator(settings, this, () -> "id" + ++drawn, () -> 1);
         coordinator.onElection(0, 1, log);
         for (int i = 0; i <= log.all().size(); i++) {
             coordinator.tick();
@@ -65,26 +64,33 @@ final class Bench implements GroupClock {
     }
 
     static JoinCall call(String memberId, Optional<String> instance, String... protocols) {
-        List<Protocol> offered = new ArrayList<>();
+        JoinCall call = call(memberId, "consumer");
+        call.data().setGroupInstanceId(instance.orElse(null));
         for (String name : protocols) {
-            offered.add(new Protocol(name, ByteBuffer.wrap(bytes("topics of " + name))));
+            offer(call, name, bytes("topics of " + name));
         }
-        return new JoinCall(
-                GROUP,
-                memberId,
-                instance,
-                true,
-                true,
-                "app",
-                "/10.0.0.1",
-                REBALANCE_MS,
-                SESSION_MS,
-                "consumer",
-                offered);
+        return call;
+    }
+
+    /** Returns a request of the latest version that offers no protocols yet. */
+    static JoinCall call(String memberId, String protocolType) {
+        JoinGroupRequestData data = new JoinGroupRequestData()
+                .setGroupId(GROUP)
+                .setMemberId(memberId)
+                .setRebalanceTimeoutMs(REBALANCE_MS)
+                .setSessionTimeoutMs(SESSION_MS)
+                .setProtocolType(protocolType);
+        return new JoinCall(data, ApiKeys.JOIN_GROUP.latestVersion(), "app", "/10.0.0.1");
+    }
+
+    static void offer(JoinCall call, String protocol, byte[] metadata) {
+        call.data()
+                .protocols()
+                .add(new JoinGroupRequestProtocol().setName(protocol).setMetadata(metadata));
     }
 
     CompletableFuture<JoinGroupResponseData> join(JoinCall call) {
-        return coordinator.join(call, 1);
+        return coordinator.join(call);
     }
 
     /** Obtains a member id and joins with it. */
@@ -107,45 +113,40 @@ final class Bench implements GroupClock {
     }
 
     CompletableFuture<SyncGroupResponseData> sync(JoinGroupResponseData joined, Map<String, String> parts) {
-        return coordinator.sync(
-                new SyncGroupRequestData()
-                        .setGroupId(GROUP)
-                        .setMemberId(joined.memberId())
-                        .setGenerationId(joined.generationId())
-                        .setAssignments(parts.entrySet().stream()
-                                .map(e -> new SyncGroupRequestAssignment()
-                                        .setMemberId(e.getKey())
-                                        .setAssignment(bytes(e.getValue())))
-                                .toList()),
-                1);
+        return coordinator.sync(new SyncGroupRequestData()
+                .setGroupId(GROUP)
+                .setMemberId(joined.memberId())
+                .setGenerationId(joined.generationId())
+                .setAssignments(parts.entrySet().stream()
+                        .map(e -> new SyncGroupRequestAssignment()
+                                .setMemberId(e.getKey())
+                                .setAssignment(bytes(e.getValue())))
+                        .toList()));
     }
 
     Errors heartbeat(JoinGroupResponseData joined) {
-        return coordinator.heartbeat(
-                new HeartbeatRequestData()
-                        .setGroupId(GROUP)
-                        .setMemberId(joined.memberId())
-                        .setGenerationId(joined.generationId()),
-                1);
+        return coordinator.heartbeat(new HeartbeatRequestData()
+                .setGroupId(GROUP)
+                .setMemberId(joined.memberId())
+                .setGenerationId(joined.generationId()));
     }
 
     Errors leave(String memberId) {
-        return coordinator.leave(GROUP, new MemberIdentity().setMemberId(memberId), 1);
+        return coordinator.leave(GROUP, new MemberIdentity().setMemberId(memberId));
     }
 
     CompletableFuture<Map<TopicPartition, Errors>> commit(String memberId, int generation, long offset) {
         CommittedOffset committed = new CommittedOffset(offset, 4, "note", wallMs());
         return coordinator.commit(
-                new CommitCall(GROUP, memberId, Optional.empty(), generation, Map.of(partition(), committed)), 1);
+                new CommitCall(GROUP, memberId, Optional.empty(), generation, Map.of(partition(), committed)));
     }
 
     Optional<Long> committed() {
-        return Optional.ofNullable(coordinator.offsets(GROUP, 1).get(partition()))
-                .map(CommittedOffset::offset);
+        return Optional.ofNullable(coordinator.offsets(GROUP).get(partition())).map(CommittedOffset::offset);
     }
 
     String state() {
-        return coordinator.describe(GROUP, 1).map(g -> g.groupState()).orElse("none");
+        return coordinator.describe(GROUP).map(g -> g.groupState()).orElse("none");
     }
 
     static TopicPartition partition() {

@@ -72,7 +72,7 @@ class ConsumerGroupTest {
                     .setTopicId(TOPIC)
                     .setPartitions(owned)));
             return Bench.now(bench.coordinator
-                    .consumerHeartbeat(new ConsumerCall(call, "app", "host"), image, 1)
+                    .consumerHeartbeat(new ConsumerCall(call, "app", "host"), image)
                     .toCompletableFuture());
         }
 
@@ -168,7 +168,7 @@ class ConsumerGroupTest {
         assertEquals(
                 Errors.INCONSISTENT_GROUP_PROTOCOL.code(),
                 Bench.now(bench.newcomer()).errorCode());
-        assertEquals(Errors.NON_EMPTY_GROUP, Bench.now(bench.coordinator.delete(Bench.GROUP, 1)));
+        assertEquals(Errors.NON_EMPTY_GROUP, Bench.now(bench.coordinator.delete(Bench.GROUP)));
         bench.pass(45_000);
         bench.loner();
         failOver();
@@ -181,18 +181,16 @@ class ConsumerGroupTest {
     void aMarkerCommitsTransactionalOffsetsUnlessTheyAreSuperseded(
             ControlRecordType end, boolean overtaken, long expected) {
         Bench.now(bench.commit("", -1, 10));
-        Bench.now(bench.coordinator.commit(
-                new CommitCall(
-                        Bench.GROUP,
-                        "",
-                        Optional.empty(),
-                        -1,
-                        Map.of(Bench.partition(), new CommittedOffset(20, 0, "", bench.wallMs())),
-                        new ProducerIdAndEpoch(7, (short) 0)),
-                1));
+        Bench.now(bench.coordinator.commit(new CommitCall(
+                Bench.GROUP,
+                "",
+                Optional.empty(),
+                -1,
+                Map.of(Bench.partition(), new CommittedOffset(20, 0, "", bench.wallMs())),
+                new ProducerIdAndEpoch(7, (short) 0))));
         for (Bench each : List.of(bench, new Bench(bench.log, Bench.SETTINGS))) {
             assertEquals(Optional.of(10L), each.committed());
-            assertEquals(Set.of(Bench.partition()), each.coordinator.pendingTransactionalPartitions(Bench.GROUP, 1));
+            assertEquals(Set.of(Bench.partition()), each.coordinator.pendingTransactionalPartitions(Bench.GROUP));
         }
         if (overtaken) {
             Bench.now(bench.commit("", -1, 30));
@@ -201,7 +199,7 @@ class ConsumerGroupTest {
                 0, MemoryRecords.withEndTransactionMarker(7, (short) 1, new EndTransactionMarker(end, 0)));
         for (Bench each : List.of(bench, new Bench(bench.log, Bench.SETTINGS))) {
             assertEquals(Optional.of(expected), each.committed());
-            assertEquals(Set.of(), each.coordinator.pendingTransactionalPartitions(Bench.GROUP, 1));
+            assertEquals(Set.of(), each.coordinator.pendingTransactionalPartitions(Bench.GROUP));
         }
     }
 

@@ -67,7 +67,7 @@ class OffsetsTest {
     void refusesMetadataThatIsTooLong() {
         CommittedOffset offset = new CommittedOffset(1, -1, "12345678901", 0);
         CommitCall call = new CommitCall(Bench.GROUP, "", Optional.empty(), -1, Map.of(partition(), offset));
-        assertEquals(Errors.OFFSET_METADATA_TOO_LARGE, only(bench.coordinator.commit(call, 1)));
+        assertEquals(Errors.OFFSET_METADATA_TOO_LARGE, only(bench.coordinator.commit(call)));
         assertTrue(bench.log.all().isEmpty());
     }
 
@@ -90,15 +90,15 @@ class OffsetsTest {
     void rejectsRequestsWhileLoadingAndAfterResigning() {
         now(bench.commit("", -1, 1));
         now(bench.commit("", -1, 2));
-        GroupCoordinator next = new GroupCoordinator(Bench.SETTINGS, bench, () -> "x");
-        assertEquals(Errors.NOT_COORDINATOR, next.availability(Bench.GROUP, 1));
+        GroupCoordinator next = new GroupCoordinator(Bench.SETTINGS, bench, () -> "x", () -> 1);
+        assertEquals(Errors.NOT_COORDINATOR, next.availability(Bench.GROUP));
         next.onElection(0, 2, bench.log);
         next.tick();
-        assertEquals(Errors.COORDINATOR_LOAD_IN_PROGRESS, next.availability(Bench.GROUP, 1));
+        assertEquals(Errors.COORDINATOR_LOAD_IN_PROGRESS, next.availability(Bench.GROUP));
         next.tick();
-        assertEquals(Errors.NONE, next.availability(Bench.GROUP, 1));
+        assertEquals(Errors.NONE, next.availability(Bench.GROUP));
         next.onResignation(0);
-        assertEquals(Errors.NOT_COORDINATOR, next.availability(Bench.GROUP, 1));
+        assertEquals(Errors.NOT_COORDINATOR, next.availability(Bench.GROUP));
     }
 
     @Test
@@ -115,18 +115,18 @@ class OffsetsTest {
         assertEquals(Optional.empty(), bench.committed());
         assertEquals(Optional.empty(), new Bench(bench.log, Bench.SETTINGS).committed());
         now(bench.commit("", -1, 2));
-        assertEquals(Errors.NONE, now(bench.coordinator.delete(Bench.GROUP, 1)));
-        assertEquals(Errors.GROUP_ID_NOT_FOUND, now(bench.coordinator.delete(Bench.GROUP, 1)));
+        assertEquals(Errors.NONE, now(bench.coordinator.delete(Bench.GROUP)));
+        assertEquals(Errors.GROUP_ID_NOT_FOUND, now(bench.coordinator.delete(Bench.GROUP)));
         assertEquals("none", new Bench(bench.log, Bench.SETTINGS).state());
         bench.loner();
-        assertEquals(Errors.NON_EMPTY_GROUP, now(bench.coordinator.delete(Bench.GROUP, 1)));
+        assertEquals(Errors.NON_EMPTY_GROUP, now(bench.coordinator.delete(Bench.GROUP)));
     }
 
     @Test
     void deletingAGroupAlsoDeletesItsPendingCommits() {
         bench.log.hold();
         CompletableFuture<Map<TopicPartition, Errors>> commit = bench.commit("", -1, 1);
-        CompletableFuture<Errors> deleted = bench.coordinator.delete(Bench.GROUP, 1);
+        CompletableFuture<Errors> deleted = bench.coordinator.delete(Bench.GROUP);
         bench.log.release();
         now(commit);
         assertEquals(Errors.NONE, now(deleted));

@@ -8,11 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.sunder.broker.group.GroupCoordinator.CommitCall;
 import io.sunder.broker.group.GroupCoordinator.CommittedOffset;
 import io.sunder.broker.group.GroupCoordinator.JoinCall;
-import io.sunder.broker.group.GroupCoordinator.JoinCall.Protocol;
 import io.sunder.broker.group.GroupLog.GroupRecords;
 import io.sunder.broker.group.GroupLog.GroupRecords.Entry;
 import io.sunder.broker.replica.MemoryCoordinatorLog;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +34,7 @@ class RetentionTest {
 
     private CompletableFuture<Map<TopicPartition, Errors>> commit(String member, int generation, TopicPartition id) {
         Map<TopicPartition, CommittedOffset> offset = Map.of(id, new CommittedOffset(7, -1, "", bench.wallMs()));
-        return bench.coordinator.commit(new CommitCall(Bench.GROUP, member, Optional.empty(), generation, offset), 1);
+        return bench.coordinator.commit(new CommitCall(Bench.GROUP, member, Optional.empty(), generation, offset));
     }
 
     /** Commits as a manually assigned consumer. */
@@ -52,17 +50,17 @@ class RetentionTest {
 
     /** Joins as the only member of a stable group, with the given subscription metadata. */
     private JoinGroupResponseData stable(String type, byte[] metadataBytes) {
-        List<Protocol> protocols = List.of(new Protocol("range", ByteBuffer.wrap(metadataBytes)));
-        String id = now(bench.join(call(type, "", protocols))).memberId();
-        CompletableFuture<JoinGroupResponseData> joining = bench.join(call(type, id, protocols));
+        String id = now(bench.join(call(type, "", metadataBytes))).memberId();
+        CompletableFuture<JoinGroupResponseData> joining = bench.join(call(type, id, metadataBytes));
         bench.pass(7000);
         now(bench.sync(now(joining), Map.of()));
         return now(joining);
     }
 
-    private static JoinCall call(String type, String id, List<Protocol> protocols) {
-        return new JoinCall(
-                Bench.GROUP, id, Optional.empty(), true, true, "app", "/10.0.0.1", 30_000, 10_000, type, protocols);
+    private static JoinCall call(String type, String id, byte[] metadataBytes) {
+        JoinCall call = Bench.call(id, type);
+        Bench.offer(call, "range", metadataBytes);
+        return call;
     }
 
     private static byte[] subscription(String... topics) {
@@ -79,14 +77,14 @@ class RetentionTest {
     }
 
     private Set<TopicPartition> kept() {
-        return bench.coordinator.offsets(Bench.GROUP, 1).keySet();
+        return bench.coordinator.offsets(Bench.GROUP).keySet();
     }
 
     /** Returns the state that a new coordinator loads from the log. */
     private Set<TopicPartition> keptInTheLog() {
         return new Bench(bench.log, Bench.SETTINGS)
                 .coordinator
-                .offsets(Bench.GROUP, 1)
+                .offsets(Bench.GROUP)
                 .keySet();
     }
 

@@ -239,8 +239,7 @@ final class ClientProgram {
 
     static TopicPartition partition(String name) {
         require(name.matches(".+-[0-9]{1,9}"), "a partition such as orders-0");
-        int dash = name.lastIndexOf('-');
-        return new TopicPartition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
+        return PartitionNames.parse(name);
     }
 
     static long number(JsonNode value, String name) {

@@ -87,7 +87,6 @@ public class ReplicaConnection implements Closeable {
         try {
             return result(connection.send(request(partition, offset), FetchResponse.class), partition, offset);
         } catch (RuntimeException e) { // corrupt records are the broker's fault
-
             throw new IOException("malformed response: " + e, e);
         }
     }

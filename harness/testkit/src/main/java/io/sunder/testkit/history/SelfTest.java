@@ -137,10 +137,7 @@ public final class SelfTest {
             alarms.add("the verdict is " + verdict.outcome().json());
             alarms.addAll(verdict.unknownMessages());
         }
-        verdict.findings().stream()
-                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
-                .map(SelfTest::describe)
-                .forEach(alarms::add);
+        verdict.violations().stream().map(SelfTest::describe).forEach(alarms::add);
         return alarms;
     }
 
