@@ -92,6 +92,20 @@
       <groupId>org.jacoco</groupId>
       <artifactId>org.jacoco.report</artifactId>
     </dependency>
+    <!-- Adds nothing to the class path. Tests start the built-in broker, so it must be built first. -->
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-target-broker</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
