@@ -1,5 +1,6 @@
 package io.sunder.harness.nemesis;
 
+import io.sunder.harness.fault.AdminException;
 import io.sunder.harness.fault.FaultContext.Prepared;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.yaml.DurationText;
@@ -71,6 +72,8 @@ final class ScheduledFault {
     private @Nullable String problem;
     /** A failed heal or an unexpected exception. This is always an error. */
     private @Nullable String error;
+    /** Whether the fault could not be healed only because the cluster failed an administrative request. */
+    private volatile boolean healFailedInCluster;
 
     private @Nullable RuntimeException logFailure;
 
@@ -218,6 +221,7 @@ final class ScheduledFault {
                     clock.awaitUninterruptibly(requested, NemesisClock.NO_DEADLINE);
                 }
                 if (abandoned) {
+                    healFailedInCluster = e instanceof AdminException && error == null;
                     return Optional.of("could not be healed: " + e.getMessage());
                 }
             }
@@ -345,6 +349,9 @@ final class ScheduledFault {
                 .filter(text -> !text.equals(error))
                 .ifPresent(text -> details.put(spec.optional() ? "note" : "error", text));
         Optional.ofNullable(error).ifPresent(text -> details.put("error", text));
+        if (healFailedInCluster) {
+            details.put("error-source", "cluster");
+        }
         ended = prepared == null ? started : clock.now();
         write("end", details);
         setState(State.ENDED);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.fault.AdminException;
 import io.sunder.harness.fault.FakeRoles;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultContext.Prepared;
@@ -257,6 +258,19 @@ class FaultSchedulerTest {
         assertEquals(List.of("0 begin", "1000 heal", "9000 heal"), calls);
         assertEquals(List.of("0 f1 begin", "9000 f1 end"), events);
         assertEquals("could not be healed: no controller", value("f1 end").get("error"));
+        assertFalse(value("f1 end").containsKey("error-source"));
+    }
+
+    @Test
+    void aHealThatTheClusterFailsIsAttributedToTheCluster() {
+        hooks.put("heal", () -> {
+            throw new AdminException("no response", new IllegalStateException());
+        });
+        start(at("f1", 0, FOREVER));
+        clock.runUntilMs(1000);
+        nemesis.close();
+        assertEquals("could not be healed: no response", value("f1 end").get("error"));
+        assertEquals("cluster", value("f1 end").get("error-source"));
     }
 
     @Test

@@ -7,11 +7,13 @@ import io.sunder.histories.history.LegacyNames;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -109,6 +111,7 @@ public final class Faults {
     private final List<RecordedFault> ended = new ArrayList<>();
     private final Map<String, RecordedFault> active = new LinkedHashMap<>();
     private final List<String> unmatchedEndErrors = new ArrayList<>();
+    private final Set<Long> failedInCluster = new HashSet<>();
     private final Map<String, Integer> unpaired = new LinkedHashMap<>();
     private final List<String> recoveryProblems = new ArrayList<>();
     private final List<String> stopped = new ArrayList<>();
@@ -198,6 +201,9 @@ public final class Faults {
                     unmatchedEndErrors.add(id + " (" + event.f() + ") failed without having been injected: " + text));
             return;
         }
+        if (value.path("error-source").asString("").equals("cluster")) {
+            failedInCluster.add(started.beginIndex());
+        }
         ended.add(new RecordedFault(
                 id,
                 started.kind(),
@@ -213,6 +219,10 @@ public final class Faults {
                 joinErrors(started.problem(), error)));
     }
 
+    /** Returns whether a fault could not be healed because the cluster failed an administrative request. */
+    boolean healFailedInCluster(RecordedFault fault) {
+        return failedInCluster.contains(fault.beginIndex());
+    }
     /** Joins the errors of a fault's begin and end events, without repeating identical text. */
     private static Optional<String> joinErrors(Optional<String> first, Optional<String> second) {
         if (first.isEmpty() || second.isEmpty() || first.equals(second)) {

@@ -99,7 +99,8 @@ final class UnknownReasons {
             if (fault.endIndex().isEmpty()) {
                 add(Kind.FAULT_NOT_HEALED, name + " was never healed");
             }
-            fault.problem().ifPresent(problem -> add(Kind.FAULT_FAILED, name + " failed: " + problem));
+            Kind failure = history.faults().healFailedInCluster(fault) ? Kind.NOT_RECOVERED : Kind.FAULT_FAILED;
+            fault.problem().ifPresent(problem -> add(failure, name + " failed: " + problem));
         }
         history.faults().unmatchedEndErrors().forEach(problem -> add(Kind.FAULT_FAILED, "fault " + problem));
         history.faults().recoveryProblems().forEach(problem -> add(Kind.NOT_RECOVERED, "recovery: " + problem));

@@ -33,7 +33,7 @@ public record UnknownReason(Kind kind, String message) {
         STOPPED_EARLY(Category.VACUOUS),
         /** The cluster did not become ready, so no workload ran. */
         CLUSTER_NOT_READY(Category.CLUSTER),
-        /** The cluster had not recovered when the final read started. */
+        /** The cluster had not recovered when the final read started, or failed the requests that heal a fault. */
         NOT_RECOVERED(Category.CLUSTER),
         /** Fewer sends were acknowledged than the history's header requires (by default, one). */
         TOO_FEW_ACKNOWLEDGED(Category.CLUSTER),

@@ -9,11 +9,15 @@ import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Category;
 import io.sunder.histories.verdict.UnknownReason.Kind;
 import io.sunder.histories.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which histories have an unknown verdict, and for which reasons. */
 class UnknownVerdictsTest extends HistoryCases {
@@ -41,6 +45,24 @@ class UnknownVerdictsTest extends HistoryCases {
         assertEquals(
                 List.of(Kind.FAULT_FAILED, Kind.FAULT_FAILED, Kind.NOT_RECOVERED, Kind.NOT_RECOVERED),
                 verdict.unknown().stream().map(UnknownReason::kind).toList());
+    }
+
+    @Test
+    void aHealThatTheClusterFailedIsNotAHarnessFailure(@TempDir Path store) throws IOException {
+        Path file = HistoryText.write(
+                store, "1: send a 10 @ 0\nnemesis: config f1 begin 1\nnemesis: config f1 end 1 ! timed out\n");
+        assertEquals(Kind.FAULT_FAILED, failureOfTheFault(file));
+        Files.writeString(
+                file, Files.readString(file).replace("\"error\":", "\"error-source\":\"cluster\",\"error\":"));
+        assertEquals(Kind.NOT_RECOVERED, failureOfTheFault(file));
+    }
+
+    private static Kind failureOfTheFault(Path history) {
+        return HistoryCheck.check(history).unknown().stream()
+                .filter(reason -> reason.message().endsWith("timed out"))
+                .findFirst()
+                .orElseThrow()
+                .kind();
     }
 
     @Test
