@@ -46,7 +46,22 @@ final class LegacyArguments {
     /** Returns the arguments with current names. Arguments after {@code --} belong to another program. */
     static String[] translate(String... original) {
         List<String> arguments = new ArrayList<>(List.of(original));
+        // --debug is valid anywhere, also between the words of a command.
+        int debug = arguments.stream()
+                .takeWhile(argument -> !argument.equals("--"))
+                .toList()
+                .indexOf("--debug");
+        if (debug > 0) {
+            arguments.add(0, arguments.remove(debug));
+        }
         int command = (int) arguments.stream().takeWhile("--debug"::equals).count();
+        // Picocli's help command knows neither old names nor nested commands.
+        if (arguments.size() > command + 1
+                && arguments.get(command).equals("help")
+                && !arguments.get(command + 1).startsWith("-")) {
+            arguments.remove(command);
+            arguments.add("--help");
+        }
         for (Map.Entry<String, String> alias : COMMANDS) {
             List<String> old = List.of(alias.getKey().split(" ", -1));
             List<String> actual = arguments.subList(command, Math.min(command + old.size(), arguments.size()));

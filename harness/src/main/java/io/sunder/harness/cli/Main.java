@@ -20,6 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
@@ -155,6 +156,10 @@ public final class Main implements Runnable {
         ServiceLoader.load(Subcommand.class).forEach(command::addSubcommand);
         command.setExecutionExceptionHandler((error, line, parsed) -> main.report(error, line));
         command.setParameterExceptionHandler((error, arguments) -> usage(error));
+        command.setExecutionStrategy(parsed -> {
+            rejectIgnoredArguments(parsed);
+            return new CommandLine.RunLast().execute(parsed);
+        });
         Converters.register(command);
         command.setUsageHelpAutoWidth(true);
         command.setCaseInsensitiveEnumValuesAllowed(true);
@@ -164,6 +169,21 @@ public final class Main implements Runnable {
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Main::groupedCommands);
         usage.sectionMap(sections).commandListHeading("").footer(FOOTER.split("\n", -1));
         return command;
+    }
+
+    /** Only the last command runs, so arguments of a command before its subcommand would be silently ignored. */
+    private static void rejectIgnoredArguments(ParseResult root) {
+        for (ParseResult parent = root.subcommand();
+                parent != null && parent.hasSubcommand();
+                parent = parent.subcommand()) {
+            if (parent.matchedArgs().stream().anyMatch(argument -> !argument.inherited())) {
+                String name = parent.subcommand().commandSpec().name();
+                throw new ParameterException(
+                        parent.commandSpec().commandLine(),
+                        "'" + name + "' is a subcommand and must directly follow '"
+                                + parent.commandSpec().name() + "'; for a file of that name, write ./" + name);
+            }
+        }
     }
 
     private static String groupedCommands(Help help) {

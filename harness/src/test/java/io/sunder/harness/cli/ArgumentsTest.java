@@ -101,6 +101,8 @@ class ArgumentsTest {
             run --target kafka:3.8.1              | Sunder needs Kafka 3.9 or later
             campaign quickstart --target kafka:3.8.1 | Sunder needs Kafka 3.9 or later
             list everything                       | 'everything' cannot be listed
+            check a.jsonl scenario quickstart     | 'scenario' is a subcommand and must directly follow 'check'
+            report --store elsewhere open         | 'open' is a subcommand and must directly follow 'report'
             runn                                  | Did you mean: sunder run or sunder hunt?
             """)
     void rejectsInvalidArgumentsWithOneLine(String arguments, String expected) {
@@ -118,6 +120,7 @@ class ArgumentsTest {
         "check --help",
         "explain --help",
         "slice --help",
+        "help dump",
         "explain slice --help",
         "report open --help",
         "setup images --help",
@@ -208,6 +211,9 @@ class ArgumentsTest {
         "check ../histories/examples/healed-partition.jsonl NAME, --multi-pass, --in-turns",
         "NAME quickstart, check scenario, scenario check",
         "NAME bash, setup completion, completion",
+        "NAME quickstart, check scenario, scenario --debug check",
+        "NAME, explain dump --help, help explain dump",
+        "NAME, explain dump --help, help dump",
         "NAME ../histories/examples/lost-write.jsonl --anomaly lost-write, explain slice, slice",
         "explain ../histories/examples/lost-write.jsonl --offset 1 NAME orders-0, --partition, --key",
         "explain ../histories/examples/lost-write.jsonl NAME --offset 1, --partition orders-0, orders-0",
