@@ -174,18 +174,10 @@ final class CheckCommand implements Callable<Integer> {
 
     private Verdict verdict(HistorySource source) throws IOException, InterruptedException {
         Consumer<String> progress = line -> System.err.println("sunder: " + source.where() + ": " + line);
-        if (!multiPass) {
-            try {
-                return HistoryCheck.check(source, maxExamples());
-            } catch (OutOfMemoryError e) {
-                if (source.file().filter(Files::isRegularFile).isEmpty()) {
-                    throw e; // a pipe cannot be read twice
-                }
-                progress.accept("does not fit in memory; restarting with --multi-pass");
-            }
-        }
-        return MultiPassCheck.check(
-                source, maxExamples(), scratch.directory, Runtime.getRuntime().maxMemory() / 2, progress);
+        return multiPass
+                ? MultiPassCheck.check(
+                        source, maxExamples(), scratch.directory, MultiPassCheck.defaultPassBytes(), progress)
+                : MultiPassCheck.checkWithFallback(source, maxExamples(), scratch.directory, progress);
     }
 
     private int maxExamples() {

@@ -43,7 +43,7 @@ public final class MultiPassCheck {
     /** Heap bytes per record in {@link Records}, including headroom for the checkers. */
     private static final long RECORD_BYTES = 56;
 
-    /** Heap bytes that {@link ValueNumbers} needs for a string value, in addition to its characters. */
+    /** Heap bytes that {@code ValueIds} needs for a string value, in addition to its characters. */
     private static final long TEXT_BYTES = 90;
 
     /** Maximum expected reads per sent record. More reads suggest records whose sends are not in the history. */
@@ -52,7 +52,7 @@ public final class MultiPassCheck {
     /**
      * One pass.
      *
-     * @param first whether the pass includes the transactions, and the partitions that only observer events mention
+     * @param first whether the pass includes the transactions, and the partitions without client operations
      * @param bytes the approximate heap size of its records
      * @param unsentValues the text of the values to load in all partitions
      */
@@ -80,6 +80,28 @@ public final class MultiPassCheck {
                 piece -> piece.partitions().forEach(load -> loads.merge(load.partition(), load, PartitionLoad::and)));
     }
 
+    /** Returns the default heap size for the records of one pass, which leaves half of the heap to the checkers. */
+    public static long defaultPassBytes() {
+        return Runtime.getRuntime().maxMemory() / 2;
+    }
+    /**
+     * Checks a history in one pass and, if memory runs out, again in several. The parameters are those of {@link #check}.
+     *
+     * @throws OutOfMemoryError if the history does not fit in memory and is not a regular file
+     */
+    public static Verdict checkWithFallback(
+            HistorySource source, int maxExamples, Path scratch, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        try {
+            return HistoryCheck.check(source, maxExamples);
+        } catch (OutOfMemoryError e) {
+            if (source.file().filter(Files::isRegularFile).isEmpty()) {
+                throw e; // a pipe cannot be read twice
+            }
+            progress.accept("does not fit in memory; restarting with --multi-pass");
+            return check(source, maxExamples, scratch, defaultPassBytes(), progress);
+        }
+    }
     /**
      * Runs all passes sequentially in this JVM.
      *
