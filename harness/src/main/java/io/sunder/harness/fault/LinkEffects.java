@@ -90,7 +90,8 @@ final class LinkEffects {
                             slice.pause())),
             new Type<>(
                     LinkFault.kind("slow-close", "delays the closing of connections: delay", "{link: 2>1, delay: 3s}")
-                            .excludedFromRandom("connections rarely close while it is active"),
+                            .excludedFromRandom(
+                                    "it rarely has an effect, since connections seldom close during a short fault"),
                     SlowClose.class,
                     Set.of("delay"),
                     entries -> new SlowClose(entries.required("delay").duration()),

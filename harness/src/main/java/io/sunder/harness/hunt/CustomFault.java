@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * {@code $B} and {@code $C} are the brokers in a random order, {@code $P} is a partition and {@code $T} its topic.
  */
 record CustomFault(String pattern) {
-    /** Puts the fault into about every fourth episode. */
+    /** The weight among the fault templates. With this value, about one episode in four contains the fault. */
     private static final int WEIGHT = 18;
 
     /** Enough expansions to find an error in any one choice. */

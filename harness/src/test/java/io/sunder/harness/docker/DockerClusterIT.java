@@ -81,7 +81,7 @@ class DockerClusterIT {
         assertTrue(
                 Files.exists(cluster.node(1).files().directory().resolve("data/meta.properties")),
                 "the data were copied out");
-        assertTrue(Files.readString(cluster.node(101).files().log()).contains("controller 101 of cluster"));
+        assertTrue(Files.readString(cluster.node(101).files().log()).contains("Controller 101 of cluster"));
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A randomly mutated scenario either survives a write and read unchanged, or is rejected with a position. */
 class FuzzedScenarioTest {
-    private static final int TRIALS = Integer.getInteger("sunder.fuzz.tries", 3_000);
+    private static final int TRIALS = Integer.getInteger("sunder.fuzz.trials", 3_000);
     private static final String[] TOKENS = {
         "-1",
         "0",

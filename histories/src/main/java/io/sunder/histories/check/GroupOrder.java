@@ -20,7 +20,7 @@ final class GroupOrder {
     private final Records records;
     private final GroupProgress progress;
     /**
-     * Events that started a member below the committed offset. The resulting redeliveries are not reported separately.
+     * Events in which a member resumed below the committed offset. The resulting redeliveries are not reported separately.
      */
     private final LongOpenHashSet lostCommitEvents = new LongOpenHashSet();
 

@@ -435,7 +435,7 @@ public final class Records {
         return LongArrays.trim(sorted, distinct);
     }
 
-    /** Returns the rows that were acknowledged or read at an offset, in order of first appearance. */
+    /** Returns the row numbers of the records that were acknowledged or read at an offset, in order of first appearance. */
     public IntLinkedOpenHashSet rowsAt(long offset) {
         IntLinkedOpenHashSet rows = new IntLinkedOpenHashSet();
         for (int row = 0; row < size; row++) {

@@ -38,7 +38,7 @@ final class TornTransactions {
                 .thenComparingInt(found -> found.row);
     }
 
-    /** Finds the transactions that had a record read. */
+    /** Finds the transactions of which a consumer read at least one record. */
     TornTransactions(HistoryIndex history) {
         this.history = history;
         this.transactions = history.transactions();

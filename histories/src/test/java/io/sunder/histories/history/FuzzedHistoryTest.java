@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checking a randomly corrupted history gives either a verdict or an error that names the file. */
 class FuzzedHistoryTest {
-    private static final int TRIES = Integer.getInteger("sunder.fuzz.tries", 120);
+    private static final int TRIES = Integer.getInteger("sunder.fuzz.trials", 120);
 
     @TempDir
     Path folder;

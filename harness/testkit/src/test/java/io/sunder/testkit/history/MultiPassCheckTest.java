@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * every hand-written history.
  */
 class MultiPassCheckTest {
-    private static final int HISTORIES = Integer.getInteger("sunder.turns.histories", 100);
+    private static final int HISTORIES = Integer.getInteger("sunder.multipass.histories", 100);
 
     @TempDir
     Path folder;
