@@ -197,7 +197,7 @@ class ExistingClusterIT {
 
     @Test
     void explainsAuthenticationAndConnectionFailures() throws Exception {
-        assertThat(run(tls, "wrong", "").output()).contains("by SASL_SSL failed", "Invalid username or password");
+        assertThat(run(tls, "wrong", "").output()).contains("with SASL_SSL failed", "Invalid username or password");
         assertThatThrownBy(() -> new BootstrapTarget("localhost:" + readable)
                         .brokers(Map.of(
                                 "security.protocol",
