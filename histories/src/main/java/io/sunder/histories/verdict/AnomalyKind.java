@@ -54,6 +54,9 @@ public enum AnomalyKind {
     REPLICA_DIVERGENCE("replica-divergence", "two replicas differ at an offset below both high watermarks"),
     EPOCH_REGRESSION("epoch-regression", "the leader epochs in a replica's log decrease"),
     EPOCH_FORK("epoch-fork", "one leader epoch has two leaders"),
+    NO_PROGRESS("no-progress", "after the last heal, something stayed stalled while its peers were served"),
+    HANGING_TRANSACTION("hanging-transaction", "a transaction that has ended still holds back the last stable offset"),
+    UNAVAILABLE("unavailable", "a partition was unavailable for longer than the scenario permits"),
     UNSEEN("unseen", "an acknowledged record was never consumed, and no consumer read past it"),
     LEGAL_LOSS("legal-loss", "an acknowledged record was lost in a way that the contract allows"),
     REDELIVERY("redelivery", "a record was redelivered in a way that the contract allows");
