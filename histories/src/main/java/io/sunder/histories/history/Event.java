@@ -79,6 +79,10 @@ public final class Event {
     private int ranges;
     private int[] rangePartitions = {};
     private long[] rangeBounds = {};
+    private int leaderEpochs;
+    private int[] leaderEpochPartitions = {};
+    private int[] leaderEpochNumbers = {};
+    private long[] leaderEpochOffsets = {};
 
     void clear() {
         index = -1;
@@ -95,6 +99,7 @@ public final class Event {
         value = Optional.empty();
         recordKeys = NO_RECORD_KEYS;
         ranges = 0;
+        leaderEpochs = 0;
         sends = 0;
         groups = 0;
         records = 0;
@@ -303,6 +308,28 @@ public final class Event {
         return endOffsets[i];
     }
 
+    /**
+     * For the completion of a poll, transaction or end offsets request, returns the number of recorded leader epochs.
+     * In a poll, an epoch applies to the record at its offset and to the following records that the process reads from
+     * the partition, also in later polls. In an end offsets response, it is the epoch of the leader that responded.
+     */
+    public int leaderEpochs() {
+        return leaderEpochs;
+    }
+
+    public int leaderEpochPartition(int i) {
+        return leaderEpochPartitions[i];
+    }
+
+    public int leaderEpoch(int i) {
+        return leaderEpochNumbers[i];
+    }
+
+    /** Returns the offset of the first returned record of the i-th leader epoch, or the end offset. */
+    public long leaderEpochOffset(int i) {
+        return leaderEpochOffsets[i];
+    }
+
     /** For a replica read, returns the replica's id and logs. */
     public ReplicaLogs replicaLogs() {
         return logs;
@@ -339,6 +366,18 @@ public final class Event {
         rangePartitions[ranges] = partition;
         rangeBounds[2 * ranges] = from;
         rangeBounds[2 * ranges++ + 1] = to;
+    }
+
+    void addLeaderEpoch(int partition, int epoch, long offset) {
+        if (leaderEpochs == leaderEpochPartitions.length) {
+            int capacity = 2 * leaderEpochs + 2;
+            leaderEpochPartitions = Arrays.copyOf(leaderEpochPartitions, capacity);
+            leaderEpochNumbers = Arrays.copyOf(leaderEpochNumbers, capacity);
+            leaderEpochOffsets = Arrays.copyOf(leaderEpochOffsets, capacity);
+        }
+        leaderEpochPartitions[leaderEpochs] = partition;
+        leaderEpochNumbers[leaderEpochs] = epoch;
+        leaderEpochOffsets[leaderEpochs++] = offset;
     }
 
     void addRecord(long offset, long recordValue) {

@@ -113,6 +113,7 @@ public final class EventParser {
                 }
             }
             case "consumed" -> consumed(parser);
+            case "leader-epochs" -> leaderEpochs(parser);
             case "error" -> error(parser);
             case "value" -> {
                 if (!hasF || !hasProcess) {
@@ -181,6 +182,29 @@ public final class EventParser {
                 parser.nextToken();
                 event.addRange(partitions.id(name), from, Tokens.nonNegative(parser, "an offset"));
                 Tokens.end(parser, "a range [from,to] of offsets");
+            }
+        }
+    }
+
+    /** Parses {@code {"orders-0":[[5,1009]]}}: pairs of a leader epoch and an offset. */
+    private void leaderEpochs(JsonParser parser) {
+        if (parser.currentToken() == JsonToken.VALUE_NULL) {
+            return;
+        }
+        Tokens.expect(parser, JsonToken.START_OBJECT, "a map from partition to leader epochs");
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+            parser.nextToken();
+            Tokens.expect(parser, JsonToken.START_ARRAY, "a list of leader epochs");
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                Tokens.expect(parser, JsonToken.START_ARRAY, "a leader epoch [epoch,offset]");
+                parser.nextToken();
+                long epoch = Tokens.nonNegative(parser, "a leader epoch");
+                if (epoch > Integer.MAX_VALUE) {
+                    throw new MalformedEventException("a leader epoch must fit in 32 bits, found " + epoch);
+                }
+                parser.nextToken();
+                event.addLeaderEpoch(partitions.id(name), (int) epoch, Tokens.nonNegative(parser, "an offset"));
+                Tokens.end(parser, "a leader epoch [epoch,offset]");
             }
         }
     }

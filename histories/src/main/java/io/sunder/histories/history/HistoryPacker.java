@@ -181,7 +181,7 @@ public final class HistoryPacker implements Rows.Handler {
                 || event.value.isPresent()
                 || event.commitInvoked != Event.UNKNOWN_COMMIT
                 || !event.groupName.isEmpty()
-                || event.partitionCount() + event.ranges() > 0;
+                || event.partitionCount() + event.ranges() + event.leaderEpochs() > 0;
         outline.put(event.process);
         outline.put(event.kind.ordinal());
         outline.put((event.type.ordinal() << FLAG_BITS)
@@ -243,6 +243,12 @@ public final class HistoryPacker implements Rows.Handler {
             offset(partition, event.rangeStart(range));
             offset(partition, event.rangeEnd(range));
         }
+        outline.put(event.leaderEpochs());
+        for (int i = 0; i < event.leaderEpochs(); i++) {
+            selectPartition(event.leaderEpochPartition(i));
+            outline.put(event.leaderEpoch(i));
+            outline.put(event.leaderEpochOffset(i));
+        }
     }
 
     private void replicaLogs(ReplicaLogs logs) {
@@ -257,6 +263,7 @@ public final class HistoryPacker implements Rows.Handler {
             }
             outline.put(logs.start(log));
             outline.put(logs.end(log));
+            outline.put(logs.hasEnd(log) ? 1 : 0);
             outline.put(logs.highWatermark(log));
         }
     }

@@ -201,6 +201,9 @@ public final class PackedHistory {
             int partition = outline.integer();
             event.addRange(ids[partition], offset(partition), offset(partition));
         }
+        for (int count = outline.integer(); count > 0; count--) {
+            event.addLeaderEpoch(ids[outline.integer()], outline.integer(), outline.number());
+        }
     }
 
     private void replicaLogs(ReplicaLogs logs) {
@@ -210,7 +213,7 @@ public final class PackedHistory {
             for (int epochs = outline.integer(); epochs > 0; epochs--) {
                 logs.addEpoch(outline.number(), outline.number());
             }
-            logs.endLog(id, outline.number(), outline.number(), outline.number(), event.records());
+            logs.endLog(id, outline.number(), outline.number(), outline.number() != 0, outline.number(), event.records());
         }
     }
 

@@ -25,7 +25,12 @@ public final class ReplicaLogRead {
         this.replica = replica;
     }
 
-    /** Starts the log of a partition, with its start offset, high watermark and end offset (exclusive). */
+    /** Starts the log of a partition, with its start offset and high watermark. The log end offset is unknown. */
+    public ReplicaLogRead log(String partition, long start, long highWatermark) {
+        return log(partition, start, highWatermark, Event.UNKNOWN_OFFSET);
+    }
+
+    /** Starts the log of a partition, with its start offset, high watermark and log end offset. */
     public ReplicaLogRead log(String partition, long start, long highWatermark, long end) {
         logs.add(new Log(
                 Objects.requireNonNull(partition), start, highWatermark, end, new LongPairs(), new LongPairs()));
@@ -62,7 +67,9 @@ public final class ReplicaLogRead {
             line.put(',').put(encoded.apply(log.partition)).put(':');
             line.put('{').putString("start").put(':').put(log.start);
             line.put(',').putString("hw").put(':').put(log.highWatermark);
-            line.put(',').putString("end").put(':').put(log.end);
+            if (log.end != Event.UNKNOWN_OFFSET) {
+                line.put(',').putString("end").put(':').put(log.end);
+            }
             log.records.write(line.put(',').putString("records").put(':'));
             if (!log.epochs.isEmpty()) {
                 log.epochs.write(line.put(',').putString("epochs").put(':'));

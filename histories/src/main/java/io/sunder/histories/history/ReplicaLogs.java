@@ -15,6 +15,7 @@ public final class ReplicaLogs {
     private int[] partitions = {};
     private long[] starts = {};
     private long[] ends = {};
+    private boolean[] hasEnds = {};
     private long[] highWatermarks = {};
     private int[] recordEnds = {};
     private int[] epochEnds = {};
@@ -42,12 +43,13 @@ public final class ReplicaLogs {
     }
 
     /** Ends a log with the records and epochs added since the previous log. */
-    void endLog(int partition, long start, long end, long highWatermark, int records) {
+    void endLog(int partition, long start, long end, boolean hasEnd, long highWatermark, int records) {
         if (logs == partitions.length) {
             int capacity = 2 * logs + 4;
             partitions = Arrays.copyOf(partitions, capacity);
             starts = Arrays.copyOf(starts, capacity);
             ends = Arrays.copyOf(ends, capacity);
+            hasEnds = Arrays.copyOf(hasEnds, capacity);
             highWatermarks = Arrays.copyOf(highWatermarks, capacity);
             recordEnds = Arrays.copyOf(recordEnds, capacity);
             epochEnds = Arrays.copyOf(epochEnds, capacity);
@@ -55,6 +57,7 @@ public final class ReplicaLogs {
         partitions[logs] = partition;
         starts[logs] = start;
         ends[logs] = end;
+        hasEnds[logs] = hasEnd;
         highWatermarks[logs] = highWatermark;
         recordEnds[logs] = records;
         epochEnds[logs++] = epochs;
@@ -81,6 +84,11 @@ public final class ReplicaLogs {
     /** Returns the exclusive end of the offset range that was read. */
     public long end(int log) {
         return ends[log];
+    }
+
+    /** Returns whether {@link #end} is the replica's log end offset. Otherwise, the log may have more records. */
+    public boolean hasEnd(int log) {
+        return hasEnds[log];
     }
 
     /** Returns the high watermark, which is at most {@link #end}. */
@@ -120,8 +128,9 @@ public final class ReplicaLogs {
     /**
      * Parses the value of a {@code replica-read}: {@code {"replica":2,"keys":["orders-0"]}} in the invocation, and
      * {@code {"replica":2,"orders-0":{"start":0,"hw":1010,"records":[[1009,317]]}}} in the completion. A log may also
-     * have {@code "epochs":[[4,0],[5,1009]]} (leader epoch and start offset) and {@code "end":1012}. Without
-     * {@code end}, the read ends at the high watermark or after the last record. Offsets must increase within a log.
+     * have {@code "epochs":[[4,0],[5,1009]]} (leader epoch and start offset) and {@code "end":1012} (the log end
+     * offset). Without {@code end}, the read ends at the high watermark or after the last record. Offsets must increase
+     * within a log.
      */
     static final class ReplicaReads {
         private final PartitionIds partitions;
@@ -186,7 +195,7 @@ public final class ReplicaLogs {
             }
             long last = event.records() == first ? start : event.recordOffset(event.records() - 1) + 1;
             long covered = Math.max(last, end < 0 ? highWatermark : end);
-            event.logs.endLog(partition, start, covered, Math.min(highWatermark, covered), event.records());
+            event.logs.endLog(partition, start, covered, end >= 0, Math.min(highWatermark, covered), event.records());
         }
 
         private void records(JsonParser parser, Event event, int first) {
