@@ -8,6 +8,7 @@ controllers: 3
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 3, in-flight: 4, consumers: 2, rate: 300}
 time-limit: 34s
+after-last-heal: 5s
 faults:
   - {id: controller-alone, when: {acked: 500}, isolate: controller, for: 6s}
   - {id: leader-without-controller, after: {fault: controller-alone, delay: 2s}, cut: {from: leader(orders-0), to: [101, 102, 103]}, for: 6s}

@@ -7,7 +7,8 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: follower-read, producers: 4, in-flight: 8, consumers: 2, rate: 400, producer: {delivery.timeout.ms: 9000}}
-time-limit: 34s
+time-limit: 60s
+after-last-heal: 5s
 faults:
   - {id: leader-with-a-tail, when: {acked: 800}, isolate: {node: leader(orders-0), effect: cut}, for: 6s}
   - {id: next-with-a-tail, when: {isr-restored: orders-0}, cut: {from: followers(orders-0), to: leader(orders-0)}, for: 5s}

@@ -7,6 +7,7 @@ target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: follower-read, producers: 3, in-flight: 4, consumers: 2, rate: 400}
 time-limit: 30s
+after-last-heal: 5s
 faults:
   - {id: follower-killed, when: {acked: 800}, kill: follower(orders-0), restart-after: 4s}
   - {id: another-killed, after: {fault: follower-killed, delay: 2s}, kill: isr-follower(orders-1), restart-after: 4s}

@@ -7,6 +7,7 @@ target: kafka:4.4.0
 topics: [{name: orders, partitions: 4, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: group, producers: 3, in-flight: 4, consumers: 4, stay: 5s, rate: 400}
 time-limit: 34s
+after-last-heal: 5s
 faults:
   - {id: coordinator-killed, when: {acked: 800}, kill: coordinator(sunder), restart-after: 5s}
   - {id: leader-paused, after: {fault: coordinator-killed, delay: 3s}, pause: leader(orders-0), for: 4s}

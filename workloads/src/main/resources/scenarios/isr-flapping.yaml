@@ -8,6 +8,7 @@ topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insyn
 properties: {replica.lag.time.max.ms: 700, replica.socket.timeout.ms: 5000}
 workload: {name: follower-read, producers: 3, in-flight: 8, consumers: 2, rate: 300}
 time-limit: 36s
+after-last-heal: 5s
 faults:
   - {id: slow-links, when: {acked: 600}, delay: {from: followers(orders-0), to: leader(orders-0), latency: 350ms, jitter: 300ms}, for: 14s}
   - {id: slower-links, when: {acked: 600}, delay: {from: followers(orders-1), to: leader(orders-1), direction: response, latency: 600ms, jitter: 500ms}, for: 14s}

@@ -6,7 +6,8 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: follower-read, producers: 3, in-flight: 8, consumers: 2, rate: 400}
-time-limit: 32s
+time-limit: 60s
+after-last-heal: 5s
 faults:
   - {id: leader-killed, when: {acked: 800}, kill: leader(orders-0), restart-after: 4s}
   - {id: next-leader-killed, when: {isr-restored: orders-0}, kill: leader(orders-0), restart-after: 4s}

@@ -7,6 +7,7 @@ target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: follower-read, producers: 4, in-flight: 4, consumers: 2, rate: 400}
 time-limit: 34s
+after-last-heal: 5s
 faults:
   - {id: leader-alone, when: {acked: 800}, isolate: leader(orders-0), for: 7s}
   - {id: minority-cut-off, after: {fault: leader-alone, delay: 3s}, halves: {side: minority, effect: cut}, for: 7s}

@@ -4,7 +4,8 @@ about: >-
   may be lost.
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {producers: 4, consumers: 3, rate: 300}
-time-limit: 45s
+time-limit: 2m
+after-last-heal: 5s
 unavailable-limit: 3s
 faults:
   - {id: roll, when: {acked: 500}, rolling-restart: brokers}

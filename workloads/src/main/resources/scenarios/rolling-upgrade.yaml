@@ -6,7 +6,8 @@ about: >-
 target: kafka:4.3.1
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {producers: 4, consumers: 3, rate: 300}
-time-limit: 75s
+time-limit: 3m
+after-last-heal: 5s
 unavailable-limit: 5s
 faults:
   - {id: upgrade, when: {acked: 500}, upgrade: {to: kafka:4.4.0, finalize: true}}

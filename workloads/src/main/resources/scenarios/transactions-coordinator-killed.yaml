@@ -10,6 +10,7 @@ topics:
 properties: {transaction.abort.timed.out.transaction.cleanup.interval.ms: 1000}
 workload: {name: txn, producers: 2, in-flight: 2, consumers: 2, transactors: 3, sends: 3, rate: 300}
 time-limit: 36s
+after-last-heal: 5s
 faults:
   - {id: coordinator-killed, when: {acked: 600}, kill: txn-coordinator(sunder-transactor-1), restart-after: 5s}
   - {id: group-coordinator-paused, after: {fault: coordinator-killed, delay: 3s}, pause: coordinator(sunder), for: 5s}

@@ -9,6 +9,7 @@ topics:
 properties: {transaction.abort.timed.out.transaction.cleanup.interval.ms: 1000}
 workload: {name: txn, producers: 2, in-flight: 2, consumers: 2, transactors: 3, sends: 4, abort-percent: 25, rate: 300}
 time-limit: 34s
+after-last-heal: 5s
 faults:
   - {id: leader-alone, when: {acked: 600}, isolate: leader(invoices-0), for: 6s}
   - {id: leader-killed, after: {fault: leader-alone, delay: 3s}, kill: leader(invoices-1), restart-after: 4s}

@@ -93,12 +93,11 @@ final class ReusedClusterExecutor implements EpisodeExecutor {
         @Override
         public boolean isOver(Duration elapsed) {
             LiveRun run = live.orElseThrow();
-            long healed = run.nemesis().injected().stream()
-                    .flatMap(fault -> fault.ended().stream())
+            boolean healed = run.nemesis()
+                    .lastHeal()
                     .filter(end -> elapsed.minus(end).compareTo(LOAD_AFTER_LAST_HEAL) > 0)
-                    .count();
-            return elapsed.compareTo(run.scenario().limits().time()) >= 0
-                    || (healed == run.scenario().faults().size() && elapsed.toSeconds() >= 1);
+                    .isPresent();
+            return elapsed.compareTo(run.scenario().limits().time()) >= 0 || (healed && elapsed.toSeconds() >= 1);
         }
 
         /** Creates the next episode's topic during the final read and the check. Its faults would disturb the read. */

@@ -186,6 +186,22 @@ public final class FaultScheduler implements AutoCloseable {
         return faults.stream().flatMap(fault -> fault.snapshot().stream()).toList();
     }
 
+    /**
+     * Returns when the last fault was healed or skipped, or empty while a fault is pending or active. Returns zero if
+     * there are no faults.
+     */
+    public Optional<Duration> lastHeal() {
+        List<Optional<Duration>> ends = faults.stream()
+                .map(fault -> fault.snapshot().flatMap(InjectedFault::ended))
+                .toList();
+        return ends.stream().anyMatch(Optional::isEmpty)
+                ? Optional.empty()
+                : Optional.of(ends.stream()
+                        .flatMap(Optional::stream)
+                        .max(Comparator.naturalOrder())
+                        .orElse(Duration.ZERO));
+    }
+
     private Optional<InjectedFault> find(String id) {
         return faults.stream()
                 .filter(fault -> fault.spec().id().equals(id))

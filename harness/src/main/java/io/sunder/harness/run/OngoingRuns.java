@@ -5,7 +5,6 @@ import io.sunder.workloads.client.Clock;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,16 +59,10 @@ public final class OngoingRuns {
     }
 
     private static RunListener listener(RunSettings settings, Consumer<RunDirectory> created) {
-        RunListener timeLimit = RunListener.until(settings.scenario().limits().time());
-        return new RunListener() {
+        return new ScheduleEnd(settings.scenario()) {
             @Override
             public void created(RunDirectory directory) {
                 created.accept(directory);
-            }
-
-            @Override
-            public boolean isOver(Duration elapsed) {
-                return timeLimit.isOver(elapsed);
             }
         };
     }

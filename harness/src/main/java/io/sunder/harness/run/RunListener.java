@@ -55,11 +55,6 @@ public interface RunListener {
         return List.of();
     }
 
-    /** Returns a listener that ends the run at a time limit. */
-    static RunListener until(Duration limit) {
-        return elapsed -> elapsed.compareTo(limit) >= 0;
-    }
-
     /**
      * A run in progress, as a listener sees it. All components are thread-safe and valid until the run ends.
      *

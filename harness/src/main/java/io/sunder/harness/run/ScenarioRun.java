@@ -80,7 +80,7 @@ public final class ScenarioRun {
      * @throws StoppedException if a stop was requested before the workload started
      */
     public Result execute(Instant now) throws InterruptedException {
-        return execute(now, RunListener.until(scenario.limits().time()));
+        return execute(now, new ScheduleEnd(scenario));
     }
 
     /** Executes the run with a listener that decides when the workload ends and may inject faults manually. */

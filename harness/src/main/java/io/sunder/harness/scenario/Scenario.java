@@ -83,14 +83,15 @@ public record Scenario(
      * The time limits and thresholds of a run.
      *
      * @param time the duration of the workload and the faults
+     * @param afterLastHeal the time after the last heal at which the workload ends, if that is before {@code time}
      * @param recovery the maximum time for recovery, and again for the final read
      * @param minAcknowledged the number of acknowledged sends below which the verdict is unknown
      * @param unavailable the minimum gap between a partition's acknowledgements that is reported as unavailability
      */
-    public record Limits(Duration time, Duration recovery, int minAcknowledged, Duration unavailable) {
+    public record Limits(Duration time, Optional<Duration> afterLastHeal, Duration recovery, int minAcknowledged, Duration unavailable) {
         /** Returns a copy with another time limit. */
         public Limits withTime(Duration newTime) {
-            return new Limits(newTime, recovery, minAcknowledged, unavailable);
+            return new Limits(newTime, afterLastHeal, recovery, minAcknowledged, unavailable);
         }
     }
 

@@ -40,6 +40,7 @@ public final class ScenarioFile {
             "topics",
             "workload",
             "time-limit",
+            "after-last-heal",
             "recovery-limit",
             "min-acknowledged",
             "unavailable-limit",
@@ -217,6 +218,7 @@ public final class ScenarioFile {
     private static Limits limits(Entries file) {
         return new Limits(
                 file.duration("time-limit", Duration.ofSeconds(45)),
+                file.find("after-last-heal").map(YamlValue::duration),
                 file.duration("recovery-limit", Duration.ofSeconds(60)),
                 file.integer("min-acknowledged", 1, Integer.MAX_VALUE, 100),
                 file.duration("unavailable-limit", Duration.ofSeconds(1)));

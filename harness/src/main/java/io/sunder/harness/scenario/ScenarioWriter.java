@@ -64,6 +64,7 @@ public final class ScenarioWriter {
                 "topics", scenario.topics().stream().map(TopicSpec::entries).toList(),
                 "workload", WorkloadParser.entries(scenario.workload()),
                 "time-limit", limits.time(),
+                "after-last-heal", limits.afterLastHeal(),
                 "recovery-limit", limits.recovery(),
                 "min-acknowledged", limits.minAcknowledged(),
                 "unavailable-limit", limits.unavailable(),

@@ -9,7 +9,7 @@ import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.ReusableCluster;
 import io.sunder.harness.run.RunClients;
 import io.sunder.harness.run.RunDirectory;
-import io.sunder.harness.run.RunListener;
+import io.sunder.harness.run.ScheduleEnd;
 import io.sunder.harness.run.ScheduleFile;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -165,7 +165,7 @@ class ClientsIT {
                 .execute(
                         scenario,
                         RunDirectory.create(folder, scenario.name(), Instant.now()),
-                        RunListener.until(scenario.limits().time()))
+                        new ScheduleEnd(scenario))
                 .verdict();
     }
 }

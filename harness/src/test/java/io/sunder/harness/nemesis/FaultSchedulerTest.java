@@ -71,6 +71,17 @@ class FaultSchedulerTest {
     }
 
     @Test
+    void theLastHealIsKnownOnlyWhenNoFaultIsPendingOrActive() {
+        start(at("late", 2000, 500), at("early", 0, 250));
+        clock.runUntilMs(1000);
+        assertEquals(Optional.empty(), nemesis.lastHeal());
+        clock.runUntilMs(2200);
+        assertEquals(Optional.empty(), nemesis.lastHeal());
+        clock.runUntilMs(5000);
+        assertEquals(Optional.of(ofMillis(2500)), nemesis.lastHeal());
+    }
+
+    @Test
     void aFaultWithoutEffectHasNoWitness() {
         start(at("f1", 0, 250));
         clock.runUntilMs(5000);
