@@ -57,7 +57,8 @@ final class ImportCommand implements Runnable {
     @Option(
             names = "--contract",
             paramLabel = "FIELD=VALUE",
-            description = "A guarantee of the target's configuration, such as acks=1; may be repeated.")
+            description = "A guarantee of the target's configuration, such as acks=1, or of one topic, such as"
+                    + " totals:cleanup-policy=compact; may be repeated.")
     private List<NameValue> contract = new ArrayList<>();
 
     /** Builds the description, which lists the registered import formats. */

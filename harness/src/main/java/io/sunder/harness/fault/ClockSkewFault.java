@@ -5,6 +5,7 @@ import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.histories.history.FaultEffects.Effect;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
         private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
         ClockSkewInjection(FaultContext context) {
-            super(context, nodes, List.of());
+            super(context, nodes, List.of(Effect.CLOCK_SKEW));
         }
 
         @Override

@@ -2,9 +2,11 @@ package io.sunder.histories.convert;
 
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.ContractJson;
+import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
+import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.HistorySource;
 import java.util.Collection;
 import java.util.List;
@@ -73,7 +75,8 @@ final class ImportedEvents {
 
     /**
      * Returns the header of an imported history. It names the sources and does not require a final read.
-     * {@code contractOverrides} holds the fields that differ from the strictest contract.
+     * {@code contractOverrides} holds the fields that differ from the strictest contract, as
+     * {@link ContractJson#parseFields} returns them.
      */
     static ObjectNode header(String tool, List<HistorySource> sources, ObjectNode contractOverrides) {
         ObjectNode header = new HistoryHeader(
@@ -82,7 +85,10 @@ final class ImportedEvents {
                         "imported",
                         ContractJson.read(contractOverrides, Contract.strictest()),
                         Optional.empty(),
-                        List.of(),
+                        contractOverrides.path(ContractJson.TOPICS).properties().stream()
+                                .map(topic -> new HeaderTopic(
+                                        topic.getKey(), 1, 1, ContractOverrides.ofJson(topic.getValue())))
+                                .toList(),
                         new Expectations(1, OptionalLong.empty(), false))
                 .toJson();
         ObjectNode imported = header.putObject("imported");

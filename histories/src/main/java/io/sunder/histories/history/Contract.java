@@ -5,24 +5,29 @@ import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.Contract.RetentionLimits;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
- * The guarantees of a run's effective configuration. Written to the history header and to the verdict.
+ * The guarantees that the effective configuration of a run gives for a topic. Written to the history header and to the
+ * verdict.
  *
  * @param acks the acknowledgements that producers waited for
  * @param idempotence whether producers were effectively idempotent (a conflicting setting silently disables it)
  * @param isolation the isolation level of the consumers
- * @param uncleanLeaderElection whether the topics allow a replica outside the ISR to become leader
+ * @param uncleanLeaderElection whether the topic allows a replica outside the ISR to become leader
  * @param minInsyncReplicas the minimum ISR size for acks=all, at least 1
  * @param replicationFactor the number of replicas of each partition, at least 1
- * @param cleanupPolicy how the topics discard old records
+ * @param cleanupPolicy how the topic discards old records
  * @param retention whether the oldest records may be deleted during the run
  * @param assignment how partitions were assigned to consumers
  * @param followerReads whether consumers may fetch from followers
  * @param retries whether producers automatically retry unacknowledged sends; required for idempotence
  * @param eligibleLeaderReplicas whether replicas that leave an ISR below its minimum size remain eligible to lead
  *     (KIP-966); otherwise only the last ISR member preserves acknowledged records
+ * @param retentionLimits the settings against which {@link RecordRetention#LIMITED} retention is measured; if they are
+ *     unknown, any prefix of the log may be deleted
  */
 public record Contract(
         Acks acks,
@@ -36,13 +41,47 @@ public record Contract(
         Assignment assignment,
         boolean followerReads,
         boolean retries,
-        boolean eligibleLeaderReplicas) {
+        boolean eligibleLeaderReplicas,
+        Optional<RetentionLimits> retentionLimits) {
 
     public Contract {
         if (minInsyncReplicas < 1 || replicationFactor < 1) {
             throw new IllegalArgumentException("min-insync-replicas and replication-factor must be at least 1, got "
                     + minInsyncReplicas + " and " + replicationFactor);
         }
+        if (retention == RecordRetention.UNLIMITED) {
+            retentionLimits = Optional.empty();
+        }
+    }
+
+    /** Creates a contract whose retention settings are unknown. */
+    public Contract(
+            Acks acks,
+            boolean idempotence,
+            Isolation isolation,
+            boolean uncleanLeaderElection,
+            int minInsyncReplicas,
+            int replicationFactor,
+            CleanupPolicy cleanupPolicy,
+            RecordRetention retention,
+            Assignment assignment,
+            boolean followerReads,
+            boolean retries,
+            boolean eligibleLeaderReplicas) {
+        this(
+                acks,
+                idempotence,
+                isolation,
+                uncleanLeaderElection,
+                minInsyncReplicas,
+                replicationFactor,
+                cleanupPolicy,
+                retention,
+                assignment,
+                followerReads,
+                retries,
+                eligibleLeaderReplicas,
+                Optional.empty());
     }
 
     /**
@@ -91,7 +130,53 @@ public record Contract(
                 assignment,
                 followerReads,
                 retries,
-                eligibleLeaderReplicas);
+                eligibleLeaderReplicas,
+                weakerLimits(other));
+    }
+
+    private Optional<RetentionLimits> weakerLimits(Contract other) {
+        if (retention == RecordRetention.UNLIMITED) {
+            return other.retentionLimits;
+        }
+        if (other.retention == RecordRetention.UNLIMITED) {
+            return retentionLimits;
+        }
+        return retentionLimits.flatMap(limits -> other.retentionLimits.map(limits::orWeaker));
+    }
+
+    /**
+     * The settings that determine when retention may delete a record.
+     *
+     * @param retentionMs the topic's {@code retention.ms}, or {@link #NO_LIMIT}
+     * @param retentionBytes the topic's {@code retention.bytes}, or {@link #NO_LIMIT}
+     * @param maxRecordBytes the maximum size of one record in the log, including the overhead of its batch
+     */
+    public record RetentionLimits(long retentionMs, long retentionBytes, long maxRecordBytes) {
+        /** The value of a setting that never deletes a record, as in Kafka. */
+        public static final long NO_LIMIT = -1;
+
+        /** Kafka's default {@code max.message.bytes}, which applies if the size of the records is unknown. */
+        public static final long DEFAULT_MAX_RECORD_BYTES = 1_048_588;
+
+        public RetentionLimits {
+            if (maxRecordBytes < 1) {
+                throw new IllegalArgumentException("max-record-bytes must be at least 1, got " + maxRecordBytes);
+            }
+            retentionMs = Math.max(NO_LIMIT, retentionMs);
+            retentionBytes = Math.max(NO_LIMIT, retentionBytes);
+        }
+
+        /** Returns limits that permit every deletion that these or the other limits permit. */
+        RetentionLimits orWeaker(RetentionLimits other) {
+            return new RetentionLimits(
+                    lower(retentionMs, other.retentionMs),
+                    lower(retentionBytes, other.retentionBytes),
+                    Math.max(maxRecordBytes, other.maxRecordBytes));
+        }
+
+        private static long lower(long limit, long other) {
+            return limit == NO_LIMIT || other == NO_LIMIT ? Math.max(limit, other) : Math.min(limit, other);
+        }
     }
 
     /** The producer's {@code acks} setting. */

@@ -5,8 +5,10 @@ import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.Contract.RetentionLimits;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -15,13 +17,23 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Converts a {@link Contract} to and from the JSON object that histories and verdicts contain. */
 public final class ContractJson {
+    /** The field under which {@link #parseFields} returns the fields of single topics. */
+    public static final String TOPICS = "topics";
+
+    private static final String RETENTION_MS = "retention-ms";
+    private static final String RETENTION_BYTES = "retention-bytes";
+    private static final String MAX_RECORD_BYTES = "max-record-bytes";
+    private static final RetentionLimits NO_LIMITS = new RetentionLimits(
+            RetentionLimits.NO_LIMIT, RetentionLimits.NO_LIMIT, RetentionLimits.DEFAULT_MAX_RECORD_BYTES);
+
     private ContractJson() {}
 
     /**
      * Returns the JSON form: {@code {"acks":"all","idempotence":true,"isolation":"read_committed",
      * "unclean-leader-election":false,"min-insync-replicas":2,"replication-factor":3,"cleanup-policy":"delete",
      * "retention":"unlimited","assignment":"assign","follower-reads":false,"retries":true,
-     * "eligible-leader-replicas":true}}.
+     * "eligible-leader-replicas":true}}. Known retention settings add {@code retention-ms}, {@code retention-bytes} and
+     * {@code max-record-bytes}.
      */
     public static ObjectNode write(Contract contract) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
@@ -37,7 +49,14 @@ public final class ContractJson {
         node.put("follower-reads", contract.followerReads());
         node.put("retries", contract.retries());
         node.put("eligible-leader-replicas", contract.eligibleLeaderReplicas());
+        contract.retentionLimits().ifPresent(limits -> write(limits, node));
         return node;
+    }
+
+    private static void write(RetentionLimits limits, ObjectNode node) {
+        node.put(RETENTION_MS, limits.retentionMs());
+        node.put(RETENTION_BYTES, limits.retentionBytes());
+        node.put(MAX_RECORD_BYTES, limits.maxRecordBytes());
     }
 
     /**
@@ -51,6 +70,7 @@ public final class ContractJson {
         if (!node.isObject()) {
             throw new IllegalArgumentException("a contract must be a JSON object, found " + node);
         }
+        RecordRetention impliedRetention = hasRetentionSetting(node) ? RecordRetention.LIMITED : defaults.retention();
         return new Contract(
                 choice(node, "acks", Acks.values(), Acks::json, defaults.acks()),
                 flag(node, "idempotence", defaults.idempotence()),
@@ -59,11 +79,25 @@ public final class ContractJson {
                 count(node, "min-insync-replicas", defaults.minInsyncReplicas()),
                 count(node, "replication-factor", defaults.replicationFactor()),
                 choice(node, "cleanup-policy", CleanupPolicy.values(), CleanupPolicy::json, defaults.cleanupPolicy()),
-                choice(node, "retention", RecordRetention.values(), RecordRetention::json, defaults.retention()),
+                choice(node, "retention", RecordRetention.values(), RecordRetention::json, impliedRetention),
                 choice(node, "assignment", Assignment.values(), Assignment::json, defaults.assignment()),
                 flag(node, "follower-reads", defaults.followerReads()),
                 flag(node, "retries", defaults.retries()),
-                flag(node, "eligible-leader-replicas", defaults.eligibleLeaderReplicas()));
+                flag(node, "eligible-leader-replicas", defaults.eligibleLeaderReplicas()),
+                retentionLimits(node, defaults.retentionLimits()));
+    }
+
+    private static boolean hasRetentionSetting(JsonNode node) {
+        return node.has(RETENTION_MS) || node.has(RETENTION_BYTES);
+    }
+
+    private static Optional<RetentionLimits> retentionLimits(JsonNode node, Optional<RetentionLimits> defaults) {
+        RetentionLimits inherited = defaults.orElse(NO_LIMITS);
+        RetentionLimits limits = new RetentionLimits(
+                number(node, RETENTION_MS, inherited.retentionMs()),
+                number(node, RETENTION_BYTES, inherited.retentionBytes()),
+                number(node, MAX_RECORD_BYTES, inherited.maxRecordBytes()));
+        return hasRetentionSetting(node) || defaults.isPresent() ? Optional.of(limits) : Optional.empty();
     }
 
     private static <E extends Enum<E>> E choice(
@@ -93,34 +127,55 @@ public final class ContractJson {
     }
 
     private static int count(JsonNode node, String field, int otherwise) {
+        long count = number(node, field, otherwise);
+        if (count != (int) count) {
+            throw new IllegalArgumentException("contract field " + field + " must be an integer, found " + count);
+        }
+        return (int) count;
+    }
+
+    private static long number(JsonNode node, String field, long otherwise) {
         JsonNode found = node.get(field);
         if (found == null) {
             return otherwise;
         }
-        if (!found.canConvertToInt() || !found.isIntegralNumber()) {
+        if (!found.isIntegralNumber() || !found.canConvertToLong()) {
             throw new IllegalArgumentException("contract field " + field + " must be an integer, found " + found);
         }
-        return found.asInt();
+        return found.asLong();
     }
 
-    /** Converts contract fields from text to JSON, or throws {@link IllegalArgumentException} if one is invalid. */
+    /**
+     * Converts contract fields from text to JSON. A field named {@code TOPIC:FIELD} applies to one topic, and is
+     * returned as {@code {"topics":{"TOPIC":{"FIELD":...}}}}.
+     *
+     * @throws IllegalArgumentException if a field is unknown or its value is invalid
+     */
     public static ObjectNode parseFields(Map<String, String> fields) {
-        ObjectNode known = write(Contract.strictest());
         ObjectNode node = JsonNodeFactory.instance.objectNode();
-        fields.forEach((field, value) -> {
-            if (!known.has(field)) {
-                throw new IllegalArgumentException(
-                        "a contract has no field '" + field + "'; it has " + String.join(", ", known.propertyNames()));
-            }
-            if (known.get(field).isBoolean() && (value.equals("true") || value.equals("false"))) {
-                node.put(field, value.equals("true"));
-            } else if (known.get(field).isNumber() && value.matches("\\d{1,9}")) {
-                node.put(field, Integer.parseInt(value));
-            } else {
-                node.put(field, value);
-            }
+        fields.forEach((name, value) -> {
+            int colon = name.indexOf(':');
+            ObjectNode owner =
+                    colon < 1 ? node : node.withObjectProperty(TOPICS).withObjectProperty(name.substring(0, colon));
+            parseField(colon < 1 ? name : name.substring(colon + 1), value, owner);
         });
-        read(node, Contract.strictest());
         return node;
+    }
+
+    private static void parseField(String field, String value, ObjectNode node) {
+        ObjectNode known = write(Contract.strictest());
+        write(NO_LIMITS, known);
+        if (!known.has(field)) {
+            throw new IllegalArgumentException(
+                    "a contract has no field '" + field + "'; it has " + String.join(", ", known.propertyNames()));
+        }
+        if (known.get(field).isBoolean() && (value.equals("true") || value.equals("false"))) {
+            node.put(field, value.equals("true"));
+        } else if (known.get(field).isNumber() && value.matches("-?\\d{1,18}")) {
+            node.put(field, Long.parseLong(value));
+        } else {
+            node.put(field, value);
+        }
+        read(node, Contract.strictest());
     }
 }

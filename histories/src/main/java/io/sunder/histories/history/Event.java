@@ -55,6 +55,9 @@ public final class Event {
     Acks acks;
 
     @Nullable
+    Boolean idempotence;
+
+    @Nullable
     String error;
 
     Optional<JsonNode> value = Optional.empty();
@@ -90,6 +93,7 @@ public final class Event {
         seekToBeginning = false;
         commitInvoked = UNKNOWN_COMMIT;
         acks = null;
+        idempotence = null;
         polls = false;
         hasPollResults = true;
         producer = UNKNOWN_PRODUCER;
@@ -156,6 +160,11 @@ public final class Event {
     /** For a send's invocation, returns the producer's {@code acks} setting. If it is empty, the contract applies. */
     public Optional<Acks> acks() {
         return Optional.ofNullable(acks);
+    }
+
+    /** For a send's invocation, returns whether the producer is idempotent. If it is empty, the contract applies. */
+    public Optional<Boolean> idempotence() {
+        return Optional.ofNullable(idempotence);
     }
 
     /** For a send's invocation, returns the id of the producer instance, or {@link #UNKNOWN_PRODUCER}. */

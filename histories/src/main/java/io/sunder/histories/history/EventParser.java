@@ -105,6 +105,7 @@ public final class EventParser {
                 }
             }
             case "acks" -> acks(parser);
+            case "idempotence" -> idempotence(parser);
             case "producer" -> producer(parser);
             case "group" -> group(parser);
             case "record-keys" -> {
@@ -134,6 +135,15 @@ public final class EventParser {
                     event.acks = candidate;
                 }
             }
+        } else {
+            parser.skipChildren();
+        }
+    }
+
+    /** Ignores values other than booleans: other tools may use the field name. */
+    private void idempotence(JsonParser parser) {
+        if (parser.currentToken().isBoolean()) {
+            event.idempotence = parser.currentToken() == JsonToken.VALUE_TRUE;
         } else {
             parser.skipChildren();
         }

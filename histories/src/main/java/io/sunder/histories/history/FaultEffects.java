@@ -50,6 +50,8 @@ public final class FaultEffects {
         DATA_LOSS(true, "lose-unflushed", "wipe"),
         /** Data on the disks of these nodes is corrupted, and the nodes may restart with it. */
         CORRUPTION(true, "corrupt"),
+        /** The clocks of these nodes are wrong, so they may misjudge the age of a record. */
+        CLOCK_SKEW(true, "clock-skew"),
         /** These partitions are reassigned. A node that is removed from a partition deletes its log. */
         REASSIGNMENT(false, "reassign"),
         /** A leader election within the ISR is requested for these partitions. */

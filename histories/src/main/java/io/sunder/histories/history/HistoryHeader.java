@@ -5,10 +5,13 @@ import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -21,8 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param run the run's name, such as {@code leader-killed/20261202T054000.000Z}
  * @param seed the run's random seed
  * @param target the system under test, such as {@code kafka:4.4.0}
- * @param contract the guarantees of the effective configuration
- * @param claim a stricter contract that, if present, is checked instead
+ * @param contract the guarantees of the effective configuration, for each topic that does not override them
+ * @param claimed the fields that are checked in all topics, whatever their configuration guarantees
  * @param topics the run's topics
  * @param expectations the requirements for a valid verdict
  * @param started the wall-clock time that corresponds to time 0, if known
@@ -32,7 +35,7 @@ public record HistoryHeader(
         long seed,
         String target,
         Contract contract,
-        Optional<Contract> claim,
+        Optional<ContractOverrides> claimed,
         List<HeaderTopic> topics,
         Expectations expectations,
         Optional<Instant> started) {
@@ -44,7 +47,7 @@ public record HistoryHeader(
         topics = List.copyOf(topics);
     }
 
-    /** Creates a header without a start time. */
+    /** Creates a header without a start time, whose claim replaces every field of the contract. */
     public HistoryHeader(
             String run,
             long seed,
@@ -53,17 +56,40 @@ public record HistoryHeader(
             Optional<Contract> claim,
             List<HeaderTopic> topics,
             Expectations expectations) {
-        this(run, seed, target, contract, claim, topics, expectations, Optional.empty());
+        this(run, seed, target, contract, claim.map(ContractOverrides::all), topics, expectations, Optional.empty());
     }
 
     /** Returns a copy with the given wall-clock time as time 0. */
     public HistoryHeader startedAt(Instant start) {
-        return new HistoryHeader(run, seed, target, contract, claim, topics, expectations, Optional.of(start));
+        return new HistoryHeader(run, seed, target, contract, claimed, topics, expectations, Optional.of(start));
+    }
+
+    /** Returns the run's contract with the claimed fields replaced, or empty if nothing is claimed. */
+    public Optional<Contract> claim() {
+        return claimed.map(fields -> fields.applyTo(contract));
     }
 
     /** Returns the contract to check against: the claim if there is one, otherwise the effective contract. */
     public Contract judgedBy() {
-        return claim.orElse(contract);
+        return claim().orElse(contract);
+    }
+
+    /** Returns the contract to check a partition against: that of its topic, with the claimed fields replaced. */
+    public Contract judgedBy(String partition) {
+        return claimed.orElse(ContractOverrides.NONE).applyTo(contract(partition));
+    }
+
+    /** Returns the guarantees of the effective configuration for a partition, such as {@code orders-0}. */
+    public Contract contract(String partition) {
+        return topicContracts().getOrDefault(HeaderTopic.nameOf(partition), contract);
+    }
+
+    /** Returns the effective contracts that differ from the run's contract, by topic name. */
+    public Map<String, Contract> topicContracts() {
+        Map<String, Contract> contracts = new LinkedHashMap<>();
+        topics.forEach(topic -> contracts.put(topic.name(), topic.contract().applyTo(contract)));
+        contracts.values().removeIf(contract::equals);
+        return contracts;
     }
 
     /**
@@ -79,13 +105,16 @@ public record HistoryHeader(
         node.put("target", target);
         started.ifPresent(start -> node.put("started", start.toString()));
         node.set("contract", ContractJson.write(contract));
-        claim.ifPresent(stricter -> node.set("claim", ContractJson.write(stricter)));
+        claimed.ifPresent(fields -> node.set("claim", fields.toJson()));
         ArrayNode all = node.putArray("topics");
         for (HeaderTopic topic : topics) {
-            all.addObject()
+            ObjectNode entry = all.addObject()
                     .put("name", topic.name())
                     .put("partitions", topic.partitions())
                     .put("replication-factor", topic.replicationFactor());
+            if (!topic.contract().isEmpty()) {
+                entry.set("contract", topic.contract().toJson());
+            }
         }
         ObjectNode expect = node.putObject("expect");
         expect.put("min-acknowledged", expectations.minAcknowledged());
@@ -100,8 +129,8 @@ public record HistoryHeader(
     }
 
     /**
-     * Reads a header from JSON. Only {@code format} is required. A claim needs to list only the fields in which it
-     * differs from the contract.
+     * Reads a header from JSON. Only {@code format} is required. A claim, and the {@code contract} of a topic, list only
+     * the fields that they replace.
      *
      * @throws IllegalArgumentException if the header is invalid; the message names the field
      */
@@ -111,9 +140,7 @@ public record HistoryHeader(
             throw new IllegalArgumentException("the header's format must be \"" + FORMAT + "\", found " + format);
         }
         Contract contract = contract(node);
-        Optional<Contract> claim = node.hasNonNull("claim")
-                ? Optional.of(ContractJson.read(node.get("claim"), contract))
-                : Optional.empty();
+        Optional<ContractOverrides> claim = overrides(node, "claim");
         return new HistoryHeader(
                 text(node, "run"),
                 number(node, "seed", 0),
@@ -123,6 +150,10 @@ public record HistoryHeader(
                 topics(node),
                 expectations(node),
                 started(node));
+    }
+
+    private static Optional<ContractOverrides> overrides(JsonNode node, String name) {
+        return node.hasNonNull(name) ? Optional.of(ContractOverrides.ofJson(node.get(name))) : Optional.empty();
     }
 
     /** Ignores an invalid value: other tools may use the field differently, and no verdict depends on it. */
@@ -145,7 +176,8 @@ public record HistoryHeader(
                             : new HeaderTopic(
                                     text(topic, "name"),
                                     Math.toIntExact(number(topic, "partitions", 1)),
-                                    Math.toIntExact(number(topic, "replication-factor", 1))));
+                                    Math.toIntExact(number(topic, "replication-factor", 1)),
+                                    overrides(topic, "contract").orElse(ContractOverrides.NONE)));
         }
         return topics;
     }
@@ -201,8 +233,24 @@ public record HistoryHeader(
         return value;
     }
 
-    /** A topic of a run, with its number of partitions and the number of replicas of each. */
-    public record HeaderTopic(String name, int partitions, int replicationFactor) {}
+    /**
+     * A topic of a run, with its number of partitions and the number of replicas of each.
+     *
+     * @param contract the fields in which the topic's contract differs from the run's
+     */
+    public record HeaderTopic(String name, int partitions, int replicationFactor, ContractOverrides contract) {
+        private static final Pattern PARTITION_SUFFIX = Pattern.compile("-\\d+$");
+
+        /** Creates a topic that has the run's contract. */
+        public HeaderTopic(String name, int partitions, int replicationFactor) {
+            this(name, partitions, replicationFactor, ContractOverrides.NONE);
+        }
+
+        /** Returns the topic of a partition such as {@code orders-0}. A name without a number is its own topic. */
+        public static String nameOf(String partition) {
+            return PARTITION_SUFFIX.matcher(partition).replaceFirst("");
+        }
+    }
 
     /**
      * The requirements for a valid verdict. They are part of the header, so that checking the file alone gives the same

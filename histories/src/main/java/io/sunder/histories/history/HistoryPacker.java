@@ -175,7 +175,7 @@ public final class HistoryPacker implements Rows.Handler {
         inTransaction = event.kind == OperationKind.TXN
                 || event.sends() > 1
                 || (event.kind == OperationKind.SEND && event.groups() + event.ranges() > 0);
-        boolean more = event.hasSendDetails() || event.acks != null;
+        boolean more = event.hasSendDetails() || event.acks != null || event.idempotence != null;
         boolean rare = (event.kind != OperationKind.SEND && event.kind != OperationKind.POLL)
                 || event.error != null
                 || event.value.isPresent()
@@ -206,6 +206,7 @@ public final class HistoryPacker implements Rows.Handler {
         if (more) {
             outline.put(event.producer);
             outline.put(event.acks == null ? -1 : event.acks.ordinal());
+            outline.put(event.idempotence == null ? -1 : event.idempotence ? 1 : 0);
         }
         for (int i = 0; i < event.sends(); i++) {
             PackedPartition partition = selectPartition(event.sendPartition(i));

@@ -55,6 +55,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private static final byte[] REPLICA_KEYS = ascii(",\"keys\":");
     private static final byte[] PRODUCER = ascii(",\"producer\":");
     private static final byte[] ACKS = ascii(",\"acks\":");
+    private static final byte[] IDEMPOTENCE = ascii(",\"idempotence\":");
     private static final byte[] RECORD_KEYS = ascii(",\"record-keys\":");
     private static final byte[] GROUP = ascii(",\"group\":");
     private static final byte[] ERROR = ascii(",\"error\":");
@@ -119,6 +120,7 @@ public final class HistoryRecorder implements AutoCloseable {
         LineBuffer tail = encodeSend(process, partition, value);
         tail.put(PRODUCER).put(producer.number());
         producer.acks().ifPresent(acks -> tail.put(ACKS).putString(acks.json()));
+        producer.idempotence().ifPresent(idempotent -> tail.put(IDEMPOTENCE).put(idempotent ? TRUE : FALSE));
         if (recordKey != null) {
             tail.put(RECORD_KEYS).put('[').put(encoded(recordKey)).put(']');
         }
@@ -454,6 +456,12 @@ public final class HistoryRecorder implements AutoCloseable {
      * @param number unique for each producer instance; a producer's invocations are recorded in the order in which the
      *     sends were passed to it
      * @param acks the producer's setting, if the producers of the run differ
+     * @param idempotence whether the producer is idempotent, if the producers of the run may differ
      */
-    public record ProducerInfo(int number, Optional<Acks> acks) {}
+    public record ProducerInfo(int number, Optional<Acks> acks, Optional<Boolean> idempotence) {
+        /** Identifies a producer whose idempotence is that of the contract. */
+        public ProducerInfo(int number, Optional<Acks> acks) {
+            this(number, acks, Optional.empty());
+        }
+    }
 }

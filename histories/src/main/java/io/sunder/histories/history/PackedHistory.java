@@ -176,11 +176,13 @@ public final class PackedHistory {
         }
     }
 
-    /** Reads the producer and its acks setting, and returns the array for the record keys. */
+    /** Reads the producer and its settings, and returns the array for the record keys. */
     private long[] sendDetails(int sends) {
         event.producer = outline.number();
         int acks = outline.integer();
         event.acks = acks < 0 ? null : ACKS[acks];
+        int idempotence = outline.integer();
+        event.idempotence = idempotence < 0 ? null : idempotence == 1;
         long[] recordKeys = new long[sends];
         event.setRecordKeys(recordKeys);
         return recordKeys;

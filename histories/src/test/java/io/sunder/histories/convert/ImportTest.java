@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -145,6 +148,18 @@ class ImportTest {
             assertTrue(verdict.unknownMessages().get(0).startsWith("the history is truncated"), verdict::toJson);
             assertEquals(19, verdict.events());
         }
+    }
+
+    @Test
+    void theContractOfOneTopicMayBeGiven() {
+        var fields = ContractJson.parseFields(Map.of("acks", "1", "totals:retention-bytes", "107374182400"));
+        HistoryHeader header = HistoryHeader.ofJson(ImportedEvents.header(
+                "jepsen", List.of(HistorySource.of(Path.of("history.edn"))), fields));
+        assertEquals(Acks.LEADER, header.judgedBy("totals-3").acks());
+        assertEquals(
+                100L << 30,
+                header.judgedBy("totals-3").retentionLimits().orElseThrow().retentionBytes());
+        assertTrue(header.judgedBy("clicks-3").retentionLimits().isEmpty());
     }
 
     @Test

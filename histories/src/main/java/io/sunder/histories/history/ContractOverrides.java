@@ -1,0 +1,88 @@
+package io.sunder.histories.history;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Some fields of a {@link Contract}, which replace those of another contract. A claim consists of overrides, and so does
+ * the contract of a single topic. Immutable.
+ */
+public final class ContractOverrides {
+    /** Overrides that change nothing. */
+    public static final ContractOverrides NONE = new ContractOverrides(JsonNodeFactory.instance.objectNode());
+
+    private final ObjectNode fields;
+
+    private ContractOverrides(ObjectNode fields) {
+        this.fields = fields;
+    }
+
+    /**
+     * Reads overrides from a JSON object. Unknown fields have no effect.
+     *
+     * @throws IllegalArgumentException if a field is invalid; the message names the field and its valid values
+     */
+    public static ContractOverrides ofJson(JsonNode node) {
+        ContractJson.read(node, Contract.strictest());
+        return new ContractOverrides((ObjectNode) node.deepCopy());
+    }
+
+    /** Returns overrides that replace every field. */
+    public static ContractOverrides all(Contract contract) {
+        return new ContractOverrides(ContractJson.write(contract));
+    }
+
+    /** Returns the overrides that turn {@code base} into {@code changed}. */
+    public static ContractOverrides between(Contract base, Contract changed) {
+        ObjectNode inherited = ContractJson.write(base);
+        ObjectNode different = ContractJson.write(changed);
+        inherited.properties().stream()
+                .filter(field -> field.getValue().equals(different.get(field.getKey())))
+                .forEach(field -> different.remove(field.getKey()));
+        return new ContractOverrides(different);
+    }
+
+    /** Returns the contract with these fields replaced. */
+    public Contract applyTo(Contract contract) {
+        return isEmpty() ? contract : ContractJson.read(fields, contract);
+    }
+
+    public boolean isEmpty() {
+        return fields.isEmpty();
+    }
+
+    public ObjectNode toJson() {
+        return fields.deepCopy();
+    }
+
+    /** Returns the fields as text, for example {@code min-insync-replicas=1, cleanup-policy=compact}. */
+    public String describe() {
+        String braced = text().toString();
+        return braced.substring(1, braced.length() - 1);
+    }
+
+    /** Returns the fields with their values as text, in which an int and a long of one value are equal. */
+    private Map<String, String> text() {
+        Map<String, String> text = new LinkedHashMap<>();
+        fields.properties().forEach(field -> text.put(field.getKey(), field.getValue().asString("")));
+        return text;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ContractOverrides overrides && text().equals(overrides.text());
+    }
+
+    @Override
+    public int hashCode() {
+        return text().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return describe();
+    }
+}
