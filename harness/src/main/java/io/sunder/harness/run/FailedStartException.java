@@ -10,7 +10,6 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.workloads.client.Clock;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Thrown when a cluster does not become ready. No client has run, but the run directory still gets a history that
@@ -32,7 +31,7 @@ public final class FailedStartException extends ClusterException {
     void record(RunSettings settings, RunDirectory directory, Console console, Clock clock) {
         Scenario scenario = settings.scenario();
         ClusterSpec cluster = settings.cluster();
-        HistoryHeader header = RunHeader.of(scenario, directory, Map.of(), false);
+        HistoryHeader header = RunHeader.of(scenario, directory, RunHeader.EffectiveSettings.UNKNOWN);
         try (RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
             faults.writeTo(journal::fault);
             console.note(getMessage());

@@ -1,134 +1,151 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.fault.ClockSkewFault;
 import io.sunder.harness.fault.ConfigFault;
+import io.sunder.harness.fault.Fault;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.ContractJson;
+import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
+import io.sunder.workloads.client.WorkloadRecords;
+import io.sunder.workloads.workload.Workload;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
-/** Builds the history header, which identifies the run and the contract that it is checked against. */
+/** Builds the history header, which identifies the run and the contracts that its topics are checked against. */
 final class RunHeader {
     private RunHeader() {}
 
     /**
-     * Returns the header for a run.
+     * The effective settings of a cluster.
      *
-     * @param topicConfigurations the effective configuration of each topic, including defaults
+     * @param topicConfigurations the configuration of each of the scenario's topics, including defaults
+     * @param internalTopics the coordinators' topics whose settings are known
      * @param eligibleLeaderReplicas whether the cluster has eligible leader replicas (KIP-966)
-     * @throws RunException if the clients reject the scenario's properties
+     * @param externalClients whether clients other than the workload's may write to the topics
      */
-    static HistoryHeader of(
-            Scenario scenario,
-            RunDirectory directory,
+    record EffectiveSettings(
             Map<String, Map<String, String>> topicConfigurations,
-            boolean eligibleLeaderReplicas) {
-        Contract effective =
-                effective(scenario, topicConfigurations).withEligibleLeaderReplicas(eligibleLeaderReplicas);
+            List<TopicSpec> internalTopics,
+            boolean eligibleLeaderReplicas,
+            boolean externalClients) {
+        /** The settings of a cluster that has not been queried. */
+        static final EffectiveSettings UNKNOWN = new EffectiveSettings(Map.of(), List.of(), false, false);
+    }
+
+    /**
+     * Returns the header for a run. The run's contract is that of the first topic; other topics override it.
+     *
+     * @throws RunException if the clients reject the scenario's properties, or the claim is invalid
+     */
+    static HistoryHeader of(Scenario scenario, RunDirectory directory, EffectiveSettings settings) {
+        Contract common = contract(scenario.topics().get(0), scenario, settings);
         return new HistoryHeader(
                 scenario.name() + "/" + directory.path().getFileName(),
                 scenario.seed(),
                 scenario.target(),
-                effective,
-                claimed(effective, scenario.claim()),
-                scenario.topics().stream()
-                        .map(topic -> new HeaderTopic(topic.name(), topic.partitions(), topic.replicationFactor()))
+                common,
+                claimed(scenario.claim()),
+                Stream.concat(scenario.topics().stream(), settings.internalTopics().stream())
+                        .map(topic -> new HeaderTopic(
+                                topic.name(),
+                                topic.partitions(),
+                                topic.replicationFactor(),
+                                ContractOverrides.between(common, contract(topic, scenario, settings))))
                         .toList(),
                 new Expectations(
                         scenario.limits().minAcknowledged(),
-                        OptionalLong.of(scenario.limits().unavailable().toMillis())));
+                        OptionalLong.of(scenario.limits().unavailable().toMillis())),
+                Optional.empty());
     }
 
     static boolean isIdempotent(Scenario scenario) {
-        return effective(scenario.withTopics(scenario.topics().subList(0, 1)), Map.of())
+        return contract(scenario.topics().get(0), scenario, EffectiveSettings.UNKNOWN)
                 .idempotence();
     }
 
-    private static Contract effective(Scenario scenario, Map<String, Map<String, String>> topicConfigurations) {
+    /** Returns the settings that each of the scenario's {@code config} faults applies to a topic. */
+    static List<Map<String, String>> configChanges(TopicSpec topic, Scenario scenario) {
+        return faults(scenario, ConfigFault.class)
+                .filter(fault -> fault.topic().equals(Optional.of(topic.name())))
+                .map(ConfigFault::settings)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the weakest contract that a topic has during the run. */
+    private static Contract contract(TopicSpec topic, Scenario scenario, EffectiveSettings settings) {
+        OptionalLong maxRecordBytes = topic.existing() || settings.externalClients()
+                ? OptionalLong.empty()
+                : OptionalLong.of((long) scenario.workload().get(Workload.RECORD_SIZE) + WorkloadRecords.MAX_OVERHEAD_BYTES);
+        Map<String, String> initial = settings.topicConfigurations().getOrDefault(topic.name(), topic.config());
+        Duration maxAge = maxRecordAge(scenario);
         try {
-            List<Contract> byTopic = scenario.topics().stream()
-                    .map(topic -> contract(topic, scenario, effectiveConfig(topic, topicConfigurations)))
+            return configurations(initial, configChanges(topic, scenario)).stream()
+                    .map(config -> TopicGuarantees.of(topic.replicationFactor(), config, maxAge, maxRecordBytes))
                     .distinct()
-                    .toList();
-            // A run has one contract. Using the weakest would permit anomalies in topics that forbid them.
-            if (byTopic.size() > 1) {
-                throw new RunException(
-                        "the scenario's topics have different guarantees, but a run is checked against one contract: "
-                                + byTopic + "; run them as separate scenarios");
-            }
-            Contract weakest = byTopic.get(0);
-            for (Contract later : reconfigured(scenario, topicConfigurations)) {
-                weakest = weakest.orWeaker(later);
-            }
-            return weakest;
+                    .map(guarantees -> scenario.workload().contract(Racks.of(scenario), guarantees))
+                    .reduce(Contract::orWeaker)
+                    .orElseThrow()
+                    .withEligibleLeaderReplicas(settings.eligibleLeaderReplicas());
         } catch (ConfigException e) {
             throw new RunException("the scenario's client properties: " + e.getMessage(), e);
         }
     }
 
-    /** Returns the contracts that apply while faults have changed topic configurations. */
-    private static List<Contract> reconfigured(
-            Scenario scenario, Map<String, Map<String, String>> topicConfigurations) {
-        List<Contract> contracts = new ArrayList<>();
-        for (FaultSpec fault : scenario.faults()) {
-            if (fault.fault() instanceof ConfigFault change) {
-                for (TopicSpec topic : scenario.topics()) {
-                    if (change.topic().equals(Optional.of(topic.name()))) {
-                        Map<String, String> changed = new HashMap<>(effectiveConfig(topic, topicConfigurations));
-                        changed.putAll(change.settings());
-                        contracts.add(contract(topic, scenario, changed));
-                    }
-                }
-            }
-        }
-        return contracts;
-    }
-
-    private static Map<String, String> effectiveConfig(
-            TopicSpec topic, Map<String, Map<String, String>> topicConfigurations) {
-        return topicConfigurations.getOrDefault(topic.name(), topic.config());
-    }
-
-    private static Contract contract(TopicSpec topic, Scenario scenario, Map<String, String> settings) {
-        return scenario.workload()
-                .contract(Racks.of(scenario), TopicGuarantees.of(topic.replicationFactor(), settings));
-    }
-
     /**
-     * Returns the effective contract with the scenario's claimed fields replaced, or empty if nothing is claimed.
-     *
-     * @throws RunException if a field has an invalid value
+     * Returns the initial configuration, and those that result from one or two changes. Two suffice, because only
+     * retention depends on two settings: a limit, and a {@code cleanup.policy} that enables it.
      */
-    private static Optional<Contract> claimed(Contract effective, Map<String, String> claimed) {
-        if (claimed.isEmpty()) {
-            return Optional.empty();
-        }
-        ObjectNode fields = JsonNodeFactory.instance.objectNode();
-        claimed.forEach((field, value) -> {
-            if (value.equals("true") || value.equals("false")) {
-                fields.put(field, Boolean.parseBoolean(value));
-            } else if (value.matches("\\d{1,9}") && !field.equals("acks")) {
-                fields.put(field, Integer.parseInt(value));
-            } else {
-                fields.put(field, value);
+    private static List<Map<String, String>> configurations(
+            Map<String, String> initial, List<Map<String, String>> changes) {
+        List<Map<String, String>> configurations = new ArrayList<>(List.of(initial));
+        for (Map<String, String> first : changes) {
+            for (Map<String, String> second : changes) {
+                Map<String, String> changed = new HashMap<>(initial);
+                changed.putAll(first);
+                changed.putAll(second);
+                configurations.add(changed);
             }
-        });
+        }
+        return configurations;
+    }
+
+    /** Returns an upper bound of the age of the run's records, by any broker's clock. */
+    private static Duration maxRecordAge(Scenario scenario) {
+        return faults(scenario, ClockSkewFault.class)
+                .map(fault -> fault.by().abs())
+                .reduce(TopicGuarantees.DEFAULT_MAX_AGE, Duration::plus)
+                .plus(scenario.limits().time());
+    }
+
+    private static <F extends Fault> Stream<F> faults(Scenario scenario, Class<F> type) {
+        return scenario.faults().stream()
+                .map(FaultSpec::fault)
+                .filter(type::isInstance)
+                .map(type::cast);
+    }
+
+    private static Optional<ContractOverrides> claimed(Map<String, String> claim) {
         try {
-            return Optional.of(ContractJson.read(fields, effective));
+            return claim.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ContractOverrides.ofJson(ContractJson.parseFields(new TreeMap<>(claim))));
         } catch (IllegalArgumentException e) {
             throw new RunException("the scenario's claim: " + e.getMessage(), e);
         }

@@ -39,6 +39,11 @@ public interface RunListener {
         return scenario;
     }
 
+    /** Returns whether clients other than the workload's may write to the topics, with records of any size. */
+    default boolean hasExternalClients() {
+        return false;
+    }
+
     /** Returns whether to show live progress. Return false if another program or the user shares the terminal. */
     default boolean showsProgress() {
         return true;

@@ -211,27 +211,48 @@ final class RunTopics {
     Map<String, Map<String, String>> configurations(List<TopicSpec> topics) throws InterruptedException {
         Map<String, Map<String, String>> all = new HashMap<>();
         for (TopicSpec topic : topics) {
+            Map<String, String> entries = new HashMap<>(topic.config());
+            entries.putAll(configuration(topic.name()));
+            all.put(topic.name(), entries);
+        }
+        return all;
+    }
+
+    /** Returns a topic's effective configuration, which is empty if the cluster lacks DescribeConfigs. */
+    Map<String, String> configuration(String topic) throws InterruptedException {
+        return retry(
+                "the configuration of " + topic + " cannot be read",
+                broker -> describeConfigs(broker, ConfigResource.Type.TOPIC, topic));
+    }
+
+    /** Returns the first broker's effective configuration, which is empty if the broker does not report it. */
+    Map<String, String> brokerConfiguration() {
+        try (BrokerConnection broker = brokers.connect(1, RESPONSE_TIMEOUT)) {
+            return describeConfigs(broker, ConfigResource.Type.BROKER, Integer.toString(brokers.nodeId(1)));
+        } catch (IOException | ApiException e) {
+            return Map.of();
+        }
+    }
+
+    private static Map<String, String> describeConfigs(BrokerConnection broker, ConfigResource.Type type, String name)
+            throws IOException {
+        Map<String, String> entries = new HashMap<>();
+        if (broker.apis().contains(ApiKeys.DESCRIBE_CONFIGS)) {
             var resource = new DescribeConfigsResource()
-                    .setResourceType(ConfigResource.Type.TOPIC.id())
-                    .setResourceName(topic.name())
+                    .setResourceType(type.id())
+                    .setResourceName(name)
                     .setConfigurationKeys(null);
             var request = new DescribeConfigsRequest.Builder(
                     new DescribeConfigsRequestData().setResources(List.of(resource)));
-            all.put(topic.name(), retry("the configuration of " + topic.name() + " cannot be read", broker -> {
-                Map<String, String> entries = new HashMap<>(topic.config());
-                if (broker.apis().contains(ApiKeys.DESCRIBE_CONFIGS)) {
-                    var response = broker.send(request, DescribeConfigsResponse.class);
-                    for (var result : response.data().results()) {
-                        require(result.errorCode(), result.errorMessage());
-                        result.configs().stream()
-                                .filter(entry -> entry.value() != null)
-                                .forEach(entry -> entries.put(entry.name(), entry.value()));
-                    }
-                }
-                return entries;
-            }));
+            var response = broker.send(request, DescribeConfigsResponse.class);
+            for (var result : response.data().results()) {
+                require(result.errorCode(), result.errorMessage());
+                result.configs().stream()
+                        .filter(entry -> entry.value() != null)
+                        .forEach(entry -> entries.put(entry.name(), entry.value()));
+            }
         }
-        return all;
+        return entries;
     }
 
     /** Returns the partitions that every broker reports as missing; none if any broker does not respond. */

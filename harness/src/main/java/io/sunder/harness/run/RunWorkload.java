@@ -1,9 +1,8 @@
 package io.sunder.harness.run;
 
-import io.sunder.harness.fault.ConfigFault;
-import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
@@ -11,19 +10,19 @@ import io.sunder.workloads.workload.RunningWorkload.BrokerAddress;
 import io.sunder.workloads.workload.RunningWorkload.ClusterAddresses;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /** Derives the workload's settings and addresses from a scenario. */
 final class RunWorkload {
-    /** Small enough that each record key gets many values within a few seconds. */
-    private static final int COMPACTED_TOPIC_KEYS = 50;
+    private static final String CLEANUP_POLICY = "cleanup.policy";
 
     private RunWorkload() {}
 
@@ -47,17 +46,9 @@ final class RunWorkload {
         }
     }
 
-    /** Returns the workload's settings. Record keys are enabled for compacted topics, which require them. */
-    static WorkloadSettings settings(Scenario scenario) {
-        WorkloadSettings configured = scenario.workload();
-        return configured.get(Workload.RECORD_KEYS) == 0 && compacts(scenario)
-                ? configured.with(Workload.RECORD_KEYS, COMPACTED_TOPIC_KEYS)
-                : configured;
-    }
-
     /** Returns the settings with security properties added. The workload's own client properties take precedence. */
     static WorkloadSettings settings(Scenario scenario, Map<String, String> security) {
-        WorkloadSettings settings = settings(scenario);
+        WorkloadSettings settings = scenario.workload();
         for (var clients : List.of(Workload.PRODUCER, Workload.CONSUMER)) {
             Map<String, String> properties = new HashMap<>(security);
             properties.putAll(settings.get(clients));
@@ -66,19 +57,20 @@ final class RunWorkload {
         return settings;
     }
 
-    private static boolean compacts(Scenario scenario) {
-        List<Map<String, String>> settings = new ArrayList<>();
-        settings.add(scenario.cluster().properties());
-        scenario.topics().forEach(topic -> settings.add(topic.config()));
-        for (FaultSpec spec : scenario.faults()) {
-            if (spec.fault() instanceof ConfigFault config && config.topic().isPresent()) {
-                settings.add(config.settings());
+    private static boolean isCompacted(TopicSpec topic, Scenario scenario) {
+        Map<String, String> initial = new HashMap<>(topic.config());
+        // A property can be set for one broker only, as in log.cleanup.policy@2.
+        scenario.cluster().properties().forEach((name, value) -> {
+            if (name.startsWith("log.cleanup.policy") && isCompact(value)) {
+                initial.putIfAbsent(CLEANUP_POLICY, value);
             }
-        }
-        return settings.stream()
-                .flatMap(map -> map.entrySet().stream())
-                .anyMatch(setting -> setting.getKey().endsWith("cleanup.policy")
-                        && setting.getValue().toLowerCase(Locale.ROOT).contains("compact"));
+        });
+        return Stream.concat(Stream.of(initial), RunHeader.configChanges(topic, scenario).stream())
+                .anyMatch(settings -> isCompact(settings.getOrDefault(CLEANUP_POLICY, "")));
+    }
+
+    private static boolean isCompact(String policy) {
+        return policy.toLowerCase(Locale.ROOT).contains("compact");
     }
 
     /**
@@ -100,6 +92,11 @@ final class RunWorkload {
                         .sorted(Map.Entry.comparingByKey())
                         .map(broker ->
                                 new BrokerAddress(broker.getKey(), broker.getValue(), racks.get(broker.getKey() - 1)))
-                        .toList());
+                        .toList(),
+                Map.of(),
+                scenario.topics().stream()
+                        .filter(topic -> isCompacted(topic, scenario))
+                        .map(TopicSpec::name)
+                        .collect(Collectors.toSet()));
     }
 }

@@ -135,7 +135,7 @@ public final class ScenarioRun {
                 || scenario.faults().stream().anyMatch(spec -> spec.fault() instanceof CommandFault));
         try (ClusterAdmin admin = new ClusterAdmin(bed.brokers());
                 Observer observer = new Observer(bed.brokers(), target.recoveryCriterion(), watched, clock::nanoTime)) {
-            HistoryHeader header = prepare(bed, admin, topics, observer, directory);
+            HistoryHeader header = prepare(bed, admin, topics, observer, directory, listener);
             try (RunClients clients = new RunClients(context(directory));
                     RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
                 ServerLogs logs = recordClusterState(bed, observer, journal, directory);
@@ -152,7 +152,7 @@ public final class ScenarioRun {
 
     /** Creates the topics, and reads the cluster's capabilities and effective settings. */
     private HistoryHeader prepare(
-            TestBed bed, ClusterAdmin admin, RunTopics topics, Observer observer, RunDirectory directory)
+            TestBed bed, ClusterAdmin admin, RunTopics topics, Observer observer, RunDirectory directory, RunListener listener)
             throws InterruptedException {
         Target target = bed.cluster().target();
 
@@ -175,7 +175,12 @@ public final class ScenarioRun {
         Map<String, Map<String, String>> configurations = topics.configurations(scenario.topics());
         boolean eligibleLeaders = target.alwaysKeepsEligibleLeaders()
                 || (admin.supports(ApiKeys.UPDATE_FEATURES) && admin.hasEligibleLeaderReplicas());
-        return RunHeader.of(actual, directory, configurations, eligibleLeaders);
+        List<TopicSpec> internal = InternalTopics.describe(scenario.workload().kind().coordinatorTopics(), view, topics);
+        return RunHeader.of(
+                actual,
+                directory,
+                new RunHeader.EffectiveSettings(
+                        configurations, internal, eligibleLeaders, listener.hasExternalClients()));
     }
 
     /** Starts recording leaders, ISRs, replica offsets and server logs in the background. */

@@ -76,7 +76,7 @@ public record TopicSpec(
     }
 
     /**
-     * Parses the {@code topics} of a scenario, and checks that they fit the cluster and have the same guarantees.
+     * Parses the {@code topics} of a scenario, and checks that they fit the cluster.
      *
      * @param root the entire scenario
      * @param list the topics; if empty, a default topic is used
@@ -92,9 +92,7 @@ public record TopicSpec(
             if (!names.add(topic.name())) {
                 throw item.error("the topic '" + topic.name() + "' appears twice");
             }
-            if (!topics.isEmpty()) {
-                topic.requireSameGuarantees(topics.get(0), cluster, item);
-            }
+            topic.requireValidGuarantees(cluster, item);
             topics.add(topic);
         }
         if (topics.isEmpty()) {
@@ -163,21 +161,8 @@ public record TopicSpec(
         return this;
     }
 
-    /** A run is checked against one contract. The weakest of several would hide violations in the other topics. */
-    private void requireSameGuarantees(TopicSpec first, ClusterSettings cluster, YamlValue at) {
-        Optional<String> difference;
-        try {
-            difference = first.guarantees(cluster).differenceFrom(guarantees(cluster));
-        } catch (IllegalArgumentException e) {
-            throw at.error(e.getMessage());
-        }
-        difference.ifPresent(found -> {
-            throw at.error("the topics '" + first.name + "' and '" + name + "' have different guarantees (" + found
-                    + "), but a run is checked against one contract; use separate scenarios");
-        });
-    }
-
-    private TopicGuarantees guarantees(ClusterSettings cluster) {
+    /** Rejects a malformed value in a setting that determines the contract. */
+    private void requireValidGuarantees(ClusterSettings cluster, YamlValue at) {
         Map<String, String> effective = new HashMap<>();
         INHERITED.forEach((property, topicSetting) -> {
             String value = cluster.properties().get(property);
@@ -186,6 +171,10 @@ public record TopicSpec(
             }
         });
         effective.putAll(config);
-        return TopicGuarantees.of(replicationFactor, effective);
+        try {
+            TopicGuarantees.of(replicationFactor, effective);
+        } catch (IllegalArgumentException e) {
+            throw at.error(e.getMessage());
+        }
     }
 }

@@ -152,6 +152,11 @@ public final class UpListener implements RunListener, AutoCloseable {
     }
 
     @Override
+    public boolean hasExternalClients() {
+        return true;
+    }
+
+    @Override
     public boolean isOver(Duration elapsed) {
         LiveRun live = parts.orElseThrow().live();
         if (!pastLimit

@@ -7,11 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.Contract.CleanupPolicy;
+import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.Contract.RetentionLimits;
 import io.sunder.histories.history.HistoryHeader;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +27,8 @@ class RunHeaderTest {
     private Path store;
 
     private boolean keepsEligibleLeaders = true;
+    private boolean externalClients;
+    private List<TopicSpec> internalTopics = List.of();
 
     private HistoryHeader header(String yaml) {
         return header(yaml, Map.of());
@@ -28,7 +37,7 @@ class RunHeaderTest {
     private HistoryHeader header(String yaml, Map<String, Map<String, String>> topicConfigurations) {
         Scenario scenario = ScenarioFile.parse("s.yaml", "name: s\n" + yaml);
         RunDirectory directory = RunDirectory.create(store, "s", Instant.EPOCH);
-        return RunHeader.of(scenario, directory, topicConfigurations, keepsEligibleLeaders);
+        return RunHeader.of(scenario, directory, new RunHeader.EffectiveSettings(topicConfigurations, internalTopics, keepsEligibleLeaders, externalClients));
     }
 
     @Test
@@ -65,15 +74,89 @@ class RunHeaderTest {
     }
 
     @Test
-    void rejectsTopicsWithDifferentGuarantees() {
+    void eachTopicHasItsOwnContract() {
         Map<String, Map<String, String>> inForce = Map.of(
                 "orders", Map.of("min.insync.replicas", "2"),
                 "audit", Map.of("min.insync.replicas", "2", "unclean.leader.election.enable", "true"));
 
-        RunException error =
-                assertThrows(RunException.class, () -> header("topics: [{name: orders}, {name: audit}]", inForce));
+        HistoryHeader header = header("topics: [{name: orders}, {name: audit, replication-factor: 2}]", inForce);
+        assertFalse(header.judgedBy("orders-0").uncleanLeaderElection());
+        assertEquals(
+                "unclean-leader-election=true, replication-factor=2",
+                header.topics().get(1).contract().describe());
+    }
 
-        assertTrue(error.getMessage().contains("have different guarantees"), error.getMessage());
+    @Test
+    void aClaimAppliesToEveryTopic() {
+        HistoryHeader header = header("""
+                topics: [{name: a, config: {min.insync.replicas: 2}}, {name: b, config: {cleanup.policy: compact}}]
+                claim: {min-insync-replicas: 2}
+                """);
+        assertEquals(1, header.contract("b-0").minInsyncReplicas());
+        assertEquals(2, header.judgedBy("b-0").minInsyncReplicas());
+        assertEquals(CleanupPolicy.COMPACT, header.judgedBy("b-0").cleanupPolicy());
+    }
+
+    @Test
+    void aConfigFaultWeakensOnlyItsOwnTopic() {
+        HistoryHeader header = header("""
+                topics: [{name: a, config: {retention.bytes: 9000}}, {name: b}]
+                faults:
+                  - {at: 1s, config: {topic: a, set: {retention.bytes: 5000, retention.ms: -1}}}
+                  - {at: 2s, config: {topic: a, set: {unclean.leader.election.enable: "true"}}}
+                """);
+        assertEquals(
+                Optional.of(new RetentionLimits(604_800_000, 5000, 258)),
+                header.judgedBy("a-0").retentionLimits());
+        assertTrue(header.judgedBy("a-0").uncleanLeaderElection());
+        assertFalse(header.judgedBy("b-0").uncleanLeaderElection());
+        assertEquals(RecordRetention.UNLIMITED, header.judgedBy("b-0").retention());
+    }
+
+    @Test
+    void twoConfigFaultsCanEnableRetentionTogether() {
+        HistoryHeader header = header("""
+                topics: [{name: a, config: {cleanup.policy: compact}}]
+                faults:
+                  - {at: 1s, config: {topic: a, set: {retention.ms: 100}}}
+                  - {at: 2s, config: {topic: a, set: {cleanup.policy: delete}}}
+                """);
+        assertEquals(100, header.contract().retentionLimits().orElseThrow().retentionMs());
+    }
+
+    @Test
+    void aClockThatIsFarAheadMakesTheDefaultRetentionEffective() {
+        String skew = "faults: [{at: 1s, clock-skew: {nodes: 1, by: %s}}]";
+        assertEquals(RecordRetention.UNLIMITED, header(skew.formatted("10m")).contract().retention());
+        assertEquals(RecordRetention.LIMITED, header(skew.formatted("12000m")).contract().retention());
+    }
+
+    @Test
+    void recordsOfOtherClientsMayBeAsLargeAsTheTopicAllows() {
+        externalClients = true;
+        HistoryHeader header = header("topics: [{name: a, config: {retention.bytes: 9, max.message.bytes: 7000}}]");
+        assertEquals(7000, header.contract().retentionLimits().orElseThrow().maxRecordBytes());
+    }
+
+    @Test
+    void internalTopicsHaveTheSettingsWithWhichTheBrokerCreatesThem() {
+        Map<String, String> broker = Map.of(
+                "offsets.topic.replication.factor", "2",
+                "unclean.leader.election.enable", "true",
+                "transaction.state.log.replication.factor", "5",
+                "transaction.state.log.min.isr", "4");
+        internalTopics = List.of(
+                InternalTopics.toBeCreated("__consumer_offsets", broker).orElseThrow(),
+                InternalTopics.toBeCreated("__transaction_state", broker).orElseThrow());
+        HistoryHeader header = header("workload: {name: txn}");
+
+        Contract offsets = header.judgedBy("__consumer_offsets-0");
+        assertEquals(List.of(2, 1), List.of(offsets.replicationFactor(), offsets.minInsyncReplicas()));
+        assertTrue(offsets.uncleanLeaderElection());
+        Contract transactions = header.judgedBy("__transaction_state-7");
+        assertEquals(List.of(5, 4), List.of(transactions.replicationFactor(), transactions.minInsyncReplicas()));
+        assertFalse(transactions.uncleanLeaderElection());
+        assertEquals(Optional.empty(), InternalTopics.toBeCreated("__consumer_offsets", Map.of()));
     }
 
     @Test

@@ -16,7 +16,6 @@ import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import io.sunder.workloads.workload.RunningWorkload.BrokerAddress;
 import io.sunder.workloads.workload.RunningWorkload.ClusterAddresses;
-import io.sunder.workloads.workload.Workload;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +67,13 @@ class RunWorkloadTest {
     }
 
     @Test
+    void aPlainTopicBesideACompactedOneGetsNoKeys() {
+        Scenario scenario = of("topics: [{name: views}, {name: counts, config: {cleanup.policy: compact}}]");
+        assertEquals(0, keys(scenario, "views"));
+        assertEquals(50, keys(scenario, "counts"));
+    }
+
+    @Test
     void theContractReflectsGroupsFollowerReadsAndTheWeakestProducer() {
         assertEquals(Assignment.SUBSCRIBE, contract("{name: group}").assignment());
         assertEquals(Assignment.ASSIGN, contract("{name: log}").assignment());
@@ -86,7 +92,11 @@ class RunWorkloadTest {
     }
 
     private static int keys(Scenario scenario) {
-        return RunWorkload.settings(scenario).get(Workload.RECORD_KEYS);
+        return keys(scenario, "orders");
+    }
+
+    private static int keys(Scenario scenario, String topic) {
+        return RunWorkload.addresses(scenario, "127.0.0.1:1", Map.of()).recordKeys(topic, scenario.workload());
     }
 
     private static Scenario of(String text) {

@@ -159,8 +159,6 @@ class ScenarioFileTest {
             "name: x\\nfaults: [{at: 1s, delay: {link: 2>1, latancy: 3s}}]" | unknown key 'latancy' for delay; did you mean 'latency'? known here: direction, from, jitter, latency, link, links, node, to
             "name: x\\nfaults: [{at: 1s, cut: {from: clients, to: 1}}]"    | minority or majority, or client, was expected
             "name: x\\ntopics: [{name: a}, {name: a}]"                     | the topic 'a' appears twice
-            "name: x\\ntopics: [{name: a, config: {min.insync.replicas: 2}}, {name: b}]" | s.yaml:2:55: scenario.topics[1]: the topics 'a' and 'b' have different guarantees (min-insync-replicas 2 and 1)
-            "name: x\\ntopics: [{name: a}, {name: b, replication-factor: 1}]" | (replication-factor 3 and 1)
             "name: x\\ntopics: [{name: a}, {name: b, config: {retention.ms: soon}}]" | retention.ms must be an integer, but is 'soon'
             "name: x\\nfaults: [{at: 1s, after: f2, kill: 1}]"              | s.yaml:2:10: scenario.faults[0]: several start conditions: [at, after]; one was expected
             "name: x\\nfaults: [{at: 1s, within: 2s, kill: 1}]"             | s.yaml:2:27: scenario.faults[0].within: applies only to 'after' and 'when'

@@ -6,12 +6,13 @@ import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.Contract.RetentionLimits;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -42,37 +43,52 @@ public final class EffectiveContract {
      * @param minInsyncReplicas {@code min.insync.replicas}, capped at the replication factor
      * @param uncleanLeaderElection the value of {@code unclean.leader.election.enable}
      * @param cleanupPolicy {@code COMPACT} if {@code cleanup.policy} contains compact
-     * @param retention {@code LIMITED} if records may be deleted during a run
+     * @param retention the retention settings, or empty if they delete no record during the run
      */
     public record TopicGuarantees(
             int replicationFactor,
             int minInsyncReplicas,
             boolean uncleanLeaderElection,
             CleanupPolicy cleanupPolicy,
-            RecordRetention retention) {
-        /** Runs are much shorter than this, so such a {@code retention.ms} deletes none of their records. */
-        private static final long UNLIMITED_FROM_MS = Duration.ofDays(1).toMillis();
+            Optional<RetentionLimits> retention) {
+        /** The assumed maximum age of a record in a run without a time limit. */
+        public static final Duration DEFAULT_MAX_AGE = Duration.ofDays(1);
 
-        private static final long KAFKA_DEFAULT_RETENTION_MS =
-                Duration.ofDays(7).toMillis();
+        private static final long KAFKA_DEFAULT_RETENTION_MS = Duration.ofDays(7).toMillis();
 
         /**
-         * Reads a topic's configuration. Absent properties have Kafka's defaults.
+         * Reads a topic's configuration, for records of any size and at most {@link #DEFAULT_MAX_AGE}.
          *
          * @throws IllegalArgumentException if a numeric property is malformed
          */
         public static TopicGuarantees of(int replicationFactor, Map<String, String> config) {
+            return of(replicationFactor, config, DEFAULT_MAX_AGE, OptionalLong.empty());
+        }
+
+        /**
+         * Reads a topic's configuration. Absent properties have Kafka's defaults.
+         *
+         * @param maxAge the maximum age of the run's records, by any broker's clock
+         * @param maxRecordBytes the maximum size of a record in the log; if empty, {@code max.message.bytes}
+         * @throws IllegalArgumentException if a numeric property is malformed
+         */
+        public static TopicGuarantees of(
+                int replicationFactor, Map<String, String> config, Duration maxAge, OptionalLong maxRecordBytes) {
             long minInsync = number(config, "min.insync.replicas", 1);
             String cleanup = config.getOrDefault("cleanup.policy", "delete").toLowerCase(Locale.ROOT);
-            long retentionMs = number(config, "retention.ms", KAFKA_DEFAULT_RETENTION_MS);
-            boolean kept =
-                    number(config, "retention.bytes", -1) < 0 && (retentionMs < 0 || retentionMs >= UNLIMITED_FROM_MS);
+            long maxMessageBytes = number(config, "max.message.bytes", RetentionLimits.DEFAULT_MAX_RECORD_BYTES);
+            RetentionLimits limits = new RetentionLimits(
+                    number(config, "retention.ms", KAFKA_DEFAULT_RETENTION_MS),
+                    number(config, "retention.bytes", RetentionLimits.NO_LIMIT),
+                    maxRecordBytes.orElse(Math.max(1, maxMessageBytes)));
+            boolean expires = limits.retentionMs() >= 0 && limits.retentionMs() < maxAge.toMillis();
+            boolean deletes = cleanup.contains("delete") && (expires || limits.retentionBytes() >= 0);
             return new TopicGuarantees(
                     replicationFactor,
                     (int) Math.max(1, Math.min(minInsync, replicationFactor)),
                     Boolean.parseBoolean(config.getOrDefault("unclean.leader.election.enable", "false")),
                     cleanup.contains("compact") ? CleanupPolicy.COMPACT : CleanupPolicy.DELETE,
-                    kept || !cleanup.contains("delete") ? RecordRetention.UNLIMITED : RecordRetention.LIMITED);
+                    deletes ? Optional.of(limits) : Optional.empty());
         }
 
         private static long number(Map<String, String> config, String property, long kafkaDefault) {
@@ -86,32 +102,6 @@ public final class EffectiveContract {
                 throw new IllegalArgumentException(
                         "topic configuration " + property + " must be an integer, but is '" + text + "'", e);
             }
-        }
-
-        /**
-         * Describes the first guarantee in which another topic differs. All topics of a run must have the same
-         * guarantees.
-         *
-         * @return for example {@code min-insync-replicas 2 and 1}, or empty if there is no difference
-         */
-        public Optional<String> differenceFrom(TopicGuarantees other) {
-            Map<String, Object> others = other.byName();
-            return byName().entrySet().stream()
-                    .filter(guarantee -> !guarantee.getValue().equals(others.get(guarantee.getKey())))
-                    .map(guarantee ->
-                            guarantee.getKey() + " " + guarantee.getValue() + " and " + others.get(guarantee.getKey()))
-                    .findFirst();
-        }
-
-        /** Returns the guarantees under the names used in claims and verdicts. */
-        private Map<String, Object> byName() {
-            Map<String, Object> guarantees = new LinkedHashMap<>();
-            guarantees.put("replication-factor", replicationFactor);
-            guarantees.put("min-insync-replicas", minInsyncReplicas);
-            guarantees.put("unclean-leader-election", uncleanLeaderElection);
-            guarantees.put("cleanup-policy", cleanupPolicy.json());
-            guarantees.put("retention", retention.json());
-            return guarantees;
         }
     }
 
@@ -137,11 +127,18 @@ public final class EffectiveContract {
                 topic.minInsyncReplicas(),
                 topic.replicationFactor(),
                 topic.cleanupPolicy(),
-                topic.retention(),
+                topic.retention().isPresent() ? RecordRetention.LIMITED : RecordRetention.UNLIMITED,
                 assignment,
                 !consumerConfig.getString(ConsumerConfig.CLIENT_RACK_CONFIG).isBlank(),
                 producerConfig.getInt(ProducerConfig.RETRIES_CONFIG) > 0,
-                true);
+                true,
+                topic.retention());
+    }
+
+    /** Returns whether a producer with these properties is effectively idempotent. */
+    static boolean isIdempotent(Map<String, Object> producer) {
+        return new ProducerConfig(complete(producer, PRODUCER_SERIALIZERS))
+                .getBoolean(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG);
     }
 
     /** Makes {@code acks} and idempotence explicit, for client libraries whose defaults differ from Kafka's. */

@@ -1,12 +1,10 @@
 package io.sunder.workloads.client;
 
-import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
 import io.sunder.workloads.client.ClientErrors.Attempts;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -54,7 +52,7 @@ public final class ProducerSession {
      * @param records the partitions to write, which must be a prefix of the recording's partitions
      * @param processes the maximum number of sends in flight
      * @param attemptsOnceQueued {@link Attempts#ONE} if the producer does not retry, otherwise {@link Attempts#SEVERAL}
-     * @param acks the producer's acks setting, if it must be recorded with each send
+     * @param info the producer's number and settings, which are recorded with each send
      */
     ProducerSession(
             ProducerClient producer,
@@ -62,12 +60,12 @@ public final class ProducerSession {
             WorkloadRecords records,
             int processes,
             Attempts attemptsOnceQueued,
-            Optional<Acks> acks) {
+            ProducerInfo info) {
         this.producer = producer;
         this.recording = recording;
         this.records = records;
         this.attemptsOnceQueued = attemptsOnceQueued;
-        this.info = new ProducerInfo(recording.newProducer(), acks);
+        this.info = info;
         this.idle = new ArrayBlockingQueue<>(processes);
         this.inFlightByPartition = new AtomicIntegerArray(records.count());
         // Rounded up, so that an idle process always finds a partition below its share.

@@ -1,6 +1,7 @@
 package io.sunder.workloads.client;
 
 import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
 import io.sunder.workloads.client.ClientErrors.Attempts;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import java.util.Map;
@@ -107,7 +108,11 @@ public final class RecordedClients {
                 ClientDefaults.producer(bootstrapServers, id("producer"), producerProperties, acks);
         Object retries = properties.getOrDefault(ProducerConfig.RETRIES_CONFIG, Integer.MAX_VALUE);
         Attempts attempts = "0".equals(retries.toString().trim()) ? Attempts.ONE : Attempts.SEVERAL;
-        return new ProducerSession(kafka.producer(properties), recording, written, inFlight, attempts, acks);
+        ProducerClient producer = kafka.producer(properties);
+        // Any acks setting but "all" silently disables idempotence, so producers that differ in one differ in both.
+        ProducerInfo info = new ProducerInfo(
+                recording.newProducer(), acks, acks.map(any -> EffectiveContract.isIdempotent(properties)));
+        return new ProducerSession(producer, recording, written, inFlight, attempts, info);
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -23,6 +24,12 @@ import org.jspecify.annotations.Nullable;
  * a value that was sent.
  */
 public final class WorkloadRecords {
+    /**
+     * The maximum size of a record in the log, excluding its value: 61 bytes for a batch of its own, 21 for the record's
+     * fields, 12 for its key, and 64 for the framing of a compression codec. A transaction marker is smaller.
+     */
+    public static final int MAX_OVERHEAD_BYTES = 158;
+
     private record PartitionEntry(TopicPartition partition, String name, List<String> recordKeys) {}
 
     private final List<PartitionEntry> entries;
@@ -38,10 +45,17 @@ public final class WorkloadRecords {
      * @param recordSize the size of a record's value in bytes, at least 8
      */
     public WorkloadRecords(List<TopicPartition> partitions, int recordKeys, int recordSize) {
+        this(partitions, topic -> recordKeys, recordSize);
+    }
+
+    /** Creates the mapping for topics that differ in their number of distinct record keys. */
+    public WorkloadRecords(List<TopicPartition> partitions, ToIntFunction<String> recordKeys, int recordSize) {
         this(
                 partitions.stream()
                         .map(partition -> new PartitionEntry(
-                                partition, partition.toString(), recordKeys(partition, partitions, recordKeys)))
+                                partition,
+                                partition.toString(),
+                                recordKeys(partition, partitions, recordKeys.applyAsInt(partition.topic()))))
                         .toList(),
                 recordSize,
                 Map.of());

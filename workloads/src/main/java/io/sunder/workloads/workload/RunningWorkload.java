@@ -36,6 +36,9 @@ public final class RunningWorkload implements AutoCloseable {
     /** Keeps values short enough to read easily. */
     private static final int FIRST_VALUE_BELOW = 1_000_000;
 
+    /** Small enough that each record key gets many values within a few seconds. */
+    private static final int COMPACTED_TOPIC_KEYS = 50;
+
     private static final int VALUE_STREAM = -1;
 
     private static final Duration REPLICA_FETCH_TIMEOUT = Duration.ofSeconds(2);
@@ -61,24 +64,33 @@ public final class RunningWorkload implements AutoCloseable {
      * @param partitions all partitions of the workload's topics, grouped by topic; they must exist
      * @param brokers the brokers whose local logs are read during the run and in full at the end
      * @param firstOffsets the end offset of each partition before the run
+     * @param compactedTopics the topics that are compacted at some time in the run, and so reject records without a key
      */
     public record ClusterAddresses(
             String bootstrapServers,
             List<TopicPartition> partitions,
             List<BrokerAddress> brokers,
-            Map<String, Long> firstOffsets) {
-        /** Creates addresses for empty partitions. */
+            Map<String, Long> firstOffsets,
+            Set<String> compactedTopics) {
+        /** Creates addresses for empty partitions that are not compacted. */
         public ClusterAddresses(String bootstrapServers, List<TopicPartition> partitions, List<BrokerAddress> brokers) {
-            this(bootstrapServers, partitions, brokers, Map.of());
+            this(bootstrapServers, partitions, brokers, Map.of(), Set.of());
         }
 
         public ClusterAddresses from(Map<String, Long> offsets) {
-            return new ClusterAddresses(bootstrapServers, partitions, brokers, offsets);
+            return new ClusterAddresses(bootstrapServers, partitions, brokers, offsets, compactedTopics);
         }
 
         public ClusterAddresses {
             partitions = List.copyOf(partitions);
             brokers = List.copyOf(brokers);
+            compactedTopics = Set.copyOf(compactedTopics);
+        }
+
+        /** Returns the number of distinct record keys in a topic: as configured, or none unless it needs them. */
+        public int recordKeys(String topic, WorkloadSettings settings) {
+            int configured = settings.get(Workload.RECORD_KEYS);
+            return configured == 0 && compactedTopics.contains(topic) ? COMPACTED_TOPIC_KEYS : configured;
         }
     }
 
@@ -95,7 +107,9 @@ public final class RunningWorkload implements AutoCloseable {
             Clock clock) {
         this.clock = clock;
         WorkloadRecords records = new WorkloadRecords(
-                        cluster.partitions(), settings.get(Workload.RECORD_KEYS), settings.get(Workload.RECORD_SIZE))
+                        cluster.partitions(),
+                        topic -> cluster.recordKeys(topic, settings),
+                        settings.get(Workload.RECORD_SIZE))
                 .from(cluster.firstOffsets());
         this.recording = new Recording(history, records);
         this.clients = new RecordedClients(

@@ -55,7 +55,7 @@ public abstract class Workload {
             "a list of `acks` values, assigned to producers round-robin");
 
     public static final Setting<Integer> RECORD_KEYS = Setting.numberOrNone(
-            "record-keys", 1_000_000, "number of distinct record keys; default: none, or 50 if a topic is compacted");
+            "record-keys", 1_000_000, "number of distinct record keys; default: none, or 50 in a compacted topic");
 
     public static final Setting<String> CLIENT = Setting.text(
             "client",

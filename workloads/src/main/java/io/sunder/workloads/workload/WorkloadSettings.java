@@ -73,7 +73,7 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
 
     /**
      * Returns the effective contract on a topic. If producers differ in acks, it is that of the weakest, and each send
-     * event records its own acks.
+     * event records its own acks and idempotence.
      *
      * @param racks the rack of each broker, or an empty string if it has none
      * @throws org.apache.kafka.common.config.ConfigException if kafka-clients rejects the client properties

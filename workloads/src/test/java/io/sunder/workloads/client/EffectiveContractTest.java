@@ -11,6 +11,7 @@ import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.Contract.RetentionLimits;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import java.util.HashMap;
 import java.util.Map;
@@ -100,13 +101,21 @@ class EffectiveContractTest {
     }
 
     @Test
-    void describesHowTwoTopicsDiffer() {
-        assertEquals(Optional.empty(), STRICT.differenceFrom(topic(3, "min.insync.replicas=2 retention.ms=-1")));
+    void recordsTheRetentionSettings() {
         assertEquals(
-                Optional.of("min-insync-replicas 2 and 1"), STRICT.differenceFrom(topic(3, "cleanup.policy=compact")));
+                Optional.of(new RetentionLimits(604_800_000, 4096, 1_048_588)),
+                contract(Map.of(), Map.of(), topic(3, "retention.bytes=4096")).retentionLimits());
         assertEquals(
-                Optional.of("retention unlimited and limited"),
-                STRICT.differenceFrom(topic(3, "min.insync.replicas=2 retention.ms=1")));
+                Optional.of(new RetentionLimits(500, -1, 9000)),
+                topic(3, "retention.ms=500 max.message.bytes=9000").retention());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ALL, true", "LEADER, false", "NONE, false"})
+    void idempotenceFollowsTheAcksOfOneProducer(Acks acks, boolean idempotent) {
+        assertEquals(
+                idempotent,
+                EffectiveContract.isIdempotent(ClientDefaults.producer("127.0.0.1:1", "p", Map.of(), Optional.of(acks))));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
 import io.sunder.workloads.client.ClientErrors.Attempts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -91,7 +92,7 @@ class ProducerSessionTest {
                 keyed,
                 1,
                 Attempts.SEVERAL,
-                Optional.empty());
+                new ProducerInfo(0, Optional.empty()));
         send(session, 1, 5);
         assertEquals("[\"user-4\"]", run.events().get(0).get("record-keys").toString());
         assertEquals("user-4", new String(producer.history().get(0).key(), StandardCharsets.UTF_8));
@@ -319,15 +320,16 @@ class ProducerSessionTest {
 
     private ProducerSession session(int processes, Attempts attempts) {
         return new ProducerSession(
-                ProducerClient.of(producer), recording, records, processes, attempts, Optional.empty());
+                ProducerClient.of(producer), recording, records, processes, attempts, new ProducerInfo(recording.newProducer(), Optional.empty()));
     }
 
     @Test
     void eachSendRecordsItsAcksIfProducersDiffer() throws InterruptedException {
         ProducerSession session = new ProducerSession(
-                ProducerClient.of(producer), recording, records, 1, Attempts.SEVERAL, Optional.of(Acks.LEADER));
+                ProducerClient.of(producer), recording, records, 1, Attempts.SEVERAL, new ProducerInfo(0, Optional.of(Acks.LEADER), Optional.of(false)));
         send(session, 0, 5);
         assertEquals("1", run.events().get(0).get("acks").asString());
+        assertEquals("false", run.events().get(0).get("idempotence").toString());
     }
 
     @Test

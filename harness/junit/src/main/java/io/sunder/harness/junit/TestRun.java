@@ -88,6 +88,11 @@ final class TestRun implements RunListener, AutoCloseable {
     }
 
     @Override
+    public boolean hasExternalClients() {
+        return true;
+    }
+
+    @Override
     public boolean isOver(Duration elapsed) {
         if (!historyRequested) {
             return false;
