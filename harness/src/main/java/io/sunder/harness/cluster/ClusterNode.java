@@ -4,6 +4,7 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
+import io.sunder.histories.history.ExitCause;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,8 @@ public abstract class ClusterNode {
 
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+    private static final int MAX_SIGNAL = 64;
+    private static final long MIN_FREE_BYTES = 2 << 20;
 
     /** The state of a node's process. A running node does not necessarily serve requests. */
     public enum NodeState {
@@ -76,6 +79,7 @@ public abstract class ClusterNode {
     private final List<Target> targets;
     private final Optional<? extends NodeDisk> disk;
     private final boolean adjustableClock;
+    private final IncarnationEvents events = new IncarnationEvents(this::exit);
     private volatile Target target;
     private volatile int startCount;
     private volatile long logSizeAtStart;
@@ -118,7 +122,19 @@ public abstract class ClusterNode {
 
     /** Describes an exit status for messages. */
     protected String describeExit(int status) {
-        return status > 128 ? "was terminated by signal " + (status - 128) : "exited with code " + status;
+        return status > 128 && status <= 128 + MAX_SIGNAL
+                ? "was terminated by signal " + (status - 128)
+                : "exited with code " + status;
+    }
+
+    /** Returns a problem of the machine that explains why the process has exited, such as a full disk. */
+    protected Optional<ExitCause> machineProblem() {
+        return Optional.empty();
+    }
+
+    /** Returns whether the file system of a directory is too full for a node to write to it. */
+    protected static boolean isFull(Path directory) {
+        return directory.toFile().getTotalSpace() > 0 && directory.toFile().getUsableSpace() < MIN_FREE_BYTES;
     }
 
     /** Waits until the log contains all output of the exited process. */
@@ -150,6 +166,11 @@ public abstract class ClusterNode {
         return files;
     }
 
+    /** Returns the source of this node's start and exit events. */
+    public final IncarnationEvents events() {
+        return events;
+    }
+
     protected final Target target() {
         return target;
     }
@@ -167,10 +188,12 @@ public abstract class ClusterNode {
         if (destroyed) {
             throw new IllegalStateException("the cluster of " + node + " is closed");
         }
-        logSizeAtStart = files.log().toFile().length();
-        launch();
-        startCount++;
-        exitExpected = false;
+        events.launch(target, () -> {
+            logSizeAtStart = files.log().toFile().length();
+            launch();
+            startCount++;
+            exitExpected = false;
+        });
         LOG.info("{} started as {}", node, process());
     }
 
@@ -180,6 +203,7 @@ public abstract class ClusterNode {
             exitExpected = true;
             sendKill();
             awaitKilled();
+            events.poll();
             LOG.info("{} killed", node);
         }
     }
@@ -196,6 +220,7 @@ public abstract class ClusterNode {
             sendKill();
             awaitKilled();
         }
+        events.poll();
         awaitLog();
         LOG.info("{} stopped", node);
     }
@@ -250,6 +275,25 @@ public abstract class ClusterNode {
                 : new Incarnation(startCount, target, process(), isAlive() ? OptionalInt.empty() : exitStatus());
     }
 
+    /** Describes the exit of the last process; empty while it is alive. */
+    private Optional<NodeExit> exit() {
+        if (isAlive()) {
+            return Optional.empty();
+        }
+        OptionalInt status = exitStatus();
+        if (exitExpected) {
+            return Optional.of(new NodeExit(ExitCause.HARNESS, status, Optional.empty()));
+        }
+        ExitCause cause = machineProblem()
+                .or(() -> NodeExit.causeOf(status, target.jvm().isPresent()))
+                .orElse(ExitCause.SELF);
+        awaitLog();
+        // A process that is terminated from outside logs nothing about it.
+        Optional<String> exception =
+                cause == ExitCause.SIGNAL ? Optional.empty() : files().lastError(logSizeAtStart);
+        return Optional.of(new NodeExit(cause, status, exception));
+    }
+
     /** Returns the readiness condition of the target file, if it is not met yet. */
     final Optional<Target.NotReady> unmetCondition() {
         return recipe().flatMap(recipe -> recipe.ready().unmet(() -> files.logFrom(logSizeAtStart)))
@@ -301,6 +345,8 @@ public abstract class ClusterNode {
         if (isAlive()) {
             throw new ClusterException(node + " is still running and cannot " + description);
         }
+        // A change may replace the container, which loses its exit status.
+        events.poll();
     }
 
     /** Returns the broker's size-limited disk. Requires {@link ClusterSpec.FaultSupport#diskBytes}. */

@@ -80,9 +80,15 @@ public final class LoopbackAddresses extends Addresses {
     List<InetSocketAddress> all() {
         List<InetSocketAddress> addresses = new ArrayList<>();
         links().forEach(link -> addresses.add(link.listen()));
-        nodes().forEach(node -> listeners(node)
-                .forEach(listener -> addresses.add(new InetSocketAddress(bindAddress(node), listener.port()))));
+        nodes().forEach(node -> addresses.addAll(boundBy(node)));
         return addresses;
+    }
+
+    /** Returns the addresses of a node's listeners. */
+    List<InetSocketAddress> boundBy(Node node) {
+        return listeners(node).stream()
+                .map(listener -> new InetSocketAddress(bindAddress(node), listener.port()))
+                .toList();
     }
 
     /** Returns an otherwise unused address. Binding it marks the number and the ports as in use. */

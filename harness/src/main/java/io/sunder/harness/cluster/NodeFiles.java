@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The files of one node, in a subdirectory of the run directory such as {@code nodes/broker-1}. */
 public record NodeFiles(Path directory) {
@@ -74,15 +75,8 @@ public record NodeFiles(Path directory) {
 
     /** Returns the file name and the last lines of the log, indented and truncated to 300 characters. */
     String logTail(int maxLines) {
-        try (RandomAccessFile file = new RandomAccessFile(log().toFile(), "r")) {
-            long from = Math.max(0, file.length() - MAX_TAIL_BYTES);
-            byte[] bytes = new byte[(int) (file.length() - from)];
-            file.seek(from);
-            file.readFully(bytes);
-            List<String> lines = new String(bytes, StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !isStackFrame(line))
-                    .toList();
+        try {
+            List<String> lines = lastLines(0);
             if (lines.isEmpty()) {
                 return log() + " is empty";
             }
@@ -94,6 +88,30 @@ public record NodeFiles(Path directory) {
             return tail.toString();
         } catch (IOException e) {
             return log() + " cannot be read: " + IoReason.of(e);
+        }
+    }
+
+    /** Returns the last error that was logged after a byte position; see {@link NodeExit#lastError}. */
+    Optional<String> lastError(long position) {
+        try {
+            return NodeExit.lastError(lastLines(position)).map(text -> text.replace(directory + "/", ""));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the last lines after a byte position, without stack frames. */
+    private List<String> lastLines(long position) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(log().toFile(), "r")) {
+            long length = file.length();
+            long from = Math.max(Math.min(position, length), length - MAX_TAIL_BYTES);
+            byte[] bytes = new byte[(int) (length - from)];
+            file.seek(from);
+            file.readFully(bytes);
+            return new String(bytes, StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !isStackFrame(line))
+                    .toList();
         }
     }
 

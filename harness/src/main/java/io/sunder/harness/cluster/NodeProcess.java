@@ -5,7 +5,9 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
+import io.sunder.histories.history.ExitCause;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +24,7 @@ final class NodeProcess extends ClusterNode {
     private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(5);
 
     private final Map<Target, NodeLaunch> commands;
+    private final List<InetSocketAddress> listeners;
     private final ProcessRecord record;
     private final Optional<MountedDisk> disk;
     private final Map<String, String> environment = new HashMap<>();
@@ -32,6 +35,7 @@ final class NodeProcess extends ClusterNode {
      * Creates a node without starting it.
      *
      * @param commands the command for each target that the node may run
+     * @param listeners the addresses that the node binds
      * @param record records each started process
      * @param disk closed when the node is released
      */
@@ -40,10 +44,12 @@ final class NodeProcess extends ClusterNode {
             NodeFiles files,
             ClusterSpec spec,
             Map<Target, NodeLaunch> commands,
+            List<InetSocketAddress> listeners,
             ProcessRecord record,
             Optional<MountedDisk> disk) {
         super(node, files, spec, disk);
         this.commands = Map.copyOf(commands);
+        this.listeners = List.copyOf(listeners);
         this.record = record;
         this.disk = disk;
         if (spec.faultSupport().adjustableClocks()) {
@@ -183,6 +189,17 @@ final class NodeProcess extends ClusterNode {
     @Override
     protected OptionalInt exitStatus() {
         return OptionalInt.of(current().exitValue());
+    }
+
+    @Override
+    protected Optional<ExitCause> machineProblem() {
+        if (isFull(files().directory())
+                || disk.filter(mounted -> isFull(mounted.files())).isPresent()) {
+            return Optional.of(ExitCause.DISK_FULL);
+        }
+        return listeners.stream().anyMatch(AddressClaim::isInUse)
+                ? Optional.of(ExitCause.ADDRESS_IN_USE)
+                : Optional.empty();
     }
 
     @Override

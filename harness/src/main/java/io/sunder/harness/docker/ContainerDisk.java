@@ -101,6 +101,14 @@ final class ContainerDisk implements ClusterNode.NodeDisk {
         }
     }
 
+    /** Returns whether a megabyte cannot be written to the disk. */
+    synchronized boolean isFull() {
+        String probe = ContainerSetup.DATA + "/.sunder-probe";
+        return inKeeper("head -c 1048576 /dev/zero >" + probe + "; written=$?; rm -f " + probe + "; exit $written")
+                        .status()
+                != 0;
+    }
+
     private CommandOutput inKeeper(String script) {
         return daemon.run(keeper, "write to the disk " + name, List.of("/bin/sh", "-c", script));
     }

@@ -17,6 +17,7 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
+import io.sunder.histories.history.ExitCause;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -154,6 +155,21 @@ final class NodeContainer extends ClusterNode {
         return Boolean.TRUE.equals(inspect().getOOMKilled())
                 ? "exceeded the memory available to Docker"
                 : super.describeExit(status);
+    }
+
+    /** The free space of the daemon's own disk is known only if it also holds the run directory. */
+    @Override
+    protected Optional<ExitCause> machineProblem() {
+        ContainerState state = inspect();
+        if (Boolean.TRUE.equals(state.getOOMKilled())) {
+            return Optional.of(ExitCause.OUT_OF_MEMORY);
+        }
+        if (state.getError() != null && !state.getError().isEmpty()) {
+            return Optional.of(ExitCause.RUNTIME);
+        }
+        return isFull(files().directory()) || disk.filter(ContainerDisk::isFull).isPresent()
+                ? Optional.of(ExitCause.DISK_FULL)
+                : Optional.empty();
     }
 
     @Override

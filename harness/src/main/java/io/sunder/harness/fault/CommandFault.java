@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs the user's shell commands, for faults that Sunder cannot inject itself. The witness is a command that fails
@@ -116,8 +117,17 @@ public record CommandFault(String command, String heal, String witness, Optional
             super(
                     context,
                     fault.node.orElseGet(() -> Selector.of(context.roles().brokers())),
-                    fault.effects);
+                    withExit(fault.effects));
             this.fault = fault;
+        }
+
+        /** A command that terminates a node, or changes its files, does so without Sunder's help. */
+        private static List<Effect> withExit(List<Effect> declared) {
+            boolean mayExit = Stream.of(Effect.SHUTDOWN, Effect.CRASH, Effect.DATA_LOSS, Effect.CORRUPTION)
+                    .anyMatch(declared::contains);
+            return mayExit
+                    ? Stream.concat(declared.stream(), Stream.of(Effect.EXIT)).toList()
+                    : declared;
         }
 
         @Override

@@ -78,7 +78,7 @@ public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault 
         private final Map<Integer, NodeLog> logs = new LinkedHashMap<>();
 
         DiskFullInjection(FaultContext context, Selector nodes) {
-            super(context, nodes, List.of(Effect.SHUTDOWN));
+            super(context, nodes, List.of(Effect.SHUTDOWN, Effect.EXIT));
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.sunder.harness.fault;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.link.AppliedEffect;
 import io.sunder.harness.link.Direction;
+import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
@@ -97,9 +98,19 @@ final class LinkInjection implements Injection {
 
     @Override
     public FaultEffects effects() {
-        return effect.disruptsLink()
+        FaultEffects disruption = effect.disruptsLink()
                 ? Effect.PARTITION.on(targets()).and(Effect.CONTROLLER_PARTITION.on(isolatedFromController()))
                 : FaultEffects.NONE;
+        return disruption.and(Effect.EXIT.on(misledByController()));
+    }
+
+    /** Returns the nodes that receive injected errors from a controller. A node may treat such an error as fatal. */
+    private List<Integer> misledByController() {
+        boolean injectsErrors = effect instanceof FrameEffect frames && frames.action() == FrameEffect.Action.ERROR;
+        return links.keySet().stream()
+                .filter(link -> injectsErrors && controllers.contains(link.to()))
+                .map(link -> Integer.valueOf(link.from()))
+                .toList();
     }
 
     /** Returns the brokers that lose contact with a controller. Links between controllers do not count. */

@@ -150,6 +150,12 @@ public final class Observer implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns whether a broker has responded since the given time of the monotonic clock. */
+    boolean respondedSince(int broker, long nanos) {
+        Response response = responses.get(broker);
+        return response != null && response.nanos() - nanos >= 0;
+    }
+
     /** Returns the end offset last served to a client. It is polled only if the recovery criterion needs it. */
     OptionalLong servedEndOffset(String partition) {
         return responses.values().stream()

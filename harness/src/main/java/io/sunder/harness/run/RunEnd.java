@@ -7,6 +7,7 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.history.RecoveryReport;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.workload.FinalReader;
 import io.sunder.workloads.workload.RunningWorkload;
@@ -38,15 +39,14 @@ final class RunEnd {
     private final TestBed bed;
     private final FaultScheduler nemesis;
     private final RunningWorkload workload;
-    private final Observer observer;
     private final RunJournal journal;
-    private final MissingPartitions missing;
+    private final RecoveringCluster recovering;
+    private final RecoveryWait recovery;
     private final Console console;
     private final Interruption stop;
     private final Clock clock;
-    private final List<String> partitions;
 
-    /** The maximum time for recovery, and again for the final read. */
+    /** The maximum time for the final read. */
     private final Duration timeout;
 
     private BooleanSupplier groupStalled = () -> false;
@@ -57,18 +57,22 @@ final class RunEnd {
             TestBed bed,
             FaultScheduler nemesis,
             RunningWorkload workload,
-            Observer observer,
+            RecoveringCluster recovering,
             RunJournal journal) {
         this.bed = bed;
         this.nemesis = nemesis;
         this.workload = workload;
-        this.observer = observer;
+        this.recovering = recovering;
         this.journal = journal;
-        this.missing = new MissingPartitions(new RunTopics(bed.brokers())::missing);
         this.console = run.console();
         this.stop = run.stop();
         this.clock = run.clock();
-        this.partitions = run.scenario().partitions();
+        this.recovery = new RecoveryWait(
+                run.scenario().limits().recovery(),
+                new ClusterTimeouts(run.settings().cluster()).longestRetry(),
+                clock,
+                stop::isRequested,
+                STOP_TIMEOUT);
         this.timeout = run.scenario().limits().recovery();
     }
 
@@ -92,7 +96,7 @@ final class RunEnd {
 
     /**
      * Heals all faults. Then waits until every existing partition has recovered and the consumer group is served again.
-     * Records nodes that crashed or cannot be restarted, and partitions that do not recover or no longer exist.
+     * Records the state of the cluster after the wait, nodes that cannot be restarted, and deleted partitions.
      */
     void heal() throws InterruptedException {
         List<String> problems = new ArrayList<>();
@@ -101,15 +105,13 @@ final class RunEnd {
         bed.mesh().resetAll();
         BrokerCluster cluster = bed.cluster();
         for (Node node : cluster.nodes()) {
-            NodeState state = cluster.state(node.id());
-            if (state == NodeState.CRASHED) {
-                problems.add(node.name() + " exited unexpectedly; its log: "
-                        + cluster.node(node.id()).files().log());
-            }
-            restore(node, state).ifPresent(problems::add);
+            restore(node, cluster.state(node.id())).ifPresent(problems::add);
         }
         nemesis.close();
-        awaitRecovery().forEach(partition -> problems.add("not recovered: " + describe(partition)));
+        console.progress("healed; waiting for the cluster to recover");
+        RecoveryReport report = recovery.await(recovering);
+        journal.recorder().observeRecovery(report);
+        report.unrecovered().forEach(partition -> problems.add("not recovered: " + partition.describe()));
         if (problems.isEmpty()) {
             groupStalled = workload.groupStalled();
             awaitGroup();
@@ -117,7 +119,7 @@ final class RunEnd {
             problems.forEach(console::note);
             journal.note("recovery", problems);
         }
-        missing.confirmed().forEach(journal::gone);
+        recovering.deletedPartitions().forEach(journal::gone);
     }
 
     /** The checker measures a group's stall from the last heal, so a group needs time to rejoin after it. */
@@ -141,54 +143,9 @@ final class RunEnd {
         }
     }
 
-    /** Waits for recovery, and returns the partitions that have not recovered when the timeout expires. */
-    private List<String> awaitRecovery() throws InterruptedException {
-        long start = clock.nanoTime();
-        long stopRequestedAt = start;
-        while (true) {
-            long now = clock.nanoTime();
-            if (!stop.isRequested()) {
-                // Skipped when stopping: a request to a recovering cluster may take seconds.
-                missing.poll(partitions.stream().filter(this::isUndescribed).toList(), now);
-            }
-            Set<String> deleted = missing.confirmed();
-            List<String> unrecovered = partitions.stream()
-                    .filter(partition -> !isRecovered(partition) && !deleted.contains(partition))
-                    .toList();
-            stopRequestedAt = stop.isRequested() ? stopRequestedAt : now;
-            if (unrecovered.isEmpty()
-                    || now - start >= timeout.toNanos()
-                    || now - stopRequestedAt >= STOP_TIMEOUT.toNanos()) {
-                return unrecovered;
-            }
-            clock.sleep(POLL_INTERVAL.toNanos());
-        }
-    }
-
-    private boolean isUndescribed(String partition) {
-        return observer.partition(partition).isEmpty();
-    }
-
-    private boolean isRecovered(String partition) {
-        return observer.isRecovered(partition)
-                && observer.unresponsiveIsrMembers(partition).isEmpty();
-    }
-
-    private String describe(String partition) {
-        return observer.partition(partition)
-                .map(state -> partition + " (leader "
-                        + (state.leader().isPresent() ? state.leader().getAsInt() : "none") + ", ISR " + state.isr()
-                        + " of " + state.replicas()
-                        + observer.unresponsiveIsrMembers(partition).stream()
-                                .map(id -> ", no response from " + id)
-                                .collect(Collectors.joining())
-                        + ")")
-                .orElse(partition + " (not in any broker's metadata)");
-    }
-
     /** Drains in-flight requests, then reads all partitions from the beginning. */
     void readAll() throws InterruptedException {
-        Set<String> deleted = missing.confirmed();
+        Set<String> deleted = recovering.deletedPartitions();
         console.progress("healed; draining in-flight requests");
         // A send to a deleted partition stays in flight until the producer times out.
         workload.stopProducing(stop.isRequested() || !deleted.isEmpty() ? STOP_TIMEOUT : DRAIN_TIMEOUT);

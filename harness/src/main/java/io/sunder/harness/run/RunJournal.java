@@ -1,6 +1,7 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.report.Console;
+import io.sunder.histories.history.ExitCause;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.workloads.client.Clock;
@@ -64,6 +65,18 @@ final class RunJournal implements AutoCloseable {
     synchronized void replicas(Map<String, ?> states) {
         if (!closed) {
             recorder.observeReplicas(states);
+        }
+    }
+
+    /** Records the start or the exit of a node, and prints an exit that Sunder did not cause. */
+    synchronized void node(Map<String, Object> event) {
+        if (!closed) {
+            recorder.observeNode(event);
+            ExitCause.named(String.valueOf(event.get("cause")))
+                    .filter(cause -> cause != ExitCause.HARNESS)
+                    .ifPresent(cause -> console.event(
+                            elapsed(),
+                            "exit    " + event.get("role") + "-" + event.get("node") + ": " + cause.description()));
         }
     }
 

@@ -137,9 +137,16 @@ public final class ScenarioRun {
                 Observer observer = new Observer(bed.brokers(), target.recoveryCriterion(), watched, clock::nanoTime)) {
             HistoryHeader header = prepare(bed, admin, topics, observer, directory, listener);
             try (RunClients clients = new RunClients(context(directory));
-                    RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
+                    RunJournal journal = new RunJournal(directory.history(), header, console, clock);
+                    NodeJournal nodes = new NodeJournal(
+                            bed.cluster(),
+                            new ClusterTimeouts(settings.cluster())::registration,
+                            observer::respondedSince,
+                            clock::nanoTime,
+                            journal::node)) {
+                observer.repeat(NodeJournal.POLL_INTERVAL, nodes::poll);
                 ServerLogs logs = recordClusterState(bed, observer, journal, directory);
-                new WorkloadPhase(context(directory), bed, admin, observer, journal, listener).execute(clients);
+                new WorkloadPhase(context(directory), bed, admin, observer, journal, listener).execute(clients, nodes);
                 saveEvidence("the nodes' last log lines", () -> logs.poll(journal.elapsed()));
             }
         } finally {

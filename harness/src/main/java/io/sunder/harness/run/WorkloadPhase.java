@@ -54,11 +54,13 @@ final class WorkloadPhase {
     }
 
     /** Runs the workload and the faults until the listener ends the run. Then heals and performs the final read. */
-    void execute(RunClients prepared) throws InterruptedException {
+    void execute(RunClients prepared, NodeJournal nodes) throws InterruptedException {
         try (RunClients clients = prepared.reportingTo(journal);
                 RunningWorkload workload = newWorkload(clients);
                 RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader);
                 FaultScheduler nemesis = newNemesis(signals);
+                RecoveringCluster recovering = new RecoveringCluster(
+                        run, bed.cluster(), observer, nodes, roles, () -> workload.stopSending(scenario.limits().recovery()));
                 SuspensionDetector suspensions = new SuspensionDetector(
                         journal::nanos, System::currentTimeMillis, run.clock(), journal::suspended)) {
             bed.startFaults().writeTo(journal::fault);
@@ -67,7 +69,7 @@ final class WorkloadPhase {
             nemesis.start();
             listener.started(liveRun(nemesis, signals));
 
-            RunEnd end = new RunEnd(run, bed, nemesis, workload, observer, journal);
+            RunEnd end = new RunEnd(run, bed, nemesis, workload, recovering, journal);
             Duration length = scenario.limits().time();
             try {
                 monitor(workload, nemesis);

@@ -84,7 +84,7 @@ public record Scenario(
      *
      * @param time the duration of the workload and the faults
      * @param afterLastHeal the time after the last heal at which the workload ends, if that is before {@code time}
-     * @param recovery the maximum time for recovery, and again for the final read
+     * @param recovery the maximum time for which recovery may make no progress, and for the final read
      * @param minAcknowledged the number of acknowledged sends below which the verdict is unknown
      * @param unavailable the minimum gap between a partition's acknowledgements that is reported as unavailability
      */

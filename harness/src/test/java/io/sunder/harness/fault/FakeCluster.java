@@ -62,6 +62,17 @@ public final class FakeCluster extends BrokerCluster {
 
     List<Node> nodes = List.of(Node.broker(1), Node.broker(2), Node.broker(3), Node.controller(101));
 
+    /** Sets the action that runs when a node starts. */
+    public void onStart(Runnable action) {
+        onStart = action;
+    }
+
+    /** Makes a node exit by itself. */
+    public void exit(int id, int status) {
+        ((FakeNode) node(id)).status = status;
+        states.put(id, NodeState.STOPPED);
+    }
+
     @Override
     public List<Node> nodes() {
         return nodes;

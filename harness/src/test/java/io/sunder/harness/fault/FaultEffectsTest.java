@@ -42,6 +42,7 @@ class FaultEffectsTest {
             close: {link: client>1, api: Produce, message: request}   | {"partition":["client>1"]}
             delay: {link: 2>1, api: Fetch, message: request, latency: 2s} | {"partition":["2>1"]}
             error: {link: client>1, api: EndTxn, code: not_coordinator}| {"partition":["client>1"]}
+            error: {link: 2>101, api: Fetch, code: inconsistent_cluster_id} | {"partition":["2>101"],"controller-partition":[2],"exit":[2]}
             isolate: {node: 1, effect: cut, clients: true}            | {"partition":["1>101","1>102","1>2","1>3","2>1","3>1","client>1"],"controller-partition":[1]}
             isolate: {node: 101, effect: cut}                         | {"partition":["1>101","101>102","102>101","2>101","3>101"],"controller-partition":[1,2,3]}
             halves: {side: [1, 101], effect: cut, links: fetch}       | {"partition":["1>2","1>3","2>1","3>1"]}
@@ -51,14 +52,15 @@ class FaultEffectsTest {
             stop: leader(orders-0)                                    | {"shutdown":[1]}
             rolling-restart: [3, 2]                                   | {"shutdown":[3,2]}
             upgrade: {to: kafka:4.4.0, nodes: [1]}                    | {"shutdown":[1]}
-            run: {command: a, heal: b, witness: c}                    | {"shutdown":[1,2,3],"controller-partition":[1,2,3]}
-            run: {command: a, heal: b, witness: c, node: 2, effects: [data-loss]} | {"data-loss":[2]}
+            run: {command: a, heal: b, witness: c}                    | {"shutdown":[1,2,3],"controller-partition":[1,2,3],"exit":[1,2,3]}
+            run: {command: a, heal: b, witness: c, node: 2, effects: [data-loss]} | {"data-loss":[2],"exit":[2]}
+            run: {command: a, heal: b, witness: c, node: 2, effects: [pause]} | {"pause":[2]}
             pause: 2                                                  | {"pause":[2]}
             wipe: 2                                                   | {"crash":[2],"data-loss":[2]}
             lose-unflushed: [1, 2]                                    | {"crash":[1,2],"data-loss":[1,2]}
             corrupt: {node: 2, partition: orders-0}                   | {"crash":[2],"corruption":[2]}
-            disk-full: {nodes: 2, megabytes: 32}                      | {"shutdown":[2]}
-            clock-skew: {nodes: 2, by: 5s}                            | {}
+            disk-full: {nodes: 2, megabytes: 32}                      | {"shutdown":[2],"exit":[2]}
+            clock-skew: {nodes: 2, by: 5s}                            | {"clock-skew":[2]}
             elect: {partition: orders-0, leader: 2}                   | {"election":["orders-0"]}
             shuffle-leaders: {topic: orders}                          | {"election":["orders-0"]}
             elect: {partition: orders-0, type: preferred}             | {"election":["orders-0"]}

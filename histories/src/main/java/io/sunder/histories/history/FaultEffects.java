@@ -44,6 +44,8 @@ public final class FaultEffects {
         CRASH(true, "kill", "lose-unflushed", "wipe", "corrupt"),
         /** These nodes are, or will be, shut down gracefully, and serve requests until they exit. */
         SHUTDOWN(true, "stop", "restart", "rolling-restart", "upgrade", "disk-full"),
+        /** The processes of these nodes may exit although Sunder does not terminate them. */
+        EXIT(true, "disk-full"),
         /** The processes of these nodes are paused. */
         PAUSE(true, "pause"),
         /** These nodes lose data on disk. */

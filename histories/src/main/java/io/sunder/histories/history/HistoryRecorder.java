@@ -332,6 +332,16 @@ public final class HistoryRecorder implements AutoCloseable {
         return appendInfo("observer", "replica", value);
     }
 
+    /** Records the start or the exit of a node's process: {@code {"node":2,"incarnation":1,"state":"started"}}. */
+    public long observeNode(Map<String, ?> value) {
+        return appendInfo("observer", "node", value);
+    }
+
+    /** Records the state of the cluster when the wait for its recovery ended. */
+    public long observeRecovery(RecoveryReport report) {
+        return appendInfo("observer", RecoveryReport.F, report.json());
+    }
+
     /** Blocks until all recorded events have been written to the operating system. */
     public void flush() {
         writer.flush();

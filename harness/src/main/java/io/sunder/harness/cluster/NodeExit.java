@@ -1,0 +1,90 @@
+package io.sunder.harness.cluster;
+
+import io.sunder.histories.history.ExitCause;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The exit of a node's process.
+ *
+ * @param status the exit status, which is 128 plus the signal number after a signal; empty if unknown
+ * @param exception the last error in the node's log, for display only; empty if Sunder terminated the node
+ */
+public record NodeExit(ExitCause cause, OptionalInt status, Optional<String> exception) {
+    /**
+     * The statuses after SIGHUP, SIGINT, SIGKILL, SIGTERM, SIGXCPU and SIGXFSZ. Other signals, such as SIGABRT and
+     * SIGSEGV, result from the program's own failure.
+     */
+    private static final Set<Integer> EXTERNAL_SIGNALS = Set.of(129, 130, 137, 143, 152, 153);
+
+    /** The statuses of a shell that cannot run the command. */
+    private static final Set<Integer> SHELL_FAILURES = Set.of(126, 127);
+
+    /** The statuses of {@link io.sunder.harness.node.NodeMain} itself. */
+    private static final Set<Integer> LAUNCHER_FAILURES = Set.of(85, 86);
+
+    /** The status after {@code -XX:+ExitOnOutOfMemoryError}. */
+    private static final int OUT_OF_MEMORY = 3;
+
+    private static final Pattern ERROR = Pattern.compile("\\b(?:ERROR|FATAL)\\b");
+    private static final Pattern TIMESTAMP = Pattern.compile("^\\[[^\\]]*\\]\\s*");
+    private static final Pattern EXCEPTION =
+            Pattern.compile("^(?:Caused by: |Exception in thread |panic: |[\\w.$]+(?:Exception|Error)\\b)");
+    private static final int MAX_LINE_CHARS = 300;
+
+    /**
+     * Returns the cause that an exit status proves, if any.
+     *
+     * @param jvm whether the node is a JVM that Sunder's launcher started
+     */
+    static Optional<ExitCause> causeOf(OptionalInt status, boolean jvm) {
+        if (status.isEmpty()
+                || SHELL_FAILURES.contains(status.getAsInt())
+                || (jvm && LAUNCHER_FAILURES.contains(status.getAsInt()))) {
+            return Optional.of(ExitCause.RUNTIME);
+        }
+        if (jvm && status.getAsInt() == OUT_OF_MEMORY) {
+            return Optional.of(ExitCause.OUT_OF_MEMORY);
+        }
+        return EXTERNAL_SIGNALS.contains(status.getAsInt()) ? Optional.of(ExitCause.SIGNAL) : Optional.empty();
+    }
+
+    /**
+     * Returns the last error message of a log, with the exception and the root cause that follow it. Without an error
+     * message, returns the last exception or else the last line.
+     *
+     * @param lines the end of the log, without stack frames
+     */
+    static Optional<String> lastError(List<String> lines) {
+        int error = lastMatch(lines, ERROR);
+        if (error < 0) {
+            int exception = lastMatch(lines, EXCEPTION);
+            return lines.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(abbreviate(lines.get(exception < 0 ? lines.size() - 1 : exception)));
+        }
+        List<String> trace = lines.subList(error + 1, lines.size()).stream()
+                .takeWhile(line -> !TIMESTAMP.matcher(line).find())
+                .filter(line -> EXCEPTION.matcher(line).find())
+                .toList();
+        String first = trace.isEmpty() ? "" : " | " + abbreviate(trace.get(0));
+        String root = trace.size() < 2 ? "" : " | " + abbreviate(trace.get(trace.size() - 1));
+        return Optional.of(abbreviate(lines.get(error)) + first + root);
+    }
+
+    private static int lastMatch(List<String> lines, Pattern pattern) {
+        int line = lines.size() - 1;
+        while (line >= 0 && !pattern.matcher(lines.get(line)).find()) {
+            line--;
+        }
+        return line;
+    }
+
+    private static String abbreviate(String line) {
+        String text = TIMESTAMP.matcher(line).replaceFirst("").strip();
+        return text.length() <= MAX_LINE_CHARS ? text : text.substring(0, MAX_LINE_CHARS) + "...";
+    }
+}

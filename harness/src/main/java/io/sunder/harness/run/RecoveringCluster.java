@@ -1,0 +1,195 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.cluster.ClusterNode.NodeState;
+import io.sunder.harness.fault.Roles;
+import io.sunder.harness.run.RecoveryProgress.PartitionSample;
+import io.sunder.harness.run.RecoveryProgress.Sample;
+import io.sunder.harness.run.RunEnd.MissingPartitions;
+import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.target.Node;
+import io.sunder.histories.history.RecoveryReport.NodeStatus;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Observes the nodes, the controller quorum and the replicas of a run's cluster while it recovers. Sends no requests
+ * after a stop request, because each may take seconds.
+ */
+final class RecoveringCluster implements RecoveryWait.Subject, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RecoveringCluster.class);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The time without a response after which a node is unresponsive. On a busy machine, single requests time out. */
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
+
+    private final RunContext run;
+    private final BrokerCluster cluster;
+    private final Observer observer;
+    private final NodeJournal nodes;
+    private final Roles roles;
+    private final Runnable pauseSending;
+    private final MissingPartitions missing;
+    private final Map<Integer, ObserverConnection> connections = new HashMap<>();
+
+    /** The existing partitions of the scenario, and the other observed ones, such as those of the coordinators. */
+    private final Set<String> partitions = new TreeSet<>();
+
+    private List<String> unrecovered = List.of();
+    private OptionalLong controllerResponseNanos = OptionalLong.empty();
+
+    RecoveringCluster(
+            RunContext run,
+            BrokerCluster cluster,
+            Observer observer,
+            NodeJournal nodes,
+            Roles roles,
+            Runnable pauseSending) {
+        this.run = run;
+        this.cluster = cluster;
+        this.observer = observer;
+        this.nodes = nodes;
+        this.roles = roles;
+        this.pauseSending = pauseSending;
+        this.missing = new MissingPartitions(new RunTopics(Brokers.of(cluster))::missing);
+    }
+
+    /** Returns the partitions of the scenario that no longer exist. */
+    Set<String> deletedPartitions() {
+        return missing.confirmed();
+    }
+
+    @Override
+    public boolean poll() {
+        List<String> planned = run.scenario().partitions();
+        Set<String> described = observer.view().partitions().keySet();
+        if (!run.stop().isRequested()) {
+            missing.poll(planned.stream().filter(name -> !described.contains(name)).toList(), nanoTime());
+        }
+        partitions.clear();
+        partitions.addAll(planned);
+        partitions.addAll(described);
+        partitions.removeAll(missing.confirmed());
+        unrecovered = partitions.stream().filter(name -> !isRecovered(name)).toList();
+        if (unrecovered.isEmpty() && isControllerStarting()) {
+            pollController();
+        }
+        return unrecovered.isEmpty()
+                && !isControllerStarting()
+                && cluster.nodes().stream().noneMatch(node -> node.isBroker() && nodes.isStarting(node.id()));
+    }
+
+    private boolean isRecovered(String partition) {
+        return observer.isRecovered(partition)
+                && observer.unresponsiveIsrMembers(partition).isEmpty();
+    }
+
+    @Override
+    public Sample sample() {
+        Map<Integer, NodeStatus> notServing = new HashMap<>();
+        cluster.nodes().forEach(node -> notServing.put(node.id(), status(node)));
+        notServing.values().removeIf(status -> status == NodeStatus.SERVING);
+
+        Map<String, Map<Integer, Long>> logEndOffsets = new HashMap<>();
+        if (!unrecovered.isEmpty()) {
+            pollController();
+            cluster.nodes().stream()
+                    .filter(node -> node.isBroker() && !notServing.containsKey(node.id()))
+                    .forEach(broker -> pollLogEndOffsets(broker.id(), logEndOffsets));
+        }
+        return new Sample(
+                controller(),
+                notServing,
+                partitions.stream()
+                        .map(name -> new PartitionSample(
+                                name,
+                                !unrecovered.contains(name),
+                                observer.partition(name),
+                                logEndOffsets.getOrDefault(name, Map.of())))
+                        .toList());
+    }
+
+    private NodeStatus status(Node node) {
+        NodeState state = cluster.state(node.id());
+        if (state == NodeState.CRASHED || state == NodeState.STOPPED) {
+            return NodeStatus.EXITED;
+        }
+        if (!node.isBroker()) {
+            return NodeStatus.SERVING;
+        }
+        if (nodes.isStarting(node.id())) {
+            return NodeStatus.STARTING;
+        }
+        if (observer.respondedSince(node.id(), nanoTime() - RESPONSE_TIMEOUT.toNanos())) {
+            return NodeStatus.SERVING;
+        }
+        // A command may have restarted a broker of an existing cluster.
+        return cluster.target().existingCluster().isPresent() ? NodeStatus.STARTING : NodeStatus.UNRESPONSIVE;
+    }
+
+    private void pollLogEndOffsets(int broker, Map<String, Map<Integer, Long>> byPartition) {
+        if (!run.stop().isRequested()) {
+            connections
+                    .computeIfAbsent(broker, id -> new ObserverConnection(Brokers.of(cluster), id, REQUEST_TIMEOUT))
+                    .endOffsets(unrecovered)
+                    .forEach((partition, offset) -> byPartition
+                            .computeIfAbsent(partition, name -> new HashMap<>())
+                            .put(broker, offset));
+        }
+    }
+
+    private void pollController() {
+        if (!run.stop().isRequested() && roles.controller().isPresent()) {
+            controllerResponseNanos = OptionalLong.of(nanoTime());
+        }
+    }
+
+    /** Controllers have no listener for the harness, so the quorum is observed through the brokers. */
+    private boolean isControllerStarting() {
+        return controllerResponseNanos.isEmpty()
+                && cluster.target().jvm().isPresent()
+                && cluster.nodes().stream()
+                        .anyMatch(node -> node.role() == Node.Role.CONTROLLER
+                                && nodes.wasRestarted(node.id())
+                                && cluster.state(node.id()) == NodeState.RUNNING);
+    }
+
+    private NodeStatus controller() {
+        if (isControllerStarting()) {
+            return NodeStatus.STARTING;
+        }
+        boolean responds = controllerResponseNanos.isPresent()
+                && nanoTime() - controllerResponseNanos.getAsLong() < RESPONSE_TIMEOUT.toNanos();
+        return responds || unrecovered.isEmpty() ? NodeStatus.SERVING : NodeStatus.UNRESPONSIVE;
+    }
+
+    @Override
+    public void restart(int node) {
+        try {
+            cluster.node(node).start();
+        } catch (ClusterException e) {
+            LOG.warn("node {} could not be restarted", node, e);
+        }
+    }
+
+    @Override
+    public void pauseSending() {
+        pauseSending.run();
+    }
+
+    private long nanoTime() {
+        return run.clock().nanoTime();
+    }
+
+    @Override
+    public void close() {
+        connections.values().forEach(ObserverConnection::close);
+    }
+}
