@@ -262,6 +262,12 @@ public final class HistoryPacker implements Rows.Handler {
                 outline.put(logs.epoch(i));
                 outline.put(logs.epochStart(i));
             }
+            outline.put(logs.transactions(log).size());
+            for (TransactionEntry entry : logs.transactions(log)) {
+                outline.put(entry.offset());
+                outline.put(entry.producerId());
+                outline.put(entry.type().ordinal());
+            }
             outline.put(logs.start(log));
             outline.put(logs.end(log));
             outline.put(logs.hasEnd(log) ? 1 : 0);

@@ -10,6 +10,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,7 @@ public final class PackedHistory {
     private static final OperationKind[] KINDS = OperationKind.values();
     private static final EventType[] TYPES = EventType.values();
     private static final Acks[] ACKS = Acks.values();
+    private static final TransactionEntry.Type[] ENTRY_TYPES = TransactionEntry.Type.values();
 
     /** The storage of packed pieces. */
     public interface PackedBytes {
@@ -215,6 +217,11 @@ public final class PackedHistory {
             for (int epochs = outline.integer(); epochs > 0; epochs--) {
                 logs.addEpoch(outline.number(), outline.number());
             }
+            List<TransactionEntry> entries = new ArrayList<>();
+            for (int left = outline.integer(); left > 0; left--) {
+                entries.add(new TransactionEntry(outline.number(), outline.number(), ENTRY_TYPES[outline.integer()]));
+            }
+            logs.setTransactions(chosen.test(partitions.name(id)) ? entries : List.of());
             logs.endLog(id, outline.number(), outline.number(), outline.number() != 0, outline.number(), event.records());
         }
     }

@@ -12,7 +12,13 @@ import java.util.function.Function;
  */
 public final class ReplicaLogRead {
     private record Log(
-            String partition, long start, long highWatermark, long end, LongPairs records, LongPairs epochs) {}
+            String partition,
+            long start,
+            long highWatermark,
+            long end,
+            LongPairs records,
+            LongPairs epochs,
+            List<TransactionEntry> transactions) {}
 
     private final int replica;
     private final List<Log> logs = new ArrayList<>();
@@ -33,7 +39,7 @@ public final class ReplicaLogRead {
     /** Starts the log of a partition, with its start offset, high watermark and log end offset. */
     public ReplicaLogRead log(String partition, long start, long highWatermark, long end) {
         logs.add(new Log(
-                Objects.requireNonNull(partition), start, highWatermark, end, new LongPairs(), new LongPairs()));
+                Objects.requireNonNull(partition), start, highWatermark, end, new LongPairs(), new LongPairs(), new ArrayList<>()));
         return this;
     }
 
@@ -51,6 +57,17 @@ public final class ReplicaLogRead {
     /** Adds a leader epoch and its start offset to the current log. */
     public ReplicaLogRead epoch(int epoch, long start) {
         last().epochs.add(epoch, start);
+        return this;
+    }
+
+    /** Adds a marker to the current log, or declares one of its records transactional. Offsets must increase. */
+    public ReplicaLogRead transaction(TransactionEntry entry) {
+        List<TransactionEntry> entries = last().transactions;
+        if (!entries.isEmpty() && entries.get(entries.size() - 1).offset() >= entry.offset()) {
+            throw new IllegalArgumentException(
+                    "offsets must increase, got " + entry + " after " + entries.get(entries.size() - 1));
+        }
+        entries.add(entry);
         return this;
     }
 
@@ -74,8 +91,20 @@ public final class ReplicaLogRead {
             if (!log.epochs.isEmpty()) {
                 log.epochs.write(line.put(',').putString("epochs").put(':'));
             }
+            if (!log.transactions.isEmpty()) {
+                write(line.put(',').putString("transactions").put(':'), log.transactions);
+            }
             line.put('}');
         }
         line.put('}');
+    }
+
+    private static void write(LineBuffer line, List<TransactionEntry> entries) {
+        line.put('[');
+        for (TransactionEntry entry : entries) {
+            line.next().put('[').put(entry.offset()).put(',').put(entry.producerId());
+            line.put(',').putString(entry.type().json()).put(']');
+        }
+        line.put(']');
     }
 }

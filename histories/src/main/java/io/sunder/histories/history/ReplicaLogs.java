@@ -1,6 +1,8 @@
 package io.sunder.histories.history;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
@@ -22,11 +24,15 @@ public final class ReplicaLogs {
     private int epochs;
     private long[] epochNumbers = {};
     private long[] epochStarts = {};
+    private final List<List<TransactionEntry>> transactions = new ArrayList<>(0);
+    private List<TransactionEntry> pendingTransactions = List.of();
 
     void clear() {
         replica = -1;
         logs = 0;
         epochs = 0;
+        transactions.clear();
+        pendingTransactions = List.of();
     }
 
     void replica(int id) {
@@ -42,7 +48,12 @@ public final class ReplicaLogs {
         epochStarts[epochs++] = start;
     }
 
-    /** Ends a log with the records and epochs added since the previous log. */
+    /** Sets the transactional entries of the log that {@link #endLog} ends next. */
+    void setTransactions(List<TransactionEntry> entries) {
+        pendingTransactions = List.copyOf(entries);
+    }
+
+    /** Ends a log with the records, epochs and transactional entries added since the previous log. */
     void endLog(int partition, long start, long end, boolean hasEnd, long highWatermark, int records) {
         if (logs == partitions.length) {
             int capacity = 2 * logs + 4;
@@ -61,6 +72,8 @@ public final class ReplicaLogs {
         highWatermarks[logs] = highWatermark;
         recordEnds[logs] = records;
         epochEnds[logs++] = epochs;
+        transactions.add(pendingTransactions);
+        pendingTransactions = List.of();
     }
 
     /** Returns the id of the node that holds the logs, or -1 if it was not recorded. */
@@ -125,12 +138,17 @@ public final class ReplicaLogs {
         return epochStarts[i];
     }
 
+    /** Returns the transactional records and the markers of a log, in offset order. The list is immutable. */
+    public List<TransactionEntry> transactions(int log) {
+        return transactions.get(log);
+    }
+
     /**
      * Parses the value of a {@code replica-read}: {@code {"replica":2,"keys":["orders-0"]}} in the invocation, and
      * {@code {"replica":2,"orders-0":{"start":0,"hw":1010,"records":[[1009,317]]}}} in the completion. A log may also
      * have {@code "epochs":[[4,0],[5,1009]]} (leader epoch and start offset) and {@code "end":1012} (the log end
      * offset). Without {@code end}, the read ends at the high watermark or after the last record. Offsets must increase
-     * within a log.
+     * within a log. {@code "transactions":[[1009,7,"record"],[1010,7,"commit"]]} lists the {@link TransactionEntry}s.
      */
     static final class ReplicaReads {
         private final PartitionIds partitions;
@@ -187,6 +205,7 @@ public final class ReplicaLogs {
                     case "end" -> end = Tokens.nonNegative(parser, "end");
                     case "records" -> records(parser, event, first);
                     case "epochs" -> epochs(parser, event);
+                    case "transactions" -> event.logs.setTransactions(transactions(parser));
                     default -> parser.skipChildren();
                 }
             }
@@ -209,6 +228,42 @@ public final class ReplicaLogs {
                             + event.recordOffset(i) + " after " + event.recordOffset(i - 1));
                 }
             }
+        }
+
+        private static List<TransactionEntry> transactions(JsonParser parser) {
+            List<TransactionEntry> entries = new ArrayList<>();
+            if (parser.currentToken() == JsonToken.VALUE_NULL) {
+                return entries;
+            }
+            Tokens.expect(parser, JsonToken.START_ARRAY, "a list of transactional entries");
+            long previousOffset = -1;
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                Tokens.expect(parser, JsonToken.START_ARRAY, "an entry [offset,producer,type]");
+                parser.nextToken();
+                long offset = Tokens.nonNegative(parser, "an offset");
+                if (offset <= previousOffset) {
+                    throw new MalformedEventException("offsets of a replica's transactions must increase, found "
+                            + offset + " after " + previousOffset);
+                }
+                previousOffset = offset;
+                parser.nextToken();
+                long producerId = Tokens.integer(parser, "a producer id");
+                parser.nextToken();
+                entries.add(new TransactionEntry(offset, producerId, entryType(parser)));
+                Tokens.end(parser, "an entry [offset,producer,type]");
+            }
+            return entries;
+        }
+
+        private static TransactionEntry.Type entryType(JsonParser parser) {
+            Tokens.requireString(parser, "the type of an entry");
+            for (TransactionEntry.Type type : TransactionEntry.Type.values()) {
+                if (Tokens.isString(parser, type.json())) {
+                    return type;
+                }
+            }
+            throw new MalformedEventException(
+                    "the type of an entry must be record, commit or abort, found " + Tokens.quoted(parser));
         }
 
         private static void epochs(JsonParser parser, Event event) {

@@ -14,6 +14,7 @@ public final class ValueIds {
     private static final long FIRST_TEXT = Long.MIN_VALUE;
     private static final long MIN_PLAIN = Long.MIN_VALUE / 2;
     private static final long NONE = 0;
+    private static final String TOMBSTONE_PREFIX = "null@";
 
     private final Object2LongOpenHashMap<String> ids = new Object2LongOpenHashMap<>();
     private final List<String> texts = new ArrayList<>();
@@ -61,6 +62,16 @@ public final class ValueIds {
     /** Returns whether the value is an integer rather than a string. */
     public boolean isInteger(long id) {
         return id >= MIN_PLAIN || tagged(id).charAt(0) == 'i';
+    }
+
+    /** Returns the value that represents a record with a null value. It includes the offset, to be unique. */
+    public static String tombstone(long offset) {
+        return TOMBSTONE_PREFIX + offset;
+    }
+
+    /** Returns whether the value represents a record with a null value; see {@link #tombstone}. */
+    public boolean isTombstone(long id) {
+        return !isPlain(id) && tagged(id).startsWith(TOMBSTONE_PREFIX, 1);
     }
 
     /** Returns the value as text. */

@@ -40,6 +40,9 @@ class ReplicaReadTest {
                 for (int i = logs.epochFirst(log); i < logs.epochEnd(log); i++) {
                     text.append(' ').append(logs.epoch(i)).append('@').append(logs.epochStart(i));
                 }
+                logs.transactions(log)
+                        .forEach(entry -> text.append(
+                                " " + entry.offset() + ":" + entry.producerId() + ":" + entry.type().json()));
             }
             completed.add(text.toString());
         }
@@ -56,6 +59,8 @@ class ReplicaReadTest {
         Path file = folder.resolve("history.jsonl");
         ReplicaLogRead logs = new ReplicaLogRead(2).log("orders-0", 5, 1010, 1012);
         logs.record(1009, 317).record(1L << 40, 318).epoch(4, 5).epoch(5, 1009);
+        logs.transaction(new TransactionEntry(1009, 7, TransactionEntry.Type.RECORD));
+        logs.transaction(new TransactionEntry(1010, 7, TransactionEntry.Type.ABORT));
         logs.log("orders-1", 0, 0, 0);
         try (HistoryRecorder recorder = HistoryRecorder.create(file, HistoryRecorderTest.header(), () -> 7)) {
             recorder.invokeReplicaRead(5, 2, List.of("orders-0", "orders-1"));
@@ -65,7 +70,7 @@ class ReplicaReadTest {
         }
         assertEquals(
                 List.of(
-                        "ok 2 orders-0 5 1010 1099511627777 1009=317 1099511627776=318 4@5 5@1009 orders-1 0 0 0",
+                        "ok 2 orders-0 5 1010 1099511627777 1009=317 1099511627776=318 4@5 5@1009 1009:7:record 1010:7:abort orders-1 0 0 0",
                         "fail 3"),
                 read(file));
         String line = Files.readAllLines(file).get(1);
@@ -92,6 +97,8 @@ class ReplicaReadTest {
                 "{'replica':1,'a':{'start':0,'hw':2,'records':7}}; expected a list of records",
                 "{'replica':1,'a':{'start':0,'hw':2,'epochs':[[1,2,3]]}}; too many elements",
                 "{'replica':1,'a':{'start':0,'hw':2,'epochs':[4]}}; expected an epoch",
+                "{'replica':1,'a':{'start':0,'hw':2,'transactions':[[1,7,'end']]}}; must be record, commit or abort",
+                "{'replica':1,'a':{'start':0,'hw':2,'transactions':[[1,7,'record'],[1,7,'abort']]}}; must increase",
                 "{'replica':1,'a':7}; expected a log",
                 "[7]; expected a map with replica"
             },

@@ -1,5 +1,6 @@
 package io.sunder.workloads.client;
 
+import io.sunder.histories.history.TransactionEntry;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.io.Closeable;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.FetchRequest;
@@ -46,6 +48,7 @@ public class ReplicaConnection implements Closeable {
      * @param highWatermark the replica's high watermark; undefined after an error
      * @param messages the data records from the fetch offset, in order and below the high watermark
      * @param epochs the leader epoch and base offset of each batch, including control batches
+     * @param transactions the transactional records and the markers, from the fetch offset
      * @param next the next fetch offset
      */
     public record FetchResult(
@@ -55,15 +58,17 @@ public class ReplicaConnection implements Closeable {
             long highWatermark,
             List<Message> messages,
             List<BatchEpoch> epochs,
+            List<TransactionEntry> transactions,
             long next) {
         public FetchResult {
             messages = List.copyOf(messages);
             epochs = List.copyOf(epochs);
+            transactions = List.copyOf(transactions);
         }
 
         /** Returns an error response. */
         public static FetchResult refused(String error, boolean outOfRange, long fetchOffset) {
-            return new FetchResult(Optional.of(error), outOfRange, 0, -1, List.of(), List.of(), fetchOffset);
+            return new FetchResult(Optional.of(error), outOfRange, 0, -1, List.of(), List.of(), List.of(), fetchOffset);
         }
     }
 
@@ -114,6 +119,7 @@ public class ReplicaConnection implements Closeable {
         }
         List<Message> messages = new ArrayList<>();
         List<BatchEpoch> epochs = new ArrayList<>();
+        List<TransactionEntry> transactions = new ArrayList<>();
         long next = fetchOffset;
         for (RecordBatch batch : FetchResponse.recordsOrFail(data).batches()) {
             if (!epochs.isEmpty() && batch.baseOffset() < next) {
@@ -122,16 +128,32 @@ public class ReplicaConnection implements Closeable {
             }
             epochs.add(new BatchEpoch(batch.partitionLeaderEpoch(), batch.baseOffset()));
             next = batch.nextOffset();
-            if (!batch.isControlBatch()) {
-                for (Record message : batch) {
-                    if (message.offset() >= fetchOffset) {
-                        messages.add(new Message(message.offset(), Optional.ofNullable(message.value())));
-                    }
+            for (Record message : batch) {
+                if (message.offset() < fetchOffset) {
+                    continue;
                 }
+                if (!batch.isControlBatch()) {
+                    messages.add(new Message(message.offset(), Optional.ofNullable(message.value())));
+                }
+                entryType(batch, message)
+                        .ifPresent(type ->
+                                transactions.add(new TransactionEntry(message.offset(), batch.producerId(), type)));
             }
         }
         long start = Math.max(0, data.logStartOffset());
-        return new FetchResult(Optional.empty(), false, start, data.highWatermark(), messages, epochs, next);
+        return new FetchResult(Optional.empty(), false, start, data.highWatermark(), messages, epochs, transactions, next);
+    }
+
+    /** Returns the part of a record in a transaction. Control records other than markers have none. */
+    private static Optional<TransactionEntry.Type> entryType(RecordBatch batch, Record message) {
+        if (!batch.isControlBatch()) {
+            return batch.isTransactional() ? Optional.of(TransactionEntry.Type.RECORD) : Optional.empty();
+        }
+        return switch (ControlRecordType.parse(message.key())) {
+            case COMMIT -> Optional.of(TransactionEntry.Type.COMMIT);
+            case ABORT -> Optional.of(TransactionEntry.Type.ABORT);
+            default -> Optional.empty();
+        };
     }
 
     @Override

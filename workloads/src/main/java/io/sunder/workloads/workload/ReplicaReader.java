@@ -37,7 +37,7 @@ final class ReplicaReader implements Runnable {
     private static final long OVERLAP = 200;
     /** The maximum number of offsets of a log in a periodic read. */
     static final long MAX_PERIODIC_OFFSETS = 10_000;
-    /** This many records make an event of about 20 MB. The history reader accepts 64 MB. */
+    /** This many records make an event of about 20 MB, or 45 MB if all are transactional. The history reader accepts 64 MB. */
     static final long MAX_FINAL_OFFSETS = 1_000_000;
     /** Bounds the read of a log whose fetches make almost no progress. */
     private static final int MAX_FETCHES = 100_000;
@@ -213,6 +213,7 @@ final class ReplicaReader implements Runnable {
                 read.record(message.offset(), records.decode(value));
             }
         }
+        response.transactions().stream().filter(entry -> entry.offset() < below).forEach(read::transaction);
         return epoch;
     }
 }

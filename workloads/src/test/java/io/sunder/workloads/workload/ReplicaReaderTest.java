@@ -3,6 +3,7 @@ package io.sunder.workloads.workload;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.history.TransactionEntry;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.FakeClock;
 import io.sunder.workloads.client.RecordedRun;
@@ -38,6 +39,7 @@ class ReplicaReaderTest {
     /** A broker whose log of {@code orders-0} holds value 100 + n at offset n, in batches of one, epoch 1 from offset 2. */
     private final class Log extends ReplicaConnection {
         private final List<Long> asked = new ArrayList<>();
+        private final List<TransactionEntry> transactions = new ArrayList<>();
         private long start;
         private long end = 3;
         private long highWatermark = 3;
@@ -71,6 +73,7 @@ class ReplicaReaderTest {
                             ? List.of(new Message(offset, Optional.of(ByteBuffer.wrap(records.encode(100 + offset)))))
                             : List.of(),
                     more ? List.of(new BatchEpoch(offset < 2 ? 0 : 1, offset)) : List.of(),
+                    transactions.stream().filter(entry -> entry.offset() == offset).toList(),
                     more ? offset + 1 : offset);
         }
 
@@ -100,6 +103,18 @@ class ReplicaReaderTest {
                         "0 ok replica-read {\"replica\":2,\"orders-0\":{\"start\":0,\"hw\":3,\"end\":3,"
                                 + "\"records\":[[0,100],[1,101],[2,102]],\"epochs\":[[0,0],[1,2]]}}"),
                 run.lines());
+    }
+
+    @Test
+    void recordsWhichOffsetsBelongToTransactions() {
+        Log log = new Log();
+        log.transactions.add(new TransactionEntry(1, 7, TransactionEntry.Type.RECORD));
+        log.transactions.add(new TransactionEntry(2, 7, TransactionEntry.Type.ABORT));
+
+        reader(log, 1).readIncrement();
+
+        String line = run.lines().get(1);
+        assertTrue(line.contains("\"transactions\":[[1,7,\"record\"],[2,7,\"abort\"]]"), line);
     }
 
     @Test
