@@ -121,6 +121,7 @@ final class MergedLogs {
                 index.note(log.source().name() + ": " + open.skippedLines()
                         + " line(s) are not about records and were skipped");
             }
+            open.compressionProblem().ifPresent(problem -> index.note(log.source().name() + ": " + problem));
             if (open.isTruncated()) {
                 index.note(log.source().name() + ": the last line is truncated and was ignored");
             }

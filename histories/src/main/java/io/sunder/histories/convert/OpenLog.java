@@ -93,6 +93,11 @@ final class OpenLog implements Closeable {
         return truncated;
     }
 
+    /** Returns why a compressed log could not be read completely, if so. Call this at the end of the log. */
+    Optional<String> compressionProblem() {
+        return lines.content.truncation().get();
+    }
+
     @Override
     public void close() throws IOException {
         lines.close();
@@ -103,6 +108,7 @@ final class OpenLog implements Closeable {
         private static final int MAX_LINE_BYTES = 1 << 20;
 
         private final HistorySource source;
+        private final HistorySource.Content content;
         private final InputStream in;
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private String text = "";
@@ -111,7 +117,8 @@ final class OpenLog implements Closeable {
 
         LogLines(HistorySource source) throws IOException {
             this.source = source;
-            this.in = source.bytes();
+            this.content = source.content();
+            this.in = content.bytes();
         }
 
         /** Advances to the next line. Returns false at the end of the file. */

@@ -26,6 +26,7 @@ final class SliceWriter implements HistoryLines.Visitor {
     private final HistoryIndex historyIndex;
     private final ObjectNode origin;
     private long leftOut;
+    private boolean originWritten;
 
     private SliceWriter(OutputStream out, Selection selection, HistoryIndex historyIndex, ObjectNode origin) {
         this.out = out;
@@ -37,8 +38,8 @@ final class SliceWriter implements HistoryLines.Visitor {
     /**
      * Writes a slice.
      *
-     * @param origin describes the source history and the finding; it is added to the header only if there is one,
-     *     because a history without a header is checked differently
+     * @param origin describes the source history and the finding; it is added to the header, or to the first event of
+     *     a history without a header, because such a history is checked differently
      */
     static void write(Path history, HistoryIndex historyIndex, Selection selection, ObjectNode origin, Path slice)
             throws IOException {
@@ -51,6 +52,7 @@ final class SliceWriter implements HistoryLines.Visitor {
     public void header(byte[] bytes, int length) throws IOException {
         ObjectNode header = (ObjectNode) MAPPER.readTree(bytes, 0, length);
         header.set("slice", origin);
+        originWritten = true;
         line(header);
     }
 
@@ -60,7 +62,11 @@ final class SliceWriter implements HistoryLines.Visitor {
             return;
         }
         ObjectNode event = (ObjectNode) MAPPER.readTree(bytes, 0, length);
-        if (carriesRecords(event) && removeUnselected(event)) {
+        boolean changed = carriesRecords(event) && removeUnselected(event);
+        if (!originWritten) {
+            originWritten = true;
+            line(event.set("slice", origin));
+        } else if (changed) {
             line(event);
         } else {
             out.write(bytes, 0, length);

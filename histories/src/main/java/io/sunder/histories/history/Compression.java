@@ -61,7 +61,7 @@ public enum Compression {
     static InputStream open(PeekStream in) throws IOException {
         String start = HexFormat.of().formatHex(in.peek(MAX_MAGIC_BYTES));
         if (start.startsWith(GZIP.magic)) {
-            return new GZIPInputStream(in, GZIP_BUFFER);
+            return new GzipMembers(in);
         }
         if (start.startsWith(ZSTD.magic)) {
             return new ZstdInputStream(in).setLongMax(ZSTD_WINDOW_LOG);
@@ -70,6 +70,32 @@ public enum Compression {
             throw new EOFException();
         }
         return in;
+    }
+
+    /** Detects data after the last member, which {@link GZIPInputStream} silently ignores. */
+    private static final class GzipMembers extends GZIPInputStream {
+        private static final int TRAILER_BYTES = 8;
+
+        private final PeekStream raw;
+        /** The position in the raw stream up to which the inflater has received input. */
+        private long inflaterInputEnd;
+
+        GzipMembers(PeekStream raw) throws IOException {
+            super(raw, GZIP_BUFFER);
+            this.raw = raw;
+        }
+
+        @Override
+        protected void fill() throws IOException {
+            super.fill();
+            inflaterInputEnd = raw.consumed();
+        }
+
+        /** Returns whether the raw stream continues after the last member. Call this at the end of this stream. */
+        boolean hasTrailingData() throws IOException {
+            long memberEnd = inflaterInputEnd - inf.getRemaining() + TRAILER_BYTES;
+            return raw.consumed() > memberEnd || raw.available() > 0;
+        }
     }
 
     /** Uses the fastest level, so that clients do not wait for the compressor. The default is five times slower. */
@@ -82,13 +108,14 @@ public enum Compression {
 
     /**
      * Decompresses a stream if it starts with known magic bytes. If the compressed data is truncated, as after a
-     * recorder was killed, the stream ends after the last byte that can be decompressed and {@link #isTruncated()} returns
-     * true.
+     * recorder was killed, the stream ends after the last byte that can be decompressed and {@link #truncation()} reports
+     * it.
      */
     static final class Decompressed extends InputStream {
         private final PeekStream raw;
         private final InputStream in;
         private boolean truncated;
+        private boolean trailingData;
 
         Decompressed(PeekStream raw) throws IOException {
             this.raw = raw;
@@ -104,8 +131,12 @@ public enum Compression {
             }
         }
 
-        boolean isTruncated() {
-            return truncated;
+        /** Returns the reason why the content ended before the file did, or before the compressed data was complete. */
+        Optional<String> truncation() {
+            if (trailingData) {
+                return Optional.of("data after the last gzip member was ignored");
+            }
+            return truncated ? Optional.of("the compressed stream is truncated") : Optional.empty();
         }
 
         @Override
@@ -120,7 +151,11 @@ public enum Compression {
                 return -1;
             }
             try {
-                return in.read(target, offset, length);
+                int count = in.read(target, offset, length);
+                if (count < 0 && in instanceof GzipMembers gzip) {
+                    trailingData = gzip.hasTrailingData();
+                }
+                return count;
             } catch (EOFException e) {
                 truncated = true;
             } catch (ZstdIOException e) {
@@ -151,6 +186,7 @@ public enum Compression {
         private final byte[] buffer = new byte[BUFFER_BYTES];
         private int position;
         private int limit;
+        private long buffered;
         private boolean ended;
         private Optional<IOException> failure = Optional.empty();
 
@@ -171,6 +207,11 @@ public enum Compression {
             return Arrays.copyOfRange(buffer, position, Math.min(limit, position + count));
         }
 
+        /** Returns the number of bytes that were read from this stream. */
+        long consumed() {
+            return buffered - (limit - position);
+        }
+
         boolean ended() {
             return ended;
         }
@@ -180,6 +221,7 @@ public enum Compression {
                 int count = in.read(buffer, limit, buffer.length - limit);
                 ended = count < 0;
                 limit += Math.max(0, count);
+                buffered += Math.max(0, count);
             } catch (IOException e) {
                 failure = Optional.of(e);
             }

@@ -4,7 +4,7 @@ import io.sunder.histories.history.EdnRows.EdnRowException;
 import io.sunder.histories.history.Rows.RowFeed;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import tools.jackson.core.JsonParser;
 
 /**
@@ -17,7 +17,7 @@ final class EdnFeed extends RowFeed {
 
     private final String where;
     private final EdnRows rows;
-    private final BooleanSupplier truncated;
+    private final Supplier<Optional<String>> truncation;
     private int position;
     private int length;
     private long row;
@@ -25,10 +25,10 @@ final class EdnFeed extends RowFeed {
     private int chunkRowsLeft;
     private boolean ended;
 
-    EdnFeed(String where, EdnRows rows, BooleanSupplier truncated) {
+    EdnFeed(String where, EdnRows rows, Supplier<Optional<String>> truncation) {
         this.where = where;
         this.rows = rows;
-        this.truncated = truncated;
+        this.truncation = truncation;
     }
 
     /** A chunk is one row, and doubles in length while consecutive rows need the JSON parser. */
@@ -65,7 +65,7 @@ final class EdnFeed extends RowFeed {
 
     @Override
     Optional<String> truncation() {
-        return truncated.getAsBoolean() ? Optional.of("the compressed stream is truncated") : rows.truncation();
+        return truncation.get().or(rows::truncation);
     }
 
     @Override

@@ -43,6 +43,9 @@ public final class Event {
     OperationKind kind = OperationKind.OTHER;
     String f = "";
     boolean seekToBeginning;
+    /** Set in the first event of a slice that has no header. */
+    boolean inSlice;
+
     long commitInvoked = UNKNOWN_COMMIT;
 
     boolean polls;
@@ -91,6 +94,7 @@ public final class Event {
         index = -1;
         time = -1;
         seekToBeginning = false;
+        inSlice = false;
         commitInvoked = UNKNOWN_COMMIT;
         acks = null;
         idempotence = null;

@@ -104,6 +104,10 @@ public final class EventParser {
                     event.commitInvoked = Tokens.nonNegative(parser, "commit-invoked");
                 }
             }
+            case "slice" -> {
+                event.inSlice = true;
+                parser.skipChildren();
+            }
             case "acks" -> acks(parser);
             case "idempotence" -> idempotence(parser);
             case "producer" -> producer(parser);

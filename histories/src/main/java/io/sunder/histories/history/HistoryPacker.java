@@ -27,7 +27,8 @@ public final class HistoryPacker implements Rows.Handler {
     static final int TO_BEGINNING = 4;
     static final int SEND_DETAILS = 8;
     static final int RARE_FIELDS = 16;
-    static final int FLAG_BITS = 5;
+    static final int IN_SLICE = 32;
+    static final int FLAG_BITS = 6;
 
     /** Marks a text in place of a value's delta. A value that happens to have this delta is packed as a text. */
     static final long TEXT = -64;
@@ -188,6 +189,7 @@ public final class HistoryPacker implements Rows.Handler {
                 | (event.polls ? POLLS : 0)
                 | (event.hasPollResults ? POLL_RESULTS : 0)
                 | (event.seekToBeginning ? TO_BEGINNING : 0)
+                | (event.inSlice ? IN_SLICE : 0)
                 | (more ? SEND_DETAILS : 0)
                 | (rare ? RARE_FIELDS : 0));
         sends(more);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,13 +68,14 @@ public final class HistoryReader {
         for (OpenOperation operation : operations.open()) {
             visitor.neverCompleted(operation);
         }
-        return new ReadSummary(events, truncation, truncation.stream().toList());
+        return operations.summary(events, truncation);
     }
 
     private void batches() throws InterruptedException {
         boolean last = false;
         while (!last) {
             EventBatch batch = parsed.take();
+            batch.header().ifPresent(operations::header);
             batch.header().ifPresent(visitor::header);
             for (int i = 0; i < batch.size(); i++) {
                 try {
@@ -135,7 +137,20 @@ public final class HistoryReader {
     public static final class OpenOperations {
         private final Long2ObjectOpenHashMap<OpenOperation> byProcess = new Long2ObjectOpenHashMap<>();
         private final LongOpenHashSet retiredProcesses = new LongOpenHashSet();
+        private final IndexGaps gaps = new IndexGaps();
         private long lastIndex = -1;
+
+        void header(HistoryHeader header) {
+            gaps.header(header);
+        }
+
+        /** Returns the summary of a history whose events have all been accepted. */
+        ReadSummary summary(long events, Optional<String> truncation) {
+            return new ReadSummary(
+                    events,
+                    truncation,
+                    Stream.concat(truncation.stream(), gaps.warning().stream()).toList());
+        }
 
         /**
          * Processes the next event.
@@ -149,6 +164,7 @@ public final class HistoryReader {
                 throw new MalformedEventException(
                         "index " + event.index() + " does not increase: the previous event has index " + lastIndex);
             }
+            gaps.event(event, lastIndex);
             lastIndex = event.index();
             if (event.process() < 0) {
                 return null;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The source of a history: a file, or a stream such as standard input. The compression (gzip, zstd) and the format
@@ -91,9 +92,17 @@ public final class HistorySource {
      * @throws HistoryException if the file does not exist
      * @throws IOException if the file cannot be read
      */
-    public InputStream bytes() throws IOException {
-        return openRaw().bytes;
+    public Content content() throws IOException {
+        Opened opened = openRaw();
+        return new Content(opened.bytes, opened.decompressed::truncation);
     }
+
+    /**
+     * The decompressed content of a source.
+     *
+     * @param truncation at the end of {@code bytes}, returns why they are only a part of the source, if they are
+     */
+    public record Content(InputStream bytes, Supplier<Optional<String>> truncation) {}
 
     RowFeed open() throws IOException {
         Opened opened = openRaw();
@@ -103,8 +112,8 @@ public final class HistorySource {
                     0, "this is a scenario, not a history; 'sunder run' runs it, 'sunder run --print' only checks it");
         }
         return isEdn(opened.bytes)
-                ? new EdnFeed(where, new EdnRows(opened.bytes), opened.decompressed::isTruncated)
-                : new LineFeed(opened.bytes, opened.decompressed::isTruncated);
+                ? new EdnFeed(where, new EdnRows(opened.bytes), opened.decompressed::truncation)
+                : new LineFeed(opened.bytes, opened.decompressed::truncation);
     }
 
     private record Opened(Decompressed decompressed, PeekStream bytes) {}

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import tools.jackson.core.JsonParser;
 
 /**
@@ -25,7 +25,7 @@ final class LineFeed extends RowFeed {
     private static final int MAX_CHUNK_LINES = 1 << 12;
 
     private final InputStream in;
-    private final BooleanSupplier truncated;
+    private final Supplier<Optional<String>> truncation;
     /** The buffered input, followed by a zero byte. */
     private final byte[] buffer = new byte[BUFFER_BYTES + 1];
 
@@ -46,10 +46,10 @@ final class LineFeed extends RowFeed {
 
     private int firstOfLine;
 
-    /** {@code truncated} returns whether {@code in} ended prematurely. */
-    LineFeed(InputStream in, BooleanSupplier truncated) {
+    /** {@code truncation} returns why {@code in} ended prematurely, if it did. */
+    LineFeed(InputStream in, Supplier<Optional<String>> truncation) {
         this.in = in;
-        this.truncated = truncated;
+        this.truncation = truncation;
     }
 
     /** A chunk is one line, and doubles in length while consecutive lines need the JSON parser. */
@@ -121,7 +121,7 @@ final class LineFeed extends RowFeed {
 
     @Override
     Optional<String> truncation() {
-        return truncated.getAsBoolean() ? Optional.of("the compressed stream is truncated") : Optional.empty();
+        return truncation.get();
     }
 
     @Override

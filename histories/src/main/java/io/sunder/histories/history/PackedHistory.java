@@ -79,7 +79,11 @@ public final class PackedHistory {
         pieces.stream()
                 .flatMap(piece -> piece.header().stream())
                 .findFirst()
-                .ifPresent(json -> visitor.header(HistoryHeader.ofJson(tree(json))));
+                .map(json -> HistoryHeader.ofJson(tree(json)))
+                .ifPresent(header -> {
+                    operations.header(header);
+                    visitor.header(header);
+                });
         for (PackedPiece piece : pieces) {
             startPiece(piece);
             try (DataInputStream in = new DataInputStream(new BufferedInputStream(bytes.open(piece.packed())))) {
@@ -96,7 +100,7 @@ public final class PackedHistory {
         operations.open().forEach(visitor::neverCompleted);
         Optional<String> truncation =
                 pieces.stream().flatMap(piece -> piece.truncation().stream()).findFirst();
-        return new ReadSummary(events, truncation, truncation.stream().toList());
+        return operations.summary(events, truncation);
     }
 
     private void startPiece(PackedPiece piece) {
@@ -148,6 +152,7 @@ public final class PackedHistory {
         event.polls = (flags & HistoryPacker.POLLS) != 0;
         event.hasPollResults = (flags & HistoryPacker.POLL_RESULTS) != 0;
         event.seekToBeginning = (flags & HistoryPacker.TO_BEGINNING) != 0;
+        event.inSlice = (flags & HistoryPacker.IN_SLICE) != 0;
         sends((flags & HistoryPacker.SEND_DETAILS) != 0);
         for (int groups = outline.integer(); groups > 0; groups--) {
             event.addGroup(records());

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A slice reproduces its finding, and consists of events of the original history. */
 class SlicerTest {
@@ -132,6 +133,7 @@ class SlicerTest {
                 assertTrue(index > last, about);
                 last = index;
                 JsonNode original = events.get(index);
+                ((ObjectNode) event).remove("slice");
                 if (!event.has(SliceWriter.LEFT_OUT)) {
                     assertEquals(original, event, about);
                 }

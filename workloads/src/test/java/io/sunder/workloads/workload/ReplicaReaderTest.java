@@ -100,7 +100,7 @@ class ReplicaReaderTest {
         assertEquals(
                 List.of(
                         "0 invoke replica-read {\"replica\":2,\"keys\":[\"orders-0\",\"orders-1\"]}",
-                        "0 ok replica-read {\"replica\":2,\"orders-0\":{\"start\":0,\"hw\":3,\"end\":3,"
+                        "0 ok replica-read {\"replica\":2,\"orders-0\":{\"start\":0,\"hw\":3,"
                                 + "\"records\":[[0,100],[1,101],[2,102]],\"epochs\":[[0,0],[1,2]]}}"),
                 run.lines());
     }
