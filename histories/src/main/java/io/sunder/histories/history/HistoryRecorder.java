@@ -164,7 +164,8 @@ public final class HistoryRecorder implements AutoCloseable {
     public long okPoll(int process, PolledRecords records) {
         LineBuffer tail = startEvent(process, EventType.OK, OperationKind.POLL).put(POLLED);
         records.write(tail, this::encoded);
-        return append(tail.put(']').put(']'));
+        records.writeLeaderEpochs(tail.put(']').put(']'), this::encoded);
+        return append(tail);
     }
 
     /**
@@ -237,6 +238,7 @@ public final class HistoryRecorder implements AutoCloseable {
         requireCompletion(type);
         LineBuffer tail = startEvent(process, type, OperationKind.TXN);
         transaction.write(tail, this::encoded, true);
+        transaction.writeLeaderEpochs(tail, this::encoded);
         if (transaction.committing()) {
             tail.put(COMMIT_INVOKED).put(transaction.commitInvoked());
         }
@@ -325,6 +327,11 @@ public final class HistoryRecorder implements AutoCloseable {
     /** Records the observed state of each partition: {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3]}}}. */
     public long observe(Map<String, ?> value) {
         return appendInfo("observer", "cluster", value);
+    }
+
+    /** Records partition states that the controller has committed. */
+    public long observeController(Map<String, ?> value) {
+        return appendInfo("observer", "controller", value);
     }
 
     /** Records the replica states that one broker reported, by partition. */

@@ -104,6 +104,12 @@ public final class RecordedTransaction {
         line.put('}');
     }
 
+    void writeLeaderEpochs(LineBuffer line, Function<String, byte[]> encoded) {
+        if (polled != null) {
+            polled.writeLeaderEpochs(line, encoded);
+        }
+    }
+
     /** Writes one record key, or null, per micro-operation. */
     void writeRecordKeys(LineBuffer line, Function<String, byte[]> encoded) {
         line.put('[');

@@ -38,6 +38,7 @@ final class GroupMembership implements ConsumerRebalanceListener {
     private final int process;
     private final HistoryRecorder history;
     private final WorkloadRecords records;
+    private final Runnable onAssignment;
     private final Map<TopicPartition, Delivered> delivered = new HashMap<>();
     private Optional<Mistake> mistake = Optional.empty();
     private int commits;
@@ -49,7 +50,14 @@ final class GroupMembership implements ConsumerRebalanceListener {
     /** The progress in one partition, from the last known committed offset to one past the last delivered one. */
     record Delivered(long from, long next) {}
 
-    GroupMembership(ConsumerClient consumer, int process, HistoryRecorder history, WorkloadRecords records) {
+    /** Creates a membership that calls {@code onAssignment} before it records an assignment. */
+    GroupMembership(
+            ConsumerClient consumer,
+            int process,
+            HistoryRecorder history,
+            WorkloadRecords records,
+            Runnable onAssignment) {
+        this.onAssignment = onAssignment;
         this.consumer = consumer;
         this.process = process;
         this.history = history;
@@ -177,6 +185,7 @@ final class GroupMembership implements ConsumerRebalanceListener {
             }
             starts.put(records.name(partition), start);
         }
+        onAssignment.run();
         record(starts, List.of(), List.of());
     }
 

@@ -53,11 +53,12 @@ public final class RecordedConsumer extends RecordedReader {
     public RecordedConsumer(ConsumerClient consumer, Recording recording, WorkloadRecords records) {
         super(recording, records);
         this.consumer = consumer;
-        this.membership = new GroupMembership(consumer, process, history, records);
+        this.membership = new GroupMembership(consumer, process, history, records, this::resetLeaderEpochs);
     }
 
     /** Assigns all partitions and seeks to their beginning. */
     public void assignFromBeginning() {
+        resetLeaderEpochs();
         recorded(
                 (type, error) -> history.assign(type, process, records.names(), true, error),
                 () -> consumer.assignFromBeginning(records.partitions()));

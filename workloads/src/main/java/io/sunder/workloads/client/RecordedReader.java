@@ -4,6 +4,7 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.histories.history.PolledRecords;
 import java.time.Duration;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.KafkaException;
@@ -93,7 +94,7 @@ public abstract class RecordedReader {
             long first = records.firstOffset(partition);
             for (ConsumerRecord<byte[], byte[]> message : received.records(partition)) {
                 if (message.offset() >= first) {
-                    polled.add(name, message.offset(), records.decode(message.value()));
+                    add(name, message);
                     if (member) {
                         recording.group().delivered(name, message.offset());
                     }
@@ -101,6 +102,21 @@ public abstract class RecordedReader {
             }
         }
         return polled;
+    }
+
+    private void add(String partition, ConsumerRecord<byte[], byte[]> message) {
+        long value = records.decode(message.value());
+        Optional<Integer> leaderEpoch = message.leaderEpoch();
+        if (leaderEpoch.isPresent() && leaderEpoch.get() >= 0) {
+            polled.add(partition, message.offset(), value, leaderEpoch.get());
+        } else {
+            polled.add(partition, message.offset(), value);
+        }
+    }
+
+    /** Makes the next record of each partition record its leader epoch, as it must after an assignment. */
+    final void resetLeaderEpochs() {
+        polled.resetLeaderEpochs();
     }
 
     /**

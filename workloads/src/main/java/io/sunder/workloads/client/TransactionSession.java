@@ -100,6 +100,7 @@ public final class TransactionSession {
         Attempt attempt = invoke(plan);
         try {
             producer.beginTransaction();
+            consumer.resetLeaderEpochs(); // the previous transaction may have been aborted, and its reads ignored
             attempt.recorded().polled(consumer.pollUnrecorded(membership.pollTimeout(POLL_TIMEOUT)));
             produceAndConsume(attempt);
         } catch (InterruptException e) {
