@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -40,6 +41,11 @@ public final class FaultScheduler implements AutoCloseable {
          *     {@code error} text.
          */
         void record(String kind, Map<String, Object> value);
+
+        /** Returns the index that the next event of the history will get, or empty if events are recorded later. */
+        default OptionalLong nextIndex() {
+            return OptionalLong.empty();
+        }
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -68,6 +69,8 @@ final class ScheduledFault {
     private Duration started = Duration.ZERO;
     private @Nullable Duration ended;
     private @Nullable String witness;
+    /** The next unused event index before the first attempt to heal. */
+    private OptionalLong healInvokedEvent = OptionalLong.empty();
     /** Why the fault did not take effect as planned. This is an error unless the fault is optional. */
     private @Nullable String problem;
     /** A failed heal or an unexpected exception. This is always an error. */
@@ -189,11 +192,13 @@ final class ScheduledFault {
     }
 
     private void healAndEnd(Injection injection) {
+        OptionalLong invokedEvent = log.nextIndex();
         Optional<String> healError = healWithRetries(injection);
         // Some effects, such as a delay, can be counted in full only after the heal.
         guarded(() -> pollWitness(injection));
         guarded(() -> injection.problem().ifPresent(this::setProblem));
         synchronized (this) {
+            healInvokedEvent = invokedEvent;
             error = healError.orElse(error);
             recordEnd();
         }
@@ -352,6 +357,7 @@ final class ScheduledFault {
         if (healFailedInCluster) {
             details.put("error-source", "cluster");
         }
+        healInvokedEvent.ifPresent(index -> details.put("heal-invoked", index));
         ended = prepared == null ? started : clock.now();
         write("end", details);
         setState(State.ENDED);
